@@ -103,6 +103,35 @@ describe('the kernel', () => {
     expect(heard[0]).toBe('timeout');
   });
 
+  test('is idle after a call has timed out', () => {
+    const { kernel, heard } = echoWorld();
+    kernel.setLink('client', 'server', false);
+    kernel.runUntil(100_000_000);
+    expect(heard).toEqual(['timeout', 'timeout', 'timeout']);
+    expect(kernel.idle).toBe(true);
+  });
+
+  test('delays each message on a slow link', () => {
+    const { kernel, heard } = echoWorld();
+    kernel.setLinkDelay('client', 'server', 1_000_000);
+    runToEnd(kernel);
+    // The first request was already under way, so five messages were slow.
+    expect(heard).toHaveLength(3);
+    expect(Math.floor(kernel.nowUs / 1_000_000)).toBe(5);
+  });
+
+  test('gives a supervised process other random numbers after a reboot', () => {
+    const kernel = createKernel({ seed: 1 });
+    const machine = kernel.machine('a', '10.0.0.1');
+    const uids = new Set<string>();
+    const spec = { name: 'server', run: (sim: Sim) => void uids.add(sim.rng.uuid()), onEnd: () => {} };
+    kernel.start(machine, spec);
+    kernel.switchOff(machine);
+    kernel.switchOn(machine);
+    kernel.start(machine, spec);
+    expect(uids.size).toBe(2);
+  });
+
   test('is idle when only background timers are left', () => {
     const kernel = createKernel({ seed: 1 });
     const machine = kernel.machine('a', '10.0.0.1');

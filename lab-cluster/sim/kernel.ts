@@ -56,6 +56,8 @@ export interface Kernel extends Now {
   restart(name: string, cause?: Context): boolean;
   /** Cuts or restores the network link between two machines. */
   setLink(a: string, b: string, connected: boolean): void;
+  /** Makes the link between two machines slower by this time in each direction. 0 restores it. */
+  setLinkDelay(a: string, b: string, delayUs: Micros): void;
   /** Connects a machine with all others, or with none. */
   setPlugged(machine: Machine, plugged: boolean): void;
   /**
@@ -112,6 +114,8 @@ class KernelState implements Kernel {
   readonly #queue = new EventQueue();
   readonly #network: Network;
   readonly #processes = new Map<string, ProcessEntry>();
+  /** How often a process with each name has started. It outlasts the process, which a reboot may forget. */
+  readonly #starts = new Map<string, number>();
   readonly #machineLives = new Map<Machine, Life>();
   readonly #off = new Set<Machine>();
   readonly #unplugged = new Set<Machine>();
@@ -210,6 +214,10 @@ class KernelState implements Kernel {
     else this.#network.cut(a, b);
   }
 
+  setLinkDelay(a: string, b: string, delayUs: Micros): void {
+    this.#network.delay(a, b, delayUs);
+  }
+
   setPlugged(machine: Machine, plugged: boolean): void {
     this.#changedUs.set(machine, this.nowUs);
     if (plugged) this.#unplugged.delete(machine);
@@ -284,8 +292,10 @@ class KernelState implements Kernel {
     if (event === undefined) return false;
     this.nowUs = event.atUs;
     this.eventCount++;
-    if (event.owner === undefined || event.owner.alive) event.act?.();
+    const { act } = event;
+    // The action may cancel its own timer, which has left the queue already.
     event.act = undefined;
+    if (event.owner === undefined || event.owner.alive) act?.();
     this.#drain();
     return true;
   }
@@ -338,9 +348,15 @@ class KernelState implements Kernel {
     entry.life = life;
     entry.endedBy = undefined;
     entry.lives++;
-    // Each restart uses a new random stream. Otherwise the process would generate the same names again.
-    const streamName = entry.lives === 1 ? life.name : `${life.name}#${entry.lives}`;
+    const streamName = this.#newStream(life.name);
     this.#ready.push({ run: () => life.alive && entry.spec.run(this.#sim(life, life.name, streamName)) });
+  }
+
+  /** Each start of a process has a new random stream. Otherwise the process would generate the same names and uids again. */
+  #newStream(process: string): string {
+    const starts = (this.#starts.get(process) ?? 0) + 1;
+    this.#starts.set(process, starts);
+    return starts === 1 ? process : `${process}#${starts}`;
   }
 
   /** What runs on a machine outside of its processes ends when the machine is switched off. */

@@ -34,6 +34,8 @@ export class Network implements ExchangeNetwork {
   readonly #kernel: NetKernel;
   readonly #listeners = new Map<string, Listener>();
   readonly #cutLinks = new Set<string>();
+  /** The extra latency of slow links. */
+  readonly #delaysUs = new Map<string, Micros>();
   /** Machines that are off, or without a connection to any other machine. */
   readonly #isolated = new Set<Machine>();
   /** Every exchange under way, in the order they were opened. */
@@ -86,6 +88,12 @@ export class Network implements ExchangeNetwork {
   heal(a: string, b: string): void {
     this.#cutLinks.delete(linkName(a, b));
     this.#sendHeld();
+  }
+
+  /** Adds a latency to the link between two machines, in both directions. 0 removes it. */
+  delay(a: string, b: string, delayUs: Micros): void {
+    if (delayUs === 0) this.#delaysUs.delete(linkName(a, b));
+    else this.#delaysUs.set(linkName(a, b), delayUs);
   }
 
   /** Cuts all links of a machine. */
@@ -153,7 +161,9 @@ export class Network implements ExchangeNetwork {
 
   latencyUs({ client, server, rng }: Ends): Micros {
     const base = client.machine === server?.machine ? LOCAL_US : REMOTE_US;
-    return base + rng.below(base >> 1);
+    const latencyUs = base + rng.below(base >> 1);
+    if (this.#delaysUs.size === 0 || server === undefined) return latencyUs;
+    return latencyUs + (this.#delaysUs.get(linkName(client.machine.name, server.machine.name)) ?? 0);
   }
 
   send(ends: Ends, to: Life | undefined, atUs: Micros, background: boolean, act: () => void): void {
@@ -163,7 +173,8 @@ export class Network implements ExchangeNetwork {
     }
     // Nobody will receive it.
     if (to?.alive === false) return;
-    this.#held.push({ ends, send: () => this.#kernel.at(this.#kernel.now() + REMOTE_US, to, background, act) });
+    // On a slow link, earlier messages may still be under way when it is restored.
+    this.#held.push({ ends, send: () => this.#kernel.at(Math.max(atUs, this.#kernel.now() + REMOTE_US), to, background, act) });
   }
 
   #isCut({ client, server }: Ends): boolean {
