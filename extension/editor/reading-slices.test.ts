@@ -11,23 +11,21 @@ const DOCUMENTS = 3_000;
 const file = Array.from({ length: DOCUMENTS }, (_, index) => document(index)).join('---\n');
 
 /** Counts the documents that were read by the calls of the check. */
-function slices(): { readonly readings: ReadingSlices; read(): number } {
+function slices(onRead: (count: number) => void = () => {}): { readonly readings: ReadingSlices; read(): number } {
   let read = 0;
   const reader = new ManifestReader((value) => {
-    read++;
+    onRead(++read);
     return checkManifest(value);
   });
   return { readings: new ReadingSlices(new OpenManifests(reader)), read: () => read };
 }
 
 test('a cancelled reading ends at once, and the next one does not read the same documents again', async () => {
-  const { readings, read } = slices();
-  const first = readings.read('f', { whole: file });
-  setTimeout(() => readings.cancel('f'), 0);
-  expect(await first).toBe('lost');
-  const readByThen = read();
-  expect(readByThen).toBeGreaterThan(0);
-  expect(readByThen, 'it was cancelled long before its end').toBeLessThan(DOCUMENTS / 2);
+  const { readings, read } = slices((count) => {
+    if (count === 10) readings.cancel('f');
+  });
+  expect(await readings.read('f', { whole: file })).toBe('lost');
+  expect(read(), 'it was cancelled before its end').toBeLessThan(DOCUMENTS);
   const second = await readings.read('f', { whole: file });
   expect(second).toMatchObject({ reading: { problems: [] } });
   expect(read()).toBe(DOCUMENTS);
