@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { KubeEvent } from '../api/core/event/types.ts';
 import type { KubeNode } from '../api/core/node/types.ts';
+import { isPodReady } from '../api/core/pod/readiness.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
@@ -111,7 +112,7 @@ test('a node without power is not ready after 50 s, its pods move 300 s later, a
   expect(copy.traceHash).toBe(cluster.traceHash);
 });
 
-test('containers keep running on an unplugged machine, and the node is ready again when it is plugged in', () => {
+test('containers keep running on an unplugged machine, and the node and its pods are ready again when it is plugged in', () => {
   const client = new ClusterClient(bootedCluster());
   const { cluster } = client;
   client.post(PODS, onNode1('web'));
@@ -119,10 +120,12 @@ test('containers keep running on an unplugged machine, and the node is ready aga
   change(cluster, 'node-1', 'unplug');
   client.run(70);
   expect(readyOf(client, 'node-1')).toBe('Unknown');
+  expect(isPodReady(client.get<Pod>(`${PODS}/web`))).toBe(false);
   change(cluster, 'node-1', 'plugIn');
   client.run(60);
   expect(readyOf(client, 'node-1')).toBe('True');
   expect(client.get<Pod>(`${PODS}/web`).status.containerStatuses?.[0]).toMatchObject({ restartCount: 0, ready: true });
+  expect(isPodReady(client.get<Pod>(`${PODS}/web`))).toBe(true);
 });
 
 test('the cluster works again after its control plane was without power', () => {

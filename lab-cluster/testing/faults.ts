@@ -110,7 +110,10 @@ data: {colour: blue}`,
   {
     name: 'a pod with a missing Secret',
     object: 'pods/default/certless',
-    manifest: pod('certless', `volumes: [{name: tls, secret: {secretName: tls}}], ${web}`),
+    manifest: pod(
+      'certless',
+      'volumes: [{name: tls, secret: {secretName: tls}}], containers: [{name: c, image: nginx, volumeMounts: [{name: tls, mountPath: /tls}]}]',
+    ),
     says: 'Pod certless does not start: one of its volumes needs Secret tls, which does not exist.',
   },
   {

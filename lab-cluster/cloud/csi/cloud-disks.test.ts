@@ -90,6 +90,20 @@ describe('the default storage class', () => {
   });
 });
 
+test('the disks of pods that end at the same time are all detached', () => {
+  const own = new StorageLab(bootedCluster());
+  const names = ['a', 'b', 'c'];
+  for (const name of names) {
+    own.claim(name);
+    own.pod(name, [name], 'trap exit TERM; sleep 1000 & wait', on('node-1'));
+  }
+  own.run(15);
+  expect(own.list('/apis/storage.k8s.io/v1/volumeattachments')).toHaveLength(3);
+  for (const name of names) own.delete('pods', name);
+  own.run(15);
+  expect(own.list('/apis/storage.k8s.io/v1/volumeattachments')).toEqual([]);
+});
+
 test('a class with the provisioner of another cluster, such as minikube, gets disks of this provider', () => {
   lab.storageClass('fast', 'k8s.io/minikube-hostpath', { parameters: { type: 'pd-ssd' } });
   lab.claim('elsewhere', { storageClassName: 'fast' });

@@ -35,6 +35,7 @@ import { isMirrorPod, StaticPods } from './static-pods.ts';
 import { recordReported } from './status-manager.ts';
 import { volumesFollowPod } from './volume-refresh.ts';
 import { removeVolumes } from './volumes.ts';
+import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
 
 /** The kernel slot in which the network plugin finds the node's range of pod addresses. */
 const POD_CIDR_SLOT = 'podCidr';
@@ -197,6 +198,7 @@ function watchNode(kubelet: Kubelet, agent: NodeAgent): void {
     const isNew = kubelet.node?.metadata.uid !== node.metadata.uid;
     kubelet.node = node;
     if (isNew) sim.spawn(registerStorage(node, ctx));
+    sim.spawn(reportVolumesInUse(ctx, kubelet));
     const range = node.spec.podCIDR;
     if (range === undefined || range === '' || kubelet.isNetworkReady()) return;
     sim.machine.kernel.set(POD_CIDR_SLOT, range);
@@ -250,7 +252,7 @@ function addPod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
 function updatePod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   const worker = kubelet.workers.get(pod.metadata.uid);
   if (worker === undefined) return addPod(kubelet, pod, ctx);
-  recordReported(worker, pod);
+  recordReported(kubelet, worker, pod, ctx);
   const previous = worker.pod;
   worker.pod = allocate(kubelet, worker, pod);
   volumesFollowPod(kubelet, worker, previous, ctx);
@@ -285,8 +287,10 @@ function* removeOrphans(kubelet: Kubelet, ctx: Context): Task<void> {
     }
     removeVolumes(kubelet.sim.machine, uid);
   }
-  const uids = [...podVolumes(kubelet.sim.machine).keys()].map((key) => key.slice(0, key.indexOf('/')));
-  for (const uid of new Set(uids)) if (!kubelet.workers.has(uid)) removeVolumes(kubelet.sim.machine, uid);
+  const { machine } = kubelet.sim;
+  const uids = [...podVolumes(machine).keys(), ...awaitedVolumes(machine).keys()].map((key) => key.slice(0, key.indexOf('/')));
+  for (const uid of new Set(uids)) if (!kubelet.workers.has(uid)) removeVolumes(machine, uid);
+  if (kubelet.node !== undefined) yield* reportVolumesInUse(ctx, kubelet);
 }
 
 function onceOnly(act: () => void): () => void {

@@ -203,16 +203,17 @@ function addReady({ pod, computed, initStatuses, statuses, previous }: Condition
   const sidecars = initStatuses.filter((_, index) => pod.spec.initContainers?.[index]?.restartPolicy === 'Always');
   const unready = [...sidecars, ...statuses].filter((status) => !status.ready).map((status) => status.name);
   const message = `containers with unready status: [${unready.join(' ')}]`;
-  const closed = (pod.spec.readinessGates ?? []).filter(
-    (gate) => previous.conditions?.find((condition) => condition.type === gate.conditionType)?.status !== 'True',
-  );
+  const closed = (pod.spec.readinessGates ?? []).flatMap(({ conditionType }) => closedGate(conditionType, previous));
   if (unready.length > 0) add('Ready', false, 'ContainersNotReady', message);
-  else if (closed.length > 0) add('Ready', false, 'ReadinessGatesNotReady', closed.map(notTrue).join(', '));
+  else if (closed.length > 0) add('Ready', false, 'ReadinessGatesNotReady', closed.join(', '));
   else add('Ready', true);
   if (unready.length > 0) add('ContainersReady', false, 'ContainersNotReady', message);
   else add('ContainersReady', true);
 }
 
-function notTrue(gate: { readonly conditionType: string }): string {
-  return `corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.`;
+/** Why a readiness gate is closed. Empty if it is open. */
+function closedGate(type: string, { conditions }: PodStatus): string[] {
+  const status = conditions?.find((condition) => condition.type === type)?.status;
+  if (status === undefined) return [`corresponding condition of pod readiness gate "${type}" does not exist.`];
+  return status === 'True' ? [] : [`the status of pod readiness gate "${type}" is not "True", but ${status}`];
 }

@@ -107,7 +107,7 @@ export class StaticPods {
     const isNew = worker.mirrorUid !== mirror.metadata.uid;
     worker.mirrorUid = mirror.metadata.uid;
     if (isNew) worker.reportedVersion = 0;
-    recordReported(worker, mirror);
+    recordReported(this.#kubelet, worker, mirror, ctx);
     if (isNew) this.#kubelet.sync(worker, ctx);
   }
 

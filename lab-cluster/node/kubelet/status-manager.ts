@@ -1,13 +1,15 @@
 // Sends pod statuses to the API server, one patch at a time for each pod and always the newest. Removes the objects of deleted pods.
 // Models pkg/kubelet/status/status_manager.go.
 import { pods } from '../../api/core/pod/kind.ts';
+import { podCondition } from '../../api/core/pod/readiness.ts';
 import type { Pod, PodStatus } from '../../api/core/pod/types.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
-import type { Kubelet, PodWorker } from './kubelet-state.ts';
+import { type Kubelet, mustStop, type PodWorker } from './kubelet-state.ts';
 import { statusPatch } from './status-patch.ts';
 
 const RETRY_MS = 1_000;
+const COMPARE_EVERY_US = 10_000_000;
 /** After this many consecutive failures, retries run in the background. */
 const URGENT_FAILURES = 10;
 
@@ -22,11 +24,27 @@ export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodSta
 }
 
 /** Records the status that the API server has, unless a newer version is known. */
-export function recordReported(worker: PodWorker, pod: Pod): void {
+export function recordReported(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Context): void {
   const version = Number(pod.metadata.resourceVersion);
   if (version <= worker.reportedVersion) return;
   worker.reported = pod.status;
   worker.reportedVersion = version;
+  if (hasWrongReadiness(pod)) correctReadiness(kubelet, worker, ctx);
+}
+
+/** Another client has set the condition of a readiness gate, or the node lifecycle controller has marked the pod as not ready. */
+function hasWrongReadiness(pod: Pod): boolean {
+  const isTrue = (type: string): boolean => podCondition(pod, type)?.status === 'True';
+  return isTrue('Ready') !== (isTrue('ContainersReady') && (pod.spec.readinessGates ?? []).every((gate) => isTrue(gate.conditionType)));
+}
+
+/** A pod with readiness gates gets a pass at once (HandlePodReconcile), any other with the next periodic comparison (needsReconcile). */
+function correctReadiness(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  const { clock } = kubelet.sim;
+  const hasGates = (worker.pod.spec.readinessGates ?? []).length > 0;
+  clock.after(hasGates ? 0 : COMPARE_EVERY_US - (clock.nowUs % COMPARE_EVERY_US), ctx.background, () => {
+    if (!worker.gone && !mustStop(worker)) kubelet.sync(worker, ctx);
+  });
 }
 
 /** `firstPatch` is valid only while the API server still has the status `patchedFrom`. */
@@ -51,7 +69,7 @@ function* sendPatch(kubelet: Kubelet, worker: PodWorker, patch: object): Task<bo
   const { name, namespace } = worker.pod.metadata;
   const result = yield* kubelet.client.patch(worker.wantedCtx, pods, namespace, name, patch, 'strategic', 'status');
   if (result.ok) {
-    recordReported(worker, result.value);
+    recordReported(kubelet, worker, result.value, worker.wantedCtx);
     worker.sendFailures = 0;
     return true;
   }

@@ -16,7 +16,7 @@ import type { AttachedDisk } from '../storage-driver.ts';
 import { preparePath } from './host-path.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { growFileSystem } from './volume-growth.ts';
-import { reportVolumesInUse } from './volumes-in-use.ts';
+import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
 
 const LOOK_MS = 300;
 /** podAttachAndMountTimeout: after this time the kubelet reports what is missing, and begins again. */
@@ -32,7 +32,8 @@ export function* mountClaim(
   const found = yield* findVolume(ctx, readers, pod, claimName);
   if (typeof found === 'string') return unprocessed(volume, `error processing PVC ${pod.metadata.namespace ?? ''}/${claimName}: ${found}`);
   const { claim, persistentVolume } = found;
-  const mounted = yield* openVolume(ctx, readers, persistentVolume, volume);
+  const key = `${pod.metadata.uid}/${volume.name}`;
+  const mounted = yield* openVolume(ctx, readers, persistentVolume, volume, key);
   if ('event' in mounted) return mounted;
   const { accessModes = [], csi } = persistentVolume.spec;
   const isReadOnly = volume.persistentVolumeClaim?.readOnly === true || accessModes.every((mode) => mode === 'ReadOnlyMany');
@@ -41,7 +42,8 @@ export function* mountClaim(
   if (group !== undefined && persistentVolume.spec.hostPath === undefined && !isReadOnly) {
     giveToGroup(mounted.volume, mounted.path, group, sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   }
-  podVolumes(sim.machine).set(`${pod.metadata.uid}/${volume.name}`, {
+  awaitedVolumes(sim.machine).delete(key);
+  podVolumes(sim.machine).set(key, {
     ...mounted,
     isReadOnly,
     ...(csi === undefined ? {} : { uniqueName: uniqueVolumeName(persistentVolume) }),
@@ -73,6 +75,7 @@ function* openVolume(
   readers: VolumeReaders,
   { metadata: { name }, spec }: PersistentVolume,
   volume: Volume,
+  key: string,
 ): Task<PodVolume | MountFailure> {
   const { sim } = readers;
   const own = { volume: hostFiles(sim.machine), isReadOnly: false, source: '/dev/vda1', type: 'ext4' } as const;
@@ -90,16 +93,17 @@ function* openVolume(
   }
   // Simplified: the lab has no file servers, such as NFS, so their volumes cannot be mounted.
   if (spec.csi === undefined) return failed(volume, 'MountVolume.SetUp failed', name, 'mount failed: exit status 32');
-  return yield* openDisk(ctx, readers, name, spec.csi, volume);
+  return yield* openDisk(ctx, readers, name, spec.csi, volume, key);
 }
 
-/** Waits until the controllers have attached the disk. */
+/** Waits until the controllers have attached the disk, or until the pod has ended. */
 function* openDisk(
   ctx: Context,
   readers: VolumeReaders,
   name: string,
   { driver, volumeHandle }: NonNullable<PersistentVolume['spec']['csi']>,
   volume: Volume,
+  key: string,
 ): Task<PodVolume | MountFailure> {
   const { sim, options } = readers;
   const installed = options.storageDrivers?.find((one) => one.name === driver);
@@ -113,9 +117,10 @@ function* openDisk(
     );
   }
   const uniqueName = `kubernetes.io/csi/${driver}^${volumeHandle}`;
-  yield* reportVolumesInUse(ctx, readers, uniqueName);
+  const awaited = awaitedVolumes(sim.machine).set(key, uniqueName);
+  yield* reportVolumesInUse(ctx, readers);
   const endUs = sim.clock.nowUs + LIMIT_MS * 1000;
-  while (sim.clock.nowUs < endUs) {
+  while (awaited.has(key) && sim.clock.nowUs < endUs) {
     const isReported = readers.node?.status.volumesAttached?.some((attached) => attached.name === uniqueName) === true;
     const disk: AttachedDisk | undefined = isReported ? installed.find(sim.machine, volumeHandle) : undefined;
     if (disk !== undefined) return { volume: diskFiles(disk), path: '', isReadOnly: false, source: '/dev/vdb', type: 'ext4' };

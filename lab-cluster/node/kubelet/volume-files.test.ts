@@ -136,3 +136,11 @@ test('a process has the groups of its pod and those that the image gives its use
   expect(lab.logOf('root-groups')).toBe('uid=0(root) gid=0(root) groups=0(root),10(wheel)\n');
   expect(lab.logOf('own-groups')).toBe('uid=1000 gid=3000 groups=2000,3000,4000\n');
 });
+
+test('a pod starts without the Secret of a volume that no container mounts', () => {
+  const volumes = [{ name: 'tls', secret: { secretName: 'missing' } }];
+  lab.createPod('unmounted', sh('sleep 1000'), { volumes });
+  lab.createPod('mounted', { ...sh('sleep 1000'), volumeMounts: [mount('tls')] }, { volumes });
+  lab.wait(15);
+  expect([lab.pod('unmounted').status.phase, lab.pod('mounted').status.phase]).toEqual(['Running', 'Pending']);
+});

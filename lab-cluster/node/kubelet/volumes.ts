@@ -4,6 +4,7 @@ import { type ServiceAccount, serviceAccounts } from '../../api/core/service-acc
 import { claimNameOf } from '../../api/core/pod/claim-name.ts';
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { usedVolumes } from '../../api/core/pod/used-volumes.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Volume, VolumeProjection } from '../../api/core/pod/spec/volume.ts';
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
@@ -18,6 +19,7 @@ import { findVolume, mountClaim } from './volume-claims.ts';
 import { growFileSystem } from './volume-growth.ts';
 import { volumePayload } from './volume-payload.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
+import { awaitedVolumes } from './volumes-in-use.ts';
 
 type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
 
@@ -27,7 +29,7 @@ type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
  */
 export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, maxAgeUs?: number): Task<readonly MountFailure[]> {
   const failures: MountFailure[] = [];
-  for (const volume of pod.spec.volumes ?? []) {
+  for (const volume of usedVolumes(pod)) {
     const claimName = claimNameOf(pod, volume);
     if (claimName !== undefined) {
       const failure = yield* claimVolume(ctx, readers, pod, volume, claimName);
@@ -51,8 +53,8 @@ function* claimVolume(ctx: Context, readers: VolumeReaders, pod: Pod, volume: Vo
 }
 
 export function removeVolumes(machine: Machine, podUid: string): void {
-  const volumes = podVolumes(machine);
-  for (const key of [...volumes.keys()]) if (key.startsWith(`${podUid}/`)) volumes.delete(key);
+  for (const volumes of [podVolumes(machine), awaitedVolumes(machine)])
+    for (const key of [...volumes.keys()]) if (key.startsWith(`${podUid}/`)) volumes.delete(key);
 }
 
 /** Returns the reason why the volume cannot be mounted, or undefined. */

@@ -4,6 +4,7 @@ import { claimNameOf } from '../../api/core/pod/claim-name.ts';
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { Volume } from '../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { usedVolumes } from '../../api/core/pod/used-volumes.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import type { WhySource } from './question.ts';
@@ -24,7 +25,7 @@ interface WithData extends KubeObject {
 /** For example `ConfigMap app-confg, which does not exist; app-config exists`. */
 export function missingReferences(pod: Pod, source: WhySource): readonly string[] {
   const all = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap(environmentReferences);
-  const found = [...all, ...(pod.spec.volumes ?? []).flatMap(volumeReferences)].flatMap((reference) => problemOf(reference, pod, source));
+  const found = [...all, ...usedVolumes(pod).flatMap(volumeReferences)].flatMap((reference) => problemOf(reference, pod, source));
   return [...new Set(found)];
 }
 
