@@ -1,9 +1,12 @@
-// Runs hundreds of random histories in which processes are killed, and checks all invariants.
+// Runs hundreds of random histories in which processes, machines and links fail, and checks all invariants.
 // `--slice` runs the part that `npm test` runs, `--from N --to M` any range of seeds. Prints `N passed, N failed` last.
+import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';
 
 const SLICE_SEEDS = 25;
-const ALL_SEEDS = 200;
+const ALL_SEEDS = 500;
+/** Every tenth history runs twice, and must give the same hash. */
+const REPEAT_EVERY = 10;
 
 const args = process.argv.slice(2);
 const valueOf = (flag: string, otherwise: number): number => (args.includes(flag) ? Number(args[args.indexOf(flag) + 1]) : otherwise);
@@ -13,12 +16,17 @@ const to = valueOf('--to', args.includes('--slice') ? SLICE_SEEDS : ALL_SEEDS);
 let passed = 0;
 let failed = 0;
 let writes = 0;
-let kills = 0;
+let repeated = 0;
+const faults: FaultKind[] = [];
 for (let seed = from; seed <= to; seed++) {
   try {
     const result = runChaos(seed);
+    if (seed % REPEAT_EVERY === 0) {
+      if (runChaos(seed).traceHash !== result.traceHash) throw new Error('a second run gave another hash');
+      repeated++;
+    }
     writes += result.checkedWrites;
-    kills += result.kills;
+    faults.push(...result.faults);
     passed++;
   } catch (error) {
     failed++;
@@ -27,8 +35,10 @@ for (let seed = from; seed <= to; seed++) {
     );
   }
 }
-console.log(`${to - from + 1} histories, ${kills} processes and machines failed, ${writes} writes checked against every invariant`);
-// A run without kills or checked writes tests nothing, so it fails.
-if (passed > 0 && (kills === 0 || writes === 0)) failed++;
+const counts = FAULT_KINDS.map((kind) => `${faults.filter((each) => each === kind).length} ${kind}`);
+console.log(`${to - from + 1} histories with ${counts.join(', ')}`);
+console.log(`${writes} writes checked against every invariant; ${repeated} histories ran twice, with the same hash`);
+// A run without faults or checked writes tests nothing, so it fails.
+if (passed > 0 && (faults.length === 0 || writes === 0)) failed++;
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

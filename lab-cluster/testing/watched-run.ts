@@ -3,6 +3,8 @@ import type { Cluster, KubeObject } from '../index.ts';
 import type { Change, Checker } from './checkers/checker.ts';
 import { checkers } from './checkers/registry.ts';
 
+const LOOK_EVERY_US = 30_000_000;
+
 export class WatchedRun {
   readonly cluster: Cluster;
   /** Number of checked writes. A run without any tests nothing. */
@@ -40,6 +42,18 @@ export class WatchedRun {
   settled(): void {
     const world = { cluster: this.cluster, objects: this.#objects };
     this.#report((checker) => checker.onSettled?.(world) ?? []);
+  }
+
+  /** Runs until the cluster is idle in its desired state. After `limitUs`, it throws an error that says what is missing. */
+  converge(limitUs: number): void {
+    const endUs = this.cluster.nowUs + limitUs;
+    const world = { cluster: this.cluster, objects: this.#objects };
+    const isSettled = (): boolean =>
+      this.cluster.idle && this.#checkers.every((checker) => (checker.onSettled?.(world) ?? []).length === 0);
+    do this.runUntil(this.cluster.nowUs + LOOK_EVERY_US);
+    while (!isSettled() && this.cluster.nowUs < endUs);
+    if (!this.runToIdle(LOOK_EVERY_US / 1000)) throw new Error('the cluster did not become idle');
+    this.settled();
   }
 
   #checkWrites(): void {

@@ -1,0 +1,59 @@
+// The faults of a random history, each with the input that ends it.
+import type { Cluster, Input } from '../index.ts';
+import type { Kernel } from '../sim/kernel.ts';
+import type { Rng } from '../sim/sim.ts';
+
+export const FAULT_KINDS = ['killed processes', 'machines switched off', 'machines unplugged', 'cut links', 'slow links'] as const;
+export type FaultKind = (typeof FAULT_KINDS)[number];
+
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly begin: Input;
+  readonly end: Input;
+}
+
+const WORKERS = ['node-1', 'node-2', 'node-3'];
+const CONTROL_PLANE = 'control-plane';
+const DELAYS_US = [50_000, 500_000, 3_000_000];
+
+export function randomFault(cluster: Cluster, rng: Rng): Fault {
+  const kind = pick(rng, ['killed processes', 'killed processes', ...FAULT_KINDS] as const);
+  const machine = pick(rng, [...WORKERS, CONTROL_PLANE]);
+  const other = pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud'] : [CONTROL_PLANE]);
+  const link = (verb: string, change: (kernel: Kernel) => void): Input => ({
+    type: 'action',
+    title: `${verb} a link`,
+    verb,
+    object: `${machine} – ${other}`,
+    run: ({ kernel }, _, answer) => answer(change(kernel)),
+  });
+  switch (kind) {
+    case 'killed processes': {
+      const running = cluster.picture().components.filter(({ up, name }) => up && name !== 'kubectl');
+      const { name } = pick(rng, running);
+      return { kind, begin: { type: 'kill', process: name }, end: { type: 'restart', process: name } };
+    }
+    case 'machines switched off':
+      return { kind, begin: { type: 'machine', machine, change: 'switchOff' }, end: { type: 'machine', machine, change: 'switchOn' } };
+    case 'machines unplugged':
+      return { kind, begin: { type: 'machine', machine, change: 'unplug' }, end: { type: 'machine', machine, change: 'plugIn' } };
+    case 'cut links':
+      return {
+        kind,
+        begin: link('cut', (kernel) => kernel.setLink(machine, other, false)),
+        end: link('restore', (kernel) => kernel.setLink(machine, other, true)),
+      };
+    case 'slow links': {
+      const delayUs = pick(rng, DELAYS_US);
+      return {
+        kind,
+        begin: link('slow down', (kernel) => kernel.setLinkDelay(machine, other, delayUs)),
+        end: link('restore', (kernel) => kernel.setLinkDelay(machine, other, 0)),
+      };
+    }
+  }
+}
+
+export function pick<T>(rng: Rng, from: readonly T[]): T {
+  return from[rng.below(from.length)] as T;
+}
