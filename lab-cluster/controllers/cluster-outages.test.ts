@@ -8,6 +8,7 @@ import type { ObjectList } from '../api/shared/requests/request.ts';
 import type { Cluster } from '../index.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { busyControllers } from '../testing/checkers/idle.ts';
+import { ClusterClient } from '../testing/cluster-client.ts';
 import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
 
 const second = 1_000_000;
@@ -42,6 +43,31 @@ describe('pods', () => {
     expect(list<Pod>(cluster, PODS)).toHaveLength(2);
     run(cluster, 22);
     expect(list<Pod>(cluster, PODS).map(({ metadata }) => metadata.name)).toEqual(['other']);
+  });
+
+  test('that terminate on a failed node are deleted once the node is out of service', () => {
+    const client = new ClusterClient(bootedCluster());
+    runPod(client.cluster, 'stuck', 'node-3');
+    client.run(10);
+    client.cluster.apply({ type: 'kill', process: 'kubelet/node-3' });
+    client.run(500);
+    const [stuck] = client.list<Pod>(PODS);
+    expect(stuck?.metadata.deletionTimestamp).toBeDefined();
+    const { taints = [] } = client.get<KubeNode>('/api/v1/nodes/node-3').spec;
+    const taint = { key: 'node.kubernetes.io/out-of-service', value: 'nodeshutdown', effect: 'NoExecute' };
+    client.patch('/api/v1/nodes/node-3', { spec: { taints: [...taints, taint] } });
+    client.run(21);
+    expect(client.list(PODS)).toEqual([]);
+  });
+
+  test('that terminate without a node fail within 20 s, so that their Job can go on', () => {
+    const client = new ClusterClient(bootedCluster());
+    const spec = { nodeSelector: { no: 'node' }, containers: [{ name: 'c', image: 'nginx:1.27' }] };
+    client.post(PODS, { metadata: { name: 'held', finalizers: ['example.com/hold'] }, spec });
+    client.delete(`${PODS}/held`);
+    client.run(21);
+    expect(client.get<Pod>(`${PODS}/held`).status.phase).toBe('Failed');
+    expect(busyControllers(client.cluster)).toEqual([]);
   });
 
   test('are evicted when one node fails, but not when all do', () => {
@@ -96,4 +122,15 @@ test('ten empty namespaces are gone seven seconds after their deletion', () => {
   for (const name of names) ask(cluster, 'DELETE', `/api/v1/namespaces/${name}`);
   run(cluster, 7);
   expect(list(cluster, '/api/v1/namespaces').filter(({ metadata }) => metadata.name.startsWith('empty'))).toEqual([]);
+});
+
+test('two failed nodes of one zone get their NoExecute taints 10 s apart', () => {
+  const client = new ClusterClient(bootedCluster({ workers: 6 }));
+  const failing = ['node-1', 'node-4'];
+  for (const node of failing) client.cluster.apply({ type: 'kill', process: `kubelet/${node}` });
+  client.run(80);
+  const [first = 0, last = 0] = failing
+    .map((node) => client.get<KubeNode>(`/api/v1/nodes/${node}`).spec.taints?.find(({ effect }) => effect === 'NoExecute'))
+    .map((taint) => Date.parse(taint?.timeAdded ?? ''));
+  expect(Math.abs(last - first)).toBe(10_000);
 });

@@ -233,6 +233,9 @@ function* setTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, markedPo
     memory.executeAtUs.set(name, atUs);
     return requeueAfter((atUs - sim.clock.nowUs) / 1000, { saw, decided: 'update the NoExecute taints at the next check' });
   }
+  // One taint replaces the other without a turn.
+  const waitUs = noExecute.length > present.length ? memory.zones.takeTurn(node, sim.clock.nowUs) : 0;
+  if (waitUs > 0) return requeueAfter(waitUs / 1000, { saw, decided: 'wait, because another node of its zone has just got the taint' });
   memory.executeAtUs.delete(name);
   return yield* patchTaints(tools, ctx, node, noExecute, saw);
 }

@@ -11,8 +11,13 @@ const ZONE = 'topology.kubernetes.io/zone';
 /** The default of --unhealthy-zone-threshold. */
 const UNHEALTHY_SHARE = 0.55;
 const TOLERATED_NODES = 2;
-/** --large-cluster-size-threshold. Simplified: in larger zones, upstream adds taints at a lower rate, and this lab at the usual one. */
+/** The default of --large-cluster-size-threshold. */
 const LARGE_ZONE = 50;
+/** Nodes with this label do not count for outages. */
+const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
+/** The time between two NoExecute taints in a zone: --node-eviction-rate, and --secondary-node-eviction-rate in an outage. */
+const TAINT_PERIOD_US = 10_000_000;
+const SLOW_TAINT_PERIOD_US = 100_000_000;
 
 export interface Outages {
   readonly isAll: boolean;
@@ -27,14 +32,22 @@ interface SeenNode {
   readonly isReady: boolean;
 }
 
+interface ZoneCount {
+  readonly size: number;
+  readonly notReady: number;
+}
+
 /** Counts the nodes in each zone that are not ready. It updates the counts for single nodes, because large clusters change often. */
 export class ZoneTally {
   readonly #nodes = new Map<string, SeenNode>();
-  readonly #zones = new Map<string, { size: number; notReady: number }>();
+  readonly #zones = new Map<string, ZoneCount>();
+  /** When the last node of each zone got a NoExecute taint. */
+  readonly #taintedUs = new Map<string, number>();
 
   /** Returns false if the node's zone and readiness did not change. */
   see(node: KubeNode): boolean {
-    const { name } = node.metadata;
+    const { name, labels } = node.metadata;
+    if (labels?.[EXCLUDED] !== undefined) return this.forget(name);
     const seen = { zone: zoneOf(node), isReady: conditionOf(node.status.conditions, 'Ready')?.status === 'True' };
     const known = this.#nodes.get(name);
     if (known?.zone === seen.zone && known.isReady === seen.isReady) return false;
@@ -44,20 +57,33 @@ export class ZoneTally {
     return true;
   }
 
-  forget(name: string): void {
+  /** Returns false if the node did not count. */
+  forget(name: string): boolean {
     const known = this.#nodes.get(name);
-    if (known === undefined) return;
+    if (known === undefined) return false;
     this.#nodes.delete(name);
     this.#count(known, -1);
+    return true;
+  }
+
+  /** Takes the zone's turn to taint a node and returns 0, or returns the time until the next turn. */
+  takeTurn(node: KubeNode, nowUs: number): number {
+    const zone = zoneOf(node);
+    const count = this.#zones.get(zone);
+    const periodUs = count !== undefined && isMostlyDown(count) ? SLOW_TAINT_PERIOD_US : TAINT_PERIOD_US;
+    const waitUs = (this.#taintedUs.get(zone) ?? Number.NEGATIVE_INFINITY) + periodUs - nowUs;
+    if (waitUs > 0) return Math.min(waitUs, TAINT_PERIOD_US);
+    this.#taintedUs.set(zone, nowUs);
+    return 0;
   }
 
   outages(): Outages {
     const zones = [...this.#zones];
-    const partial = zones.filter(([, { size, notReady }]) => {
-      const isMost = notReady > TOLERATED_NODES && notReady / size >= UNHEALTHY_SHARE;
-      return isMost && notReady < size && size <= LARGE_ZONE;
-    });
-    return { isAll: zones.every(([, { size, notReady }]) => notReady === size), zones: new Set(partial.map(([zone]) => zone)) };
+    const partial = zones.filter(([, count]) => isMostlyDown(count) && count.size <= LARGE_ZONE);
+    return {
+      isAll: zones.length > 0 && zones.every(([, { size, notReady }]) => notReady === size),
+      zones: new Set(partial.map(([zone]) => zone)),
+    };
   }
 
   #count({ zone, isReady }: SeenNode, by: 1 | -1): void {
@@ -65,6 +91,10 @@ export class ZoneTally {
     if (size + by === 0) this.#zones.delete(zone);
     else this.#zones.set(zone, { size: size + by, notReady: notReady + (isReady ? 0 : by) });
   }
+}
+
+function isMostlyDown({ size, notReady }: ZoneCount): boolean {
+  return notReady > TOLERATED_NODES && notReady / size >= UNHEALTHY_SHARE && notReady < size;
 }
 
 export function sameOutages(one: Outages, other: Outages): boolean {
