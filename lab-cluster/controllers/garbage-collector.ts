@@ -20,6 +20,7 @@ const conflictTries = 5;
 
 export const garbageCollector = defineController<OwnerGraph>({
   name: 'generic-garbage-collector',
+  eventSource: 'garbage-collector-controller',
   watches: watched.map(watchLinks),
   workers: 20,
   memory: () => new OwnerGraph(),
@@ -90,8 +91,10 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
     return patched.ok || patched.status.reason === 'NotFound' ? done({ ...report, wrote: label(node) }) : retry(patched.status, report);
   }
   if (waiting.length > 0 && node.dependents.size > 0) {
+    const unblocked = yield* breakCycle(tools, ctx, kind, node, live);
+    if (!unblocked.ok) return deletedOutcome(node, unblocked, { saw, decided: 'let its owners go first' });
     const deleted = yield* tools.client.delete(ctx, kind, node.namespace, node.name, {
-      preconditions: { uid: node.uid, resourceVersion: live.metadata.resourceVersion },
+      preconditions: { uid: node.uid, resourceVersion: unblocked.value.metadata.resourceVersion },
       propagationPolicy: 'Foreground',
     });
     return deletedOutcome(node, deleted, { saw, decided: 'delete it in the foreground, because it owns other objects' });
@@ -99,6 +102,13 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
   const propagationPolicy = policyOf(live);
   const deleted = yield* deleteAsSeen(tools, ctx, kind, node, live, propagationPolicy);
   return deletedOutcome(node, deleted, { saw, decided: 'delete it' });
+}
+
+/** Objects that own each other would wait for each other for ever, so this one stops blocking its owners. */
+function* breakCycle({ client }: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode, live: KubeObject): Task<Result<KubeObject>> {
+  if (![...node.dependents].some(({ deletingDependents }) => deletingDependents)) return { ok: true, value: live };
+  const ownerReferences = node.owners.map((owner) => (owner.blockOwnerDeletion === true ? { ...owner, blockOwnerDeletion: false } : owner));
+  return yield* client.patch(ctx, kind, node.namespace, node.name, { metadata: { uid: node.uid, ownerReferences } }, 'strategic');
 }
 
 function sawOwners(node: GraphNode, { solid, gone, waiting }: Owners): string {
@@ -151,14 +161,17 @@ function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, refe
       continue;
     }
     const kind = kindOf(reference.apiVersion, reference.kind);
-    if (kind === undefined) {
+    const isElsewhere = tools.memory.isElsewhere(reference, node);
+    if (isElsewhere) reportNamespace(tools, ctx, node, reference);
+    // An object without a namespace cannot name the namespace of its owner, so it is never collected.
+    if (kind === undefined || (kind.namespaced && node.namespace === undefined)) {
       solid.push(reference);
       continue;
     }
     const owner = yield* tools.client.get(ctx, kind, kind.namespaced ? node.namespace : undefined, reference.name);
     if (!owner.ok && owner.status.reason !== 'NotFound') return owner;
     if (!owner.ok || owner.value.metadata.uid !== reference.uid) {
-      tools.memory.markAbsent(reference.uid);
+      if (!isElsewhere) tools.memory.markAbsent(reference.uid);
       gone.push(reference);
     } else {
       const { deletionTimestamp, finalizers = [] } = owner.value.metadata;
@@ -167,6 +180,19 @@ function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, refe
     }
   }
   return { ok: true, value: { solid, gone, waiting } };
+}
+
+function reportNamespace({ recorder }: Tools<OwnerGraph>, ctx: Context, node: GraphNode, owner: OwnerReference): void {
+  const { apiVersion, kind, namespace, name, uid } = node;
+  const subject = { apiVersion, kind, metadata: { name, uid, ...(namespace !== undefined && { namespace }) } };
+  const reference = `[${owner.apiVersion}/${owner.kind}, namespace: ${namespace ?? ''}, name: ${owner.name}, uid: ${owner.uid}]`;
+  recorder.event(
+    ctx,
+    subject,
+    'Warning',
+    'OwnerRefInvalidNamespace',
+    `ownerRef ${reference} does not exist in namespace "${namespace ?? ''}"`,
+  );
 }
 
 /** Carries out a foreground delete: first the dependents are deleted, then the object loses its finalizer. */

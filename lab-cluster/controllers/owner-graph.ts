@@ -41,6 +41,12 @@ export class OwnerGraph {
     return this.#absent.has(uid);
   }
 
+  /** Whether the owner exists, but in a namespace that is not the dependent's. */
+  isElsewhere({ uid }: OwnerReference, dependent: GraphNode): boolean {
+    const owner = this.#nodes.get(uid);
+    return owner?.virtual === false && owner.namespace !== undefined && owner.namespace !== dependent.namespace;
+  }
+
   /** Records that no object with this uid exists. */
   markAbsent(uid: string): void {
     this.#absent.add(uid);
@@ -108,6 +114,7 @@ export class OwnerGraph {
         touched.push(owner);
       }
       owner.dependents.add(node);
+      if (this.isElsewhere(reference, node)) touched.push(node);
     }
   }
 
