@@ -13,9 +13,9 @@ export function setJobDefaults(job: WithoutDefaults<Job>): void {
   spec.parallelism ??= 1;
   spec.backoffLimit ??= spec.backoffLimitPerIndex === undefined ? BACKOFF_LIMIT : MAX_INT32;
   setJobTemplateDefaults(spec);
+  // Both share one object, by which generateJobSelector knows that the labels are the default.
   const labels = spec.template?.metadata?.labels;
-  if (labels !== undefined && Object.keys(job.metadata.labels ?? {}).length === 0)
-    job.metadata = { ...job.metadata, labels: { ...labels } };
+  if (labels !== undefined && Object.keys(job.metadata.labels ?? {}).length === 0) job.metadata = { ...job.metadata, labels };
   spec.completionMode ??= 'NonIndexed';
   spec.suspend ??= false;
   spec.manualSelector ??= false;

@@ -13,6 +13,7 @@ export const LEGACY_JOB_NAME = 'job-name';
 export function generateJobSelector(job: Editable<Job>): void {
   const { metadata } = job;
   const spec: Editable<JobSpec> = job.spec;
+  const hasNoOwnLabels = metadata.labels === undefined || metadata.labels === spec.template.metadata?.labels;
   if (spec.manualSelector !== true) {
     const uid = metadata.uid ?? '';
     const made = { [LEGACY_JOB_NAME]: metadata.name, [JOB_NAME]: metadata.name, [LEGACY_CONTROLLER_UID]: uid, [CONTROLLER_UID]: uid };
@@ -20,9 +21,9 @@ export function generateJobSelector(job: Editable<Job>): void {
     spec.template = { ...template, metadata: { ...template.metadata, labels: { ...made, ...template.metadata?.labels } } };
     spec.selector = { ...spec.selector, matchLabels: { [CONTROLLER_UID]: uid, ...spec.selector?.matchLabels } };
   }
-  // Upstream applies defaults again before it stores the Job. A Job without labels then gets those of its template.
+  // A Job without labels of its own gets all those of its template, also the generated ones.
   const labels = spec.template.metadata?.labels;
-  if (metadata.labels === undefined && labels !== undefined && areValid(labels)) job.metadata = { ...metadata, labels: { ...labels } };
+  if (hasNoOwnLabels && labels !== undefined && areValid(labels)) job.metadata = { ...metadata, labels: { ...labels } };
 }
 
 function areValid(labels: Readonly<Record<string, string>>): boolean {

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { container, refusalOf } from '../../../testing/admission-lab.ts';
 import { createApiLab } from '../../../testing/api-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
+import type { Job } from './types.ts';
 
 const BATCH = '/apis/batch/v1/namespaces/default';
 
@@ -10,6 +11,23 @@ const template = { spec: { ...container({ image: 'busybox' }), restartPolicy: 'N
 
 describe('a Job', () => {
   const job = (spec: object): object => ({ metadata: { name: 'j' }, spec: { template, ...spec } });
+
+  it('without labels of its own gets those of its template and the generated ones', () => {
+    const lab = createApiLab();
+    const labels = { app: 'x' };
+    const labelsOf = (metadata: object): readonly string[] => {
+      const body = { metadata, spec: { template: { ...template, metadata: { labels: { ...labels } } } } };
+      return Object.keys((lab.post(`${BATCH}/jobs`, body).body as Job).metadata.labels ?? {}).sort();
+    };
+    expect(labelsOf({ name: 'a' })).toEqual([
+      'app',
+      'batch.kubernetes.io/controller-uid',
+      'batch.kubernetes.io/job-name',
+      'controller-uid',
+      'job-name',
+    ]);
+    expect(labelsOf({ name: 'b', labels })).toEqual(['app']);
+  });
 
   it('can change where its pods run only while it is suspended and has never started', () => {
     const lab = createApiLab();
