@@ -17,7 +17,7 @@ import { createWorkQueue } from '../client/work-queue.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { cloudAddress, type LoadBalancer } from './cloud-api.ts';
 import { deleteLostNodes } from './node-lifecycle.ts';
-import { reconcileService, wantsLoadBalancer, type ServiceTools } from './service-controller.ts';
+import { isExcluded, reconcileService, reportChange, wantsLoadBalancer, type ServiceTools } from './service-controller.ts';
 
 export interface CloudControllerManagerOptions {
   /** Defaults to the API server's address on the simulated network. */
@@ -53,7 +53,14 @@ export function startCloudControllerManager(sim: Sim, options: CloudControllerMa
   };
   const enqueue = (service: { readonly metadata: { readonly name: string; readonly namespace?: string } }, ctx: Context): void =>
     queue.add(keyOf(service), ctx);
-  tools.services.handle({ add: enqueue, update: (service, _, ctx) => enqueue(service, ctx), delete: enqueue });
+  tools.services.handle({
+    add: enqueue,
+    update(service, previous, ctx) {
+      reportChange(tools, ctx, service, previous);
+      enqueue(service, ctx);
+    },
+    delete: enqueue,
+  });
   tools.nodes.handle({
     add: (_, ctx) => enqueueBalanced(tools, enqueue, ctx),
     update: (node, previous, ctx) => {
@@ -92,7 +99,7 @@ function enqueueBalanced({ services: known }: ServiceTools, enqueue: Enqueue, ct
 function isRelevantChange(node: KubeNode, previous: KubeNode): boolean {
   const facts = (one: KubeNode): string => {
     const address = one.status.addresses?.find((entry) => entry.type === 'InternalIP')?.address ?? '';
-    return `${address} ${one.metadata.deletionTimestamp ?? ''} ${Object.keys(one.metadata.labels ?? {}).join()}`;
+    return `${address} ${one.metadata.deletionTimestamp ?? ''} ${Object.keys(one.metadata.labels ?? {}).join()} ${isExcluded(one)}`;
   };
   return facts(node) !== facts(previous);
 }

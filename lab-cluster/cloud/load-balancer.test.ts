@@ -54,6 +54,7 @@ describe('a Service of type LoadBalancer', () => {
     run(cluster, 5);
     expect(addressOf(cluster)).toBeUndefined();
     expect(serviceOf(cluster)?.metadata.finalizers ?? []).toEqual([]);
+    expect(reasons(cluster)).toContain('Type');
   });
 
   test('keeps its address when cloud-controller-manager is killed and restarted', () => {

@@ -51,12 +51,31 @@ export function* reconcileService(tools: ServiceTools, ctx: Context, key: string
 function backendNodes(nodes: Informer<KubeNode>): readonly string[] {
   const addresses: string[] = [];
   for (const node of nodes.list()) {
-    const excluded =
-      node.metadata.labels?.[excludeLabel] !== undefined || (node.spec.taints ?? []).some((taint) => taint.key === toBeDeletedTaint);
     const address = node.status.addresses?.find((one) => one.type === 'InternalIP')?.address;
-    if (!excluded && address !== undefined && node.metadata.deletionTimestamp === undefined) addresses.push(address);
+    if (!isExcluded(node) && address !== undefined && node.metadata.deletionTimestamp === undefined) addresses.push(address);
   }
   return addresses.sort();
+}
+
+export function isExcluded({ metadata, spec }: KubeNode): boolean {
+  return metadata.labels?.[excludeLabel] !== undefined || (spec.taints ?? []).some((taint) => taint.key === toBeDeletedTaint);
+}
+
+/** The fields whose change has an event, by its reason. */
+const REPORTED: Readonly<Record<string, (service: Service) => string>> = {
+  Type: ({ spec }) => spec.type ?? '',
+  LoadBalancerSourceRanges: ({ spec }) => `[${(spec.loadBalancerSourceRanges ?? []).join(' ')}]`,
+  LoadbalancerIP: ({ spec }) => spec.loadBalancerIP ?? '',
+  ExternalTrafficPolicy: ({ spec }) => spec.externalTrafficPolicy ?? '',
+  HealthCheckNodePort: ({ spec }) => String(spec.healthCheckNodePort ?? 0),
+};
+
+/** Reports the first field that differs, if the Service has or had a load balancer. Models needsUpdate. */
+export function reportChange({ recorder }: ServiceTools, ctx: Context, service: Service, previous: Service): void {
+  if (!wantsLoadBalancer(service) && !wantsLoadBalancer(previous)) return;
+  const [reason, textOf] = Object.entries(REPORTED).find(([, of]) => of(service) !== of(previous)) ?? [];
+  if (reason !== undefined && textOf !== undefined)
+    recorder.event(ctx, service, 'Normal', reason, `${textOf(previous)} -> ${textOf(service)}`);
 }
 
 export function wantsLoadBalancer(service: Service): boolean {
