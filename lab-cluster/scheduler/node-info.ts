@@ -4,7 +4,8 @@ import type { KubeNode, Taint } from '../api/core/node/types.ts';
 import { milliValue } from '../api/shared/quantities/quantity.ts';
 import type { MilliResources } from '../api/core/pod/pod-resources.ts';
 import type { Labels } from '../api/shared/selectors/selector.ts';
-import type { HostPort, PodInfo, PodShape } from './pod-info.ts';
+import type { HostPort } from '../api/core/pod/host-ports.ts';
+import type { PodInfo, PodShape } from './pod-info.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

@@ -4,6 +4,7 @@ import type { Affinity, PodAffinityTerm } from '../api/core/pod/spec/affinity.ts
 import type { PodSpec } from '../api/core/pod/spec/pod-spec.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { Container } from '../api/core/pod/spec/container.ts';
+import { type HostPort, hostPortsOf } from '../api/core/pod/host-ports.ts';
 import { containerRequests, type MilliResources, podRequests } from '../api/core/pod/pod-resources.ts';
 import { milliValue } from '../api/shared/quantities/quantity.ts';
 import type { Labels } from '../api/shared/selectors/selector.ts';
@@ -11,12 +12,6 @@ import type { Labels } from '../api/shared/selectors/selector.ts';
 /** The requests that are assumed for containers without any when nodes are scored. */
 const DEFAULT_MILLI_CPU = 100;
 const DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024;
-
-export interface HostPort {
-  readonly ip: string;
-  readonly protocol: string;
-  readonly port: number;
-}
 
 /**
  * Pods with equal labels in one namespace share a shape. Selectors are matched against the few shapes and not against all pods.
@@ -47,7 +42,6 @@ export interface PodInfo {
   readonly hasPreferences: boolean;
 }
 
-const noPorts: readonly HostPort[] = [];
 const noAffinity: Affinity = {};
 const noTerms: readonly PodAffinityTerm[] = [];
 
@@ -121,22 +115,4 @@ function othersOf(requests: MilliResources): MilliResources | undefined {
     others[name] = requests[name] ?? 0;
   }
   return others;
-}
-
-export function hostPortsOf(pod: Pod): readonly HostPort[] {
-  let ports: HostPort[] | undefined;
-  const { containers, initContainers } = pod.spec;
-  const running = initContainers === undefined ? containers : [...containers, ...initContainers.filter(isSidecar)];
-  for (const container of running) {
-    for (const { hostPort, hostIP, protocol } of container.ports ?? []) {
-      if (hostPort === undefined || hostPort === 0) continue;
-      ports ??= [];
-      ports.push({ ip: hostIP ?? '0.0.0.0', protocol: protocol ?? 'TCP', port: hostPort });
-    }
-  }
-  return ports ?? noPorts;
-}
-
-function isSidecar({ restartPolicy }: Container): boolean {
-  return restartPolicy === 'Always';
 }

@@ -130,6 +130,7 @@ function retryPod(state: SchedulerState, queued: QueuedPod, note: string, ctx: C
   queue.change('pod-removed', ctx);
   if (present?.metadata.uid !== uid || present.metadata.deletionTimestamp !== undefined) return;
   state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note });
+  state.sim.spawn(reportUnscheduled(state, present, { reason: 'SchedulerError', message: note }, '', ctx));
   queued.pod = present;
   queued.ctx = ctx;
   queue.putFailed(queued);
@@ -151,29 +152,37 @@ function markUnschedulable(
     cache.nominate(pod, preemption.candidate.nodeName);
   } else if (preemption?.type === 'hopeless') cache.nominate(pod, '');
   state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message });
-  sim.spawn(reportUnschedulable(state, pod, message, cache.nominatedNodeOf(pod.metadata.uid), ctx));
+  sim.spawn(reportUnscheduled(state, pod, { reason: 'Unschedulable', message }, cache.nominatedNodeOf(pod.metadata.uid), ctx));
 }
 
 /** Sets the condition PodScheduled to False and the nominated node, unless the pod already has both. */
-function* reportUnschedulable({ sim, client }: SchedulerState, pod: Pod, message: string, nominated: string, ctx: Context): Task<void> {
+function* reportUnscheduled(
+  { sim, client }: SchedulerState,
+  pod: Pod,
+  { reason, message }: { readonly reason: string; readonly message: string },
+  nominated: string,
+  ctx: Context,
+): Task<void> {
   const { name, namespace, generation } = pod.metadata;
   const old = pod.status.conditions?.find((condition) => condition.type === 'PodScheduled');
-  const isKnown = old?.status === 'False' && old.reason === 'Unschedulable' && old.message === message;
+  const isKnown = old?.status === 'False' && old.reason === reason && old.message === message;
   const isNominated = (pod.status.nominatedNodeName ?? '') === nominated;
   if (isKnown && isNominated) return;
   const since = old?.status === 'False' ? old.lastTransitionTime : undefined;
   const condition = {
     type: 'PodScheduled',
     status: 'False',
-    reason: 'Unschedulable',
+    reason,
     message,
     lastProbeTime: null,
     lastTransitionTime: since ?? sim.clock.timestamp,
     ...(generation === undefined ? {} : { observedGeneration: generation }),
   };
+  // A binding whose answer got lost may have succeeded. The version keeps such a pod from getting this condition.
+  const guard = reason === 'SchedulerError' ? { metadata: { resourceVersion: pod.metadata.resourceVersion } } : {};
   const status = { conditions: [condition], ...(isNominated ? {} : { nominatedNodeName: nominated === '' ? null : nominated }) };
   // A failed request has no consequence, because the next attempt writes the condition again.
-  yield* client.patch(ctx, pods, namespace, name, { status }, 'strategic', 'status');
+  yield* client.patch(ctx, pods, namespace, name, { ...guard, status }, 'strategic', 'status');
 }
 
 function podKey(pod: Pod): string {

@@ -1,0 +1,34 @@
+// The ports that a pod takes on its node. The scheduler and the kubelet both check them.
+import type { Container } from './spec/container.ts';
+import type { Pod } from './types.ts';
+
+export interface HostPort {
+  readonly ip: string;
+  readonly protocol: string;
+  readonly port: number;
+}
+
+const noPorts: readonly HostPort[] = [];
+
+export function hostPortsOf(pod: Pod): readonly HostPort[] {
+  let ports: HostPort[] | undefined;
+  const { containers, initContainers } = pod.spec;
+  const running = initContainers === undefined ? containers : [...containers, ...initContainers.filter(isSidecar)];
+  for (const container of running) {
+    for (const { hostPort, hostIP, protocol } of container.ports ?? []) {
+      if (hostPort === undefined || hostPort === 0) continue;
+      ports ??= [];
+      ports.push({ ip: hostIP ?? '0.0.0.0', protocol: protocol ?? 'TCP', port: hostPort });
+    }
+  }
+  return ports ?? noPorts;
+}
+
+function isSidecar({ restartPolicy }: Container): boolean {
+  return restartPolicy === 'Always';
+}
+
+export function collide(one: HostPort, other: HostPort): boolean {
+  const sameAddress = one.ip === other.ip || one.ip === '0.0.0.0' || other.ip === '0.0.0.0';
+  return one.port === other.port && one.protocol === other.protocol && sameAddress;
+}
