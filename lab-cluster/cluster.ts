@@ -83,7 +83,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const catalogue = new ImageCatalogue(options.images);
   const packets: PacketLog = { listener: undefined };
   const sources: NetworkSources = { kernel, machines, packets };
-  const software: Software = { catalogue, addons, processes: options.processes, preset, programs };
+  const software: Software = { catalogue, addons, processes: options.processes, nodeCpus: options.nodeCpus, preset, programs };
   for (const machine of machines.nodes) installRuntime(machine, options.runtime ?? DEFAULT_RUNTIME);
   for (const machine of machines.nodes) startNode(sources, machine, software);
   if (machines.router !== undefined) kernel.start(machines.router, { name: 'router', run: startRouter });
@@ -189,6 +189,7 @@ interface Software {
   readonly catalogue: ImageCatalogue;
   readonly addons: readonly Addon[];
   readonly processes: ClusterOptions['processes'];
+  readonly nodeCpus: number | undefined;
   readonly preset: Preset;
   readonly programs: ControlPlanePrograms;
 }
@@ -220,7 +221,7 @@ function startProvider(sources: NetworkSources, software: Software, { workers, m
 function startNode(
   sources: NetworkSources,
   machine: Machine,
-  { catalogue, addons, processes, preset, programs }: Software,
+  { catalogue, addons, processes, nodeCpus, preset, programs }: Software,
   cause?: Context,
 ): void {
   const nodeName = machine.name;
@@ -243,7 +244,10 @@ function startNode(
     }),
   );
   const rented = preset.hasCloud ? { labels: placeLabels(machine), storageDrivers: [nodeDriver] } : {};
-  const own = controlPlane === undefined ? {} : { taints: controlPlane.taints };
+  const own = {
+    ...(controlPlane && { taints: controlPlane.taints }),
+    ...(nodeCpus !== undefined && { capacity: { cpu: String(nodeCpus) } }),
+  };
   start('kubelet', (sim) => {
     startKubelet(sim, { nodeName, transport: createNetTransport(sim), runtimeAddress: runtimeAddress(nodeName), ...rented, ...own });
     if (controlPlane !== undefined) sim.spawn(markNode(sim, controlPlane));

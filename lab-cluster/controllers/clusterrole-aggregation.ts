@@ -1,5 +1,5 @@
 // The aggregation controller: writes the rules of all roles that match a ClusterRole's aggregation rule into that ClusterRole.
-// Models pkg/controller/clusterroleaggregation. Simplified: sends a PUT where upstream uses server-side apply.
+// Models pkg/controller/clusterroleaggregation.
 import { type ClusterRole, clusterRoles } from '../api/rbac/cluster-role/kind.ts';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import type { PolicyRule } from '../api/rbac/rules-and-subjects.ts';
@@ -20,7 +20,8 @@ export const clusterRoleAggregationController = defineController({
     if (role?.aggregationRule === undefined) return done({ saw: `${name} has no aggregation rule`, decided: 'nothing to do' });
     const rules = combinedRules(tools, role);
     if (deepEqual(rules, role.rules ?? [])) return done({ saw: `${name} has the rules of all matching roles`, decided: 'nothing to do' });
-    const written = yield* tools.client.update(ctx, clusterRoles, { ...role, rules });
+    const body = { apiVersion: role.apiVersion, kind: role.kind, metadata: { name }, rules };
+    const written = yield* tools.client.apply(ctx, clusterRoles, body, { fieldManager: 'clusterrole-aggregation-controller' });
     const report = {
       saw: `the roles for ${name} have ${rules.length} rules, it has ${(role.rules ?? []).length}`,
       decided: 'update its rules',

@@ -15,16 +15,18 @@ import { pods } from '../api/core/pod/kind.ts';
 import { replicaSets } from '../api/apps/replica-set/kind.ts';
 import { replicationControllers } from '../api/core/replication-controller/kind.ts';
 import { statefulSets } from '../api/apps/stateful-set/kind.ts';
-import { controllerIn, controllerOf, keyOf, type KubeObject } from '../api/shared/object/object.ts';
+import { controllerIn, controllerOf, keyOf, type KubeObject, type OwnerReference } from '../api/shared/object/object.ts';
 import { isPodReady } from '../api/core/pod/readiness.ts';
-import { matchesSelector, selectorText } from '../api/shared/selectors/selector.ts';
+import { kindOf } from '../api/registry.ts';
+import { goSelector } from '../api/shared/go/printed-selector.ts';
+import { matchesSelector } from '../api/shared/selectors/selector.ts';
 import { done, requeueAfter, retry, type Outcome, type PassReport } from '../client/reconcile-loop.ts';
 import type { Context, Now, Task } from '../sim/sim.ts';
 import { defineController, watch, watchFor, type Tools } from './define-controller.ts';
 import { counted } from './trace-texts.ts';
 
-/** After this time, an accepted eviction that has not deleted its pod no longer counts. */
 const byNamespace = 'namespace';
+/** After this time, an accepted eviction that has not deleted its pod no longer counts. */
 const deletionTimeoutUs = 120_000_000;
 
 /** The kinds that can control pods and have a number of replicas. */
@@ -126,7 +128,7 @@ function* fail(tools: Tools, ctx: Context, budget: PodDisruptionBudget, problem:
 }
 
 function warnOfUnmanaged(tools: Tools, ctx: Context, budget: PodDisruptionBudget): void {
-  const selector = selectorText(budget.spec.selector);
+  const selector = goSelector(budget.spec.selector ?? {});
   const text = `Pods selected by this PodDisruptionBudget (selector: ${selector}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`;
   tools.recorder.event(ctx, budget, 'Warning', 'UnmanagedPods', text);
 }
@@ -171,13 +173,20 @@ function expectedScale(tools: Tools, members: readonly Pod[]): Scale {
     }
     if (seen.has(owner.uid)) continue;
     const found = scaleOf(tools, pod);
-    if (found === undefined) return { problem: `found no controllers for pod ${JSON.stringify(pod.metadata.name)}` };
+    if (found === undefined) return { problem: missingScale(pod, owner) };
     seen.add(owner.uid);
     if (seen.has(found.uid) && found.uid !== owner.uid) continue;
     seen.add(found.uid);
     count += found.replicas;
   }
   return { count, unmanaged };
+}
+
+function missingScale(pod: Pod, owner: OwnerReference): string {
+  const kind = kindOf(owner.apiVersion, owner.kind);
+  if (kind === undefined || scalable.some((one) => one.kind === kind.kind))
+    return `found no controllers for pod ${JSON.stringify(pod.metadata.name)}`;
+  return `${kind.plural}${kind.group === '' ? '' : `.${kind.group}`} does not implement the scale subresource`;
 }
 
 /** The replicas of a pod's controller. For a ReplicaSet of a Deployment, they are the Deployment's replicas. */

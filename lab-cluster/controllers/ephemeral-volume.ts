@@ -6,8 +6,12 @@ import { claimNameOf } from '../api/core/pod/claim-name.ts';
 import { pods } from '../api/core/pod/kind.ts';
 import { controllerOf, type ObjectMeta } from '../api/shared/object/object.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
+import { sleep } from '../sim/task.ts';
 import { controllerReference } from './adoption.ts';
 import { defineController, watchFor } from './define-controller.ts';
+
+/** In a real cluster, the scheduler has looked at the pod before its claim exists, and reports that. */
+const REACTION_MS = 10;
 
 interface Template {
   readonly metadata?: Partial<ObjectMeta>;
@@ -51,6 +55,7 @@ export const ephemeralVolumeController = defineController({
         tools.recorder.event(ctx, pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${why}`);
         return retry(why);
       }
+      yield* sleep(tools.sim, REACTION_MS, ctx.background);
       const { annotations = {}, labels = {} } = template.metadata ?? {};
       const created = yield* tools.client.create(ctx, persistentVolumeClaims, {
         apiVersion: 'v1',

@@ -5,10 +5,10 @@ import { type ServiceCIDR, serviceCidrs } from '../api/networking/service-cidr/k
 import { cidrContains, parseCidr, parseIp } from '../api/shared/addresses/ip.ts';
 import { done, type Outcome, requeueAfter, retry } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../sim/sim.ts';
+import { finalizerRemoval } from './adoption.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
-import { lacksFinalizer, waitsForFinalizer, withFinalizer, withoutFinalizer } from './finalizer.ts';
+import { lacksFinalizer, waitsForFinalizer } from './finalizer.ts';
 
-const NAME = 'service-cidrs-controller';
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by';
 const ALLOCATOR = 'ipallocator.k8s.io';
@@ -23,7 +23,7 @@ const inUse = {
 };
 
 export const serviceCidrsController = defineController({
-  name: NAME,
+  name: 'service-cidrs-controller',
   role: {
     plain: 'It marks address ranges of Services as ready, and keeps a deleted range while Services have addresses of it.',
     port: 'Keeps a list of berth numbers as long as ships lie at them.',
@@ -39,7 +39,7 @@ export const serviceCidrsController = defineController({
     if (range === undefined) return done({ saw: `range ${name} is gone`, decided: 'nothing to do' });
     if (range.metadata.deletionTimestamp !== undefined) return yield* release(tools, ctx, range);
     if (lacksFinalizer(range, FINALIZER)) {
-      const written = yield* tools.client.update(ctx, serviceCidrs, withFinalizer(range, FINALIZER));
+      const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: { finalizers: [FINALIZER] } }, 'strategic');
       if (!written.ok) return retry(written.status, { saw: `range ${name} is not protected` });
     }
     return yield* setReady(tools, ctx, range, ready);
@@ -60,7 +60,7 @@ function* release(tools: Tools, ctx: Context, range: ServiceCIDR): Task<Outcome>
   const { clock } = tools.sim;
   const leftUs = clock.calendar.instantOf(deletionTimestamp) + GRACE_US - clock.nowUs;
   if (leftUs > 0) return requeueAfter(leftUs / 1000, { saw: `no Service needs range ${name}`, decided: 'wait until all API servers know' });
-  const written = yield* tools.client.update(ctx, serviceCidrs, withoutFinalizer(range, FINALIZER));
+  const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: finalizerRemoval(FINALIZER) }, 'strategic');
   const report = { saw: `no Service needs range ${name}`, decided: 'remove its finalizer' };
   return written.ok ? done({ ...report, wrote: `servicecidrs/${name}` }) : retry(written.status, report);
 }
@@ -73,7 +73,7 @@ function* setReady(tools: Tools, ctx: Context, range: ServiceCIDR, next: typeof 
   const { apiVersion, kind } = range;
   const condition = { type: 'Ready', ...next, lastTransitionTime: tools.sim.clock.timestamp };
   const body = { apiVersion, kind, metadata: { name }, status: { conditions: [condition] } };
-  const written = yield* tools.client.apply(ctx, serviceCidrs, body, { fieldManager: NAME, subresource: 'status' });
+  const written = yield* tools.client.apply(ctx, serviceCidrs, body, { fieldManager: 'service-cidr-controller', subresource: 'status' });
   const report = { saw, decided: `set its condition Ready to ${next.status}` };
   return written.ok ? done({ ...report, wrote: `servicecidrs/${name}` }) : retry(written.status, report);
 }

@@ -23,6 +23,8 @@ export interface ClusterOptions {
   readonly calendarMs?: number;
   /** Number of worker nodes. Default 3. */
   readonly workers?: number;
+  /** The CPUs that each kubelet reports. Default 4. For recordings of clusters with other nodes. */
+  readonly nodeCpus?: number;
   /** The name of a preset in `lab/presets/`. Default: `managed`. */
   readonly preset?: string;
   /** The container runtime of the workers. Default: containerd. */

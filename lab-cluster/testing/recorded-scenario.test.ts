@@ -20,14 +20,9 @@ const USUAL = 0.97;
 const LEAST: Readonly<Record<string, number>> = {
   // A rollout ends between two commands here, because pods start sooner.
   'apply-flow': 0.94,
-  // The recorded cluster had no metrics server.
-  'hpa-no-metrics': 0.85,
   // There are no ResourceClaims, which a namespace controller also deletes.
   'namespace-delete': 0.95,
   'namespace-stuck': 0.95,
-  // The scheduler does not preempt pods yet.
-  'preemption-two-victims': 0.85,
-  priority: 0.85,
 };
 
 test.each([...sessions])('the recorded session %s makes the writes of the real cluster', async (name, file) => {

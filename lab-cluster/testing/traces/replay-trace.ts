@@ -25,6 +25,8 @@ export interface ReplayedTrace {
 
 /** A cluster starts and pulls its images in less time. */
 const PREPARATION_MS = 300_000;
+/** The size of the nodes in recordings that describe their nodes. */
+const RECORDED_CPUS = 2;
 
 export async function replayTrace(recording: Recording): Promise<ReplayedTrace> {
   const images = pulledImages(recording);
@@ -32,7 +34,8 @@ export async function replayTrace(recording: Recording): Promise<ReplayedTrace> 
   // Schedules and time stamps depend on the date, so the session begins at the recorded one.
   // The recording starts the second instances later, but until the first ones end, they only wait.
   const standby = recording.steps.some(({ note }) => isStandbyNote(note ?? ''));
-  const cluster = bootedCluster({ seed: 1, calendarMs: startMs - PREPARATION_MS, images: images.flatMap(unlisted), standby });
+  const size = recording.nodes === undefined ? {} : { nodeCpus: RECORDED_CPUS };
+  const cluster = bootedCluster({ seed: 1, calendarMs: startMs - PREPARATION_MS, images: images.flatMap(unlisted), standby, ...size });
   const terminal = new Terminal(cluster, recording.namespace);
   // The recorded clusters had no provider, so claims without a class found none.
   cluster.apply({ type: 'api', request: { method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses/standard' } });

@@ -7,7 +7,7 @@ import type { SpanRow } from '../../view/picture-types.ts';
 import { type Write, withoutRandomParts } from '../compare-writes.ts';
 import type { RecordedWrite, Recording } from './recording.ts';
 
-const VERBS = new Set(['create', 'update', 'patch', 'delete', 'deletecollection']);
+const VERBS = new Set(['create', 'update', 'patch', 'apply', 'delete', 'deletecollection']);
 
 /** What is not compared, and why. */
 const LEFT_OUT: readonly (readonly [isLeftOut: (write: Write, recording: Recording) => boolean, why: string])[] = [
@@ -135,7 +135,7 @@ export function simulatedWrites(cluster: Cluster, recording: Recording, fromUs: 
     const write = {
       atMs: (span.startUs - fromUs) / 1000,
       actor: actorOf(span.component),
-      verb: span.verb,
+      verb: span.verb === 'apply' ? 'patch' : span.verb,
       resource: subresource === undefined ? plural : `${plural}/${subresource}`,
       name: span.verb === 'deletecollection' ? '' : name,
       code: span.code,
