@@ -5,17 +5,16 @@ import { isPodReady } from '../api/core/pod/readiness.ts';
 import type { Service } from '../api/core/service/types.ts';
 import type { Endpoint } from '../api/discovery/endpoint-slice/types.ts';
 import type { PortGroup } from './endpointslice-plan.ts';
-import { hasEndpoint, hostnameOf, isHeadless, PortGroups, resolvePorts } from './service-members.ts';
+import { hasEndpoint, hostnameOf, PortGroups, resolvePorts } from './service-members.ts';
 
 /** The endpoints of a Service's pods, by their ports. */
 export function groupsOf(service: Service, members: Iterable<Pod>, zoneOf: (node: string) => string | undefined): readonly PortGroup[] {
   const groups = new PortGroups<{ readonly ports: PortGroup['ports']; readonly endpoints: Endpoint[] }>();
-  const portless = isHeadless(service) && (service.spec.ports ?? []).length === 0;
   for (const pod of members) {
     if (!hasEndpoint(pod, 'with-terminating')) continue;
     const ports = resolvePorts(service, pod);
-    if (ports.length > 0 || portless)
-      groups.of(ports, () => ({ ports, endpoints: [] })).endpoints.push(endpointOf(service, pod, zoneOf(pod.spec.nodeName ?? '')));
+    // A pod that lacks the named ports is listed too, in a slice without ports.
+    groups.of(ports, () => ({ ports, endpoints: [] })).endpoints.push(endpointOf(service, pod, zoneOf(pod.spec.nodeName ?? '')));
   }
   return groups.all();
 }

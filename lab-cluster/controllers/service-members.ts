@@ -127,7 +127,8 @@ export function resolvePorts(service: Service, pod: Pod): readonly ResolvedPort[
 function targetOf({ targetPort, port, protocol = 'TCP' }: ServicePort, pod: Pod): number | undefined {
   if (targetPort === undefined || targetPort === '' || targetPort === 0) return port;
   if (typeof targetPort === 'number') return targetPort;
-  for (const container of pod.spec.containers) {
+  const sidecars = pod.spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
+  for (const container of [...pod.spec.containers, ...sidecars]) {
     const named = container.ports?.find((one) => one.name === targetPort && (one.protocol ?? 'TCP') === protocol);
     if (named !== undefined) return named.containerPort;
   }

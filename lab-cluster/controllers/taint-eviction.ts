@@ -3,7 +3,6 @@
 import { nodes } from '../api/core/node/kind.ts';
 import type { KubeNode, Taint } from '../api/core/node/types.ts';
 import { pods } from '../api/core/pod/kind.ts';
-import { isPodTerminal } from '../api/core/pod/readiness.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import { tolerates } from '../api/core/pod/placement.ts';
 import { keyOf } from '../api/shared/object/object.ts';
@@ -70,16 +69,17 @@ function text(taints: readonly Taint[]): string {
 function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
   const { memory, sim } = tools;
   const pod = tools.informer(pods).get(key);
-  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)) {
+  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) {
     memory.since.delete(key);
-    return done({ saw: `pod ${key} is deleted, being deleted or finished`, decided: 'nothing to do' });
+    return done({ saw: `pod ${key} is deleted or being deleted`, decided: 'nothing to do' });
   }
   const node = tools.informer(nodes).get(pod.spec.nodeName ?? '');
   const taints = node === undefined ? [] : noExecuteTaints(node);
   const seconds = toleratedSeconds(pod, taints);
   if (seconds === 'forever') return stay(tools, ctx, pod, taints);
+  if (seconds === 0) cancel(tools, ctx, pod);
   const since = memory.since.get(key) ?? sim.clock.nowUs;
-  memory.since.set(key, since);
+  if (seconds > 0) memory.since.set(key, since);
   const leftUs = since + seconds * 1_000_000 - sim.clock.nowUs;
   const saw = `pod ${key} on ${pod.spec.nodeName}, tainted ${taints.map((taint) => taint.key).join(' and ')}`;
   if (leftUs > 0)
@@ -90,10 +90,16 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   return yield* evict(tools, ctx, pod, saw);
 }
 
-function stay({ memory, recorder }: Tools<Memory>, ctx: Context, pod: Pod, taints: readonly Taint[]): Outcome {
+/** Ends the countdown of a pod, if it has one. */
+function cancel({ memory, recorder }: Tools<Memory>, ctx: Context, pod: Pod): void {
   const key = keyOf(pod);
   if (memory.since.delete(key))
     recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
+}
+
+function stay(tools: Tools<Memory>, ctx: Context, pod: Pod, taints: readonly Taint[]): Outcome {
+  const key = keyOf(pod);
+  cancel(tools, ctx, pod);
   const saw = taints.length === 0 ? `pod ${key} on a node without NoExecute taints` : `pod ${key} tolerates all taints of its node`;
   return done({ saw, decided: 'keep it' });
 }
@@ -137,17 +143,15 @@ function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task
   });
 }
 
-/** How long the pod tolerates all these taints: the shortest of the matching tolerations. */
+/** How long the pod tolerates all these taints: the shortest time of the first toleration of each. */
 function toleratedSeconds(pod: Pod, taints: readonly Taint[]): number | 'forever' {
   let shortest: number | 'forever' = 'forever';
   for (const taint of taints) {
-    const tolerating = (pod.spec.tolerations ?? []).filter((toleration) => tolerates(toleration, taint));
-    if (tolerating.length === 0) return 0;
-    for (const { tolerationSeconds } of tolerating) {
-      if (tolerationSeconds === undefined) continue;
-      const seconds = Math.max(0, tolerationSeconds);
-      if (shortest === 'forever' || seconds < shortest) shortest = seconds;
-    }
+    const first = pod.spec.tolerations?.find((toleration) => tolerates(toleration, taint));
+    if (first === undefined) return 0;
+    if (first.tolerationSeconds === undefined) continue;
+    const seconds = Math.max(0, first.tolerationSeconds);
+    if (shortest === 'forever' || seconds < shortest) shortest = seconds;
   }
   return shortest;
 }

@@ -4,11 +4,12 @@ import { persistentVolumeClaims } from '../api/core/persistent-volume-claim/kind
 import type { PersistentVolumeClaim } from '../api/core/persistent-volume-claim/types.ts';
 import { boundToClaim, SELECTED_NODE, withAnnotations } from '../api/core/persistent-volume/binding.ts';
 import { persistentVolumes } from '../api/core/persistent-volume/kind.ts';
+import type { Pod } from '../api/core/pod/types.ts';
 import { keyOf } from '../api/shared/object/object.ts';
-import type { Client } from '../client/client.ts';
-import type { Context, Sim, Task } from '../sim/sim.ts';
+import type { Context, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 import { type Claims, isBound } from './claims.ts';
+import type { SchedulerState } from './scheduler-state.ts';
 import type { VolumePlan } from './volume-plan.ts';
 
 const LOOK_MS = 1_000;
@@ -32,10 +33,9 @@ export function releaseVolumes({ assumedVolumes, assumedNodes }: Claims, { bindi
 
 /** Returns why the volumes could not be bound. */
 export function* bindVolumes(
-  sim: Sim,
-  client: Client,
-  claims: Claims,
+  { sim, client, claims, known }: SchedulerState,
   ctx: Context,
+  pod: Pod,
   { bindings, provisions }: VolumePlan,
   nodeName: string,
 ): Task<string | undefined> {
@@ -51,6 +51,7 @@ export function* bindVolumes(
   const waiting = [...bindings.map((binding) => binding.claim), ...provisions];
   for (let second = 0; second < LIMIT_SECONDS; second++) {
     yield* sleep(sim, LOOK_MS, ctx.background || second >= SECONDS_IN_FOREGROUND);
+    if (known(keyOf(pod))?.metadata.uid !== pod.metadata.uid) return `pod does not exist any more: pod "${pod.metadata.name}" not found`;
     const problem = waiting.map((claim) => problemOf(claims, claim, provisions.includes(claim))).find((text) => text !== undefined);
     if (problem !== undefined) return problem;
     if (waiting.every((claim) => isBoundNow(claims, claim))) return undefined;

@@ -95,7 +95,7 @@ function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, volum
   const { pod } = queued;
   const { name, namespace = '', uid } = pod.metadata;
   if (volumes !== undefined) {
-    const problem = yield* bindVolumes(state.sim, client, state.claims, ctx, volumes, nodeName);
+    const problem = yield* bindVolumes(state, ctx, pod, volumes, nodeName);
     releaseVolumes(state.claims, volumes);
     if (problem !== undefined) return retryPod(state, queued, `running PreBind plugin "VolumeBinding": binding volumes: ${problem}`, ctx);
   }
@@ -128,8 +128,8 @@ function retryPod(state: SchedulerState, queued: QueuedPod, note: string, ctx: C
   const present = state.known(podKey(pod));
   cache.removePod(uid);
   queue.change('pod-removed', ctx);
-  if (present?.metadata.uid !== uid || present.metadata.deletionTimestamp !== undefined) return;
   state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note });
+  if (present?.metadata.uid !== uid || present.metadata.deletionTimestamp !== undefined) return;
   state.sim.spawn(reportUnscheduled(state, present, { reason: 'SchedulerError', message: note }, '', ctx));
   queued.pod = present;
   queued.ctx = ctx;
