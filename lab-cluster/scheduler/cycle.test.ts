@@ -155,7 +155,7 @@ describe('the message for a pod without a node', () => {
     );
     expect(reasonsFor({ bound: [volume('z', {}, { 'topology.kubernetes.io/zone': 'a' })] })).toBe('1 node(s) had no available volume zone');
     expect(reasonsFor({ rivals: 1 })).toBe(
-      '3 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
+      '3 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
     );
     const onNodes = new Map([['node-2', new Set(['default/x', 'default/y'])]]);
     const limits = new Map([

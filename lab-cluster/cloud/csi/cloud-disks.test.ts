@@ -214,7 +214,7 @@ describe('a disk in use', () => {
     lab.pod('second', ['solo'], 'sleep 100000');
     lab.run(3);
     expect(lab.events('second')[0]).toContain(
-      '3 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
+      '3 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
     );
     lab.delete('pods', 'first');
     lab.run(15);

@@ -3,7 +3,7 @@
 import { definePlugin, type Refusal, SKIP } from '../framework.ts';
 
 const refusal: Refusal = {
-  reasons: ['node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode'],
+  reasons: ['node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'],
   resolvable: true,
 };
 
