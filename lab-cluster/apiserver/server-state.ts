@@ -2,6 +2,7 @@
 import type { Sim } from '../sim/sim.ts';
 import type { Authorizers } from './authz/authorize.ts';
 import type { Loopback } from './admission/plugin.ts';
+import type { PodSecuritySettings } from './admission/pod-security/configuration.ts';
 import type { Auditor } from './audit/audit.ts';
 import type { Metrics } from './monitoring/metrics.ts';
 import type { ServiceAllocator } from './services/allocator.ts';
@@ -18,6 +19,7 @@ export interface Server {
   readonly authorizers: Authorizers;
   readonly tokens: TokenAuthority;
   readonly services: ServiceAllocator;
+  readonly podSecurity: PodSecuritySettings;
   readonly metrics: Metrics;
   readonly auditor: Auditor;
   /** Logs reads outside simulated time. It has its own random numbers, so that such reads do not change the simulation. */

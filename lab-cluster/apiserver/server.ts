@@ -8,6 +8,7 @@ import { services } from '../api/core/service/kind.ts';
 import { serviceCidrs } from '../api/networking/service-cidr/kind.ts';
 import { isStored } from '../api/stored-version.ts';
 import type { Context, Exchange, Micros, Sim, Task } from '../sim/sim.ts';
+import { NO_SETTINGS, type PodSecuritySettings } from './admission/pod-security/configuration.ts';
 import { Auditor } from './audit/audit.ts';
 import type { AuditLog } from './audit/audit-record.ts';
 import { Authorizers } from './authz/authorize.ts';
@@ -39,6 +40,8 @@ export interface ApiServerOptions {
   readonly outbound?: Outbound;
   /** Objects that a new cluster has from its provider. */
   readonly providerObjects?: readonly InitialObject[];
+  /** Without it, namespaces without labels allow every pod. */
+  readonly podSecurity?: PodSecuritySettings;
   /** What runs in kube-system. */
   readonly addons?: readonly InstalledAddon[];
   /** Without it, or with 0, old revisions are never compacted. */
@@ -64,6 +67,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),
     services: new ServiceAllocator(sim.rng),
+    podSecurity: options.podSecurity ?? NO_SETTINGS,
     metrics,
     auditor: new Auditor(audit, sim.clock, sim.child('audit').rng),
     frozenAuditor: new Auditor(audit, sim.clock, sim.child('frozen audit').rng),

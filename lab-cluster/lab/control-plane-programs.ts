@@ -1,5 +1,6 @@
 // The programs of the control plane. A provider runs them as services of its machine, kubeadm in static pods.
 import type { Addon } from '../addons/addon.ts';
+import { NO_SETTINGS, type PodSecuritySettings, readPodSecuritySettings } from '../apiserver/admission/pod-security/configuration.ts';
 import type { AuditLog } from '../apiserver/audit/audit-record.ts';
 import { startApiServer } from '../apiserver/server.ts';
 import type { Server } from '../apiserver/server-state.ts';
@@ -9,6 +10,7 @@ import { storageObjects } from '../cloud/csi/disk-driver.ts';
 import { startControllerManager } from '../controllers/manager.ts';
 import { startEtcdMember } from '../etcd/member.ts';
 import { serveApiPort } from '../network/api-port.ts';
+import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Sim } from '../sim/sim.ts';
@@ -43,12 +45,22 @@ export interface ControlPlaneProgram {
   readonly process: string;
   /** Called when the process begins. It needs some time before it runs the program. */
   readonly begin?: () => void;
-  readonly run: (sim: Sim) => void;
+  /** `container`: only in a static pod. */
+  readonly run: (sim: Sim, container?: ComponentContainer) => void;
 }
 
 export type ControlPlanePrograms = Readonly<
   Record<'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler', ControlPlaneProgram>
 >;
+
+/** Simplified: with a mistake in its file, a real API server does not start. This one goes on, so that kubectl can still mend the file. */
+function podSecurityOf(container: ComponentContainer): PodSecuritySettings {
+  const path = /--admission-control-config-file[= ](\S+)/.exec(container.argv.join(' '))?.[1];
+  const settings = path === undefined ? NO_SETTINGS : readPodSecuritySettings(path, (file) => container.readFile(file));
+  if (typeof settings !== 'string') return settings;
+  container.print(`Error: the admission configuration is ignored: ${settings}`);
+  return NO_SETTINGS;
+}
 
 export function controlPlanePrograms(kernel: Kernel, options: ControlPlaneOptions): ControlPlanePrograms {
   const { addons, api, audit, signing, compactionIntervalUs, hasRivals, hasCloud } = options;
@@ -60,7 +72,7 @@ export function controlPlanePrograms(kernel: Kernel, options: ControlPlaneOption
     'kube-apiserver': {
       process: API_SERVER,
       begin: () => void (api.latest = undefined),
-      run: (sim) => {
+      run: (sim, container) => {
         api.latest = startApiServer(sim, {
           etcdAddress: ETCD_ADDRESS,
           audit,
@@ -68,6 +80,7 @@ export function controlPlanePrograms(kernel: Kernel, options: ControlPlaneOption
           outbound: outboundOf(kernel, sim),
           providerObjects: hasCloud ? storageObjects : [],
           addons,
+          podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),
         });
         serveApiPort(sim, createNetTransport(sim));
       },

@@ -58,8 +58,8 @@ export function writeOptions(operation: AdmissionRequest['operation'], query: Ap
 }
 
 export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
-  const { cache, authorizers, sim, ask } = server;
-  return { cache, authorizers, rng: sim.rng, nowUs: sim.clock.nowUs, calendar: sim.clock.calendar, ctx, ask };
+  const { cache, authorizers, sim, ask, podSecurity } = server;
+  return { cache, authorizers, rng: sim.rng, nowUs: sim.clock.nowUs, calendar: sim.clock.calendar, ctx, ask, podSecurity };
 }
 
 /** Waits a limited time for objects that plugins need and controllers create. Returns undefined if none is missing, which is usual. */

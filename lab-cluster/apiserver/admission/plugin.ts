@@ -6,6 +6,7 @@ import type { ApiRequest, ApiResponse, UserInfo } from '../../api/shared/request
 import type { Context, Now, Rng, Task } from '../../sim/sim.ts';
 import type { Authorizers } from '../authz/authorize.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
+import type { PodSecuritySettings } from './pod-security/configuration.ts';
 
 /** `T` is the type of the objects, for plugins that handle only one kind. */
 export interface AdmissionRequest<T extends KubeObject = KubeObject> {
@@ -38,6 +39,7 @@ export interface AdmissionEnv extends Now {
   /** For plugins that check whether the user has further permissions. */
   readonly authorizers: Authorizers;
   readonly rng: Rng;
+  readonly podSecurity: PodSecuritySettings;
   /** The cause of requests that the server sends to itself. */
   readonly ctx: Context;
   /** Sends a request to this server itself, like upstream's loopback client. */

@@ -11,6 +11,7 @@ import type { PodSpec, PodTemplateSpec } from '../../api/core/pod/spec/pod-spec.
 import type { Status } from '../../api/shared/errors/status.ts';
 import { everything } from '../storage/matcher.ts';
 import { registryKey } from '../storage/registry-key.ts';
+import type { PodSecuritySettings } from './pod-security/configuration.ts';
 import { evaluatePod, printFindings, printReasons } from './pod-security/evaluate.ts';
 import { annotationKey, isSame, isStricter, type LevelVersion, policyOf, printLevel } from './pod-security/policy.ts';
 import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, isAbout } from './plugin.ts';
@@ -38,9 +39,14 @@ export const podSecurity: AdmissionPlugin = {
   },
   validate: (request, env) => {
     if (request.kind.resource === 'namespaces') return validateNamespace(request, env);
-    const { cache } = env;
+    const { cache, podSecurity: settings } = env;
     const labels = cache.get(namespaces, registryKey(namespaces, undefined, request.namespace ?? ''))?.metadata.labels;
-    const { policy, errors } = policyOf(labels);
+    const { policy, errors } = policyOf(labels, settings.defaults);
+    const exemption = exemptionOf(request, settings);
+    if (exemption !== undefined) {
+      request.annotate(annotationKey('exempt'), exemption);
+      return undefined;
+    }
     const { enforce, audit, warn } = policy;
     const isPod = isAbout(request, pods);
     const open = audit.level === 'privileged' && warn.level === 'privileged' && (!isPod || enforce.level === 'privileged');
@@ -55,6 +61,14 @@ export const podSecurity: AdmissionPlugin = {
     return checkPod(request, checked, isPod ? enforce : undefined, audit, warn);
   },
 };
+
+function exemptionOf(request: AdmissionRequest, { exemptions }: PodSecuritySettings): string | undefined {
+  if (exemptions.namespaces.includes(request.namespace)) return 'namespace';
+  if (exemptions.usernames.includes(request.user.name)) return 'user';
+  if (exemptions.runtimeClasses.length === 0) return undefined;
+  const pod = isAbout(request, pods) ? request.object : templateOf(request.object);
+  return exemptions.runtimeClasses.includes(pod?.spec.runtimeClassName) ? 'runtimeClass' : undefined;
+}
 
 type PodParts = Pick<PodTemplateSpec, 'metadata' | 'spec'>;
 
@@ -105,15 +119,16 @@ function isSignificant(pod: Pod, old: Pod): boolean {
 }
 
 function validateNamespace(request: AdmissionRequest, env: AdmissionEnv): Status | undefined {
-  const { policy, errors } = policyOf(request.object.metadata.labels);
+  const { defaults, exemptions } = env.podSecurity;
+  const { policy, errors } = policyOf(request.object.metadata.labels, defaults);
   const refused = errors.length === 0 ? undefined : invalidStatus(request.kind, request.name, errors);
   if (request.operation === 'CREATE') return refused;
-  const before = policyOf(request.oldObject?.metadata.labels);
+  const before = policyOf(request.oldObject?.metadata.labels, defaults);
   // Labels that were already invalid before the update are accepted.
   if (refused !== undefined && printFieldErrors(errors) !== printFieldErrors(before.errors)) return refused;
   const { enforce } = policy;
   const old = before.policy.enforce;
-  if (isSame(enforce, old) || enforce.level === 'privileged') return undefined;
+  if (isSame(enforce, old) || enforce.level === 'privileged' || exemptions.namespaces.includes(request.name)) return undefined;
   if (enforce.version === old.version && !isStricter(enforce.level, old.level)) return undefined;
   for (const warning of warningsOfPods(request.name, enforce, env)) request.warn(warning);
   return undefined;

@@ -1,5 +1,6 @@
 // Counts what this server has done since its start, in the format that Prometheus reads at /metrics. All values are measured here.
 import type { ApiResponse } from '../../api/shared/requests/request.ts';
+import { featureMetric } from '../../api/shared/requests/feature-gates.ts';
 import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/registry.ts';
 import type { Micros } from '../../sim/sim.ts';
@@ -105,6 +106,7 @@ export class Metrics {
     for (const [operation, { count }] of sorted(this.#etcd)) page.sample('etcd_requests_total', `operation="${operation}"`, count);
     page.family('kubernetes_build_info', 'gauge', 'Always 1. The labels contain the version.');
     page.sample('kubernetes_build_info', 'major="1",minor="34"', 1);
+    page.text += featureMetric();
     page.family('process_start_time_seconds', 'gauge', 'When this process started, in seconds since 1970.');
     page.sample('process_start_time_seconds', '', this.#startSeconds);
     return page.text;

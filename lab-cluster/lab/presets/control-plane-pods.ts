@@ -1,6 +1,6 @@
 // The static pods of a control plane, as the manifests that kubeadm writes to its node.
 // Models cmd/kubeadm/app/phases/controlplane/manifests.go and etcd/local.go.
-// Simplified: the flags show how real components are configured. Changing them has no effect.
+// Simplified: the flags show how real components are configured. Only `--admission-control-config-file` has an effect.
 import { RELEASE } from '../../api/shared/requests/release.ts';
 
 interface Component {
@@ -115,7 +115,7 @@ const scheduler: Component = {
   tag: RELEASE,
   cpu: '100m',
   flags: [`bind-address=${LOCAL}`, 'kubeconfig=/etc/kubernetes/scheduler.conf', 'leader-elect=true'],
-  folders: {},
+  folders: { kubeconfig: '/etc/kubernetes' },
   probes: { host: LOCAL, port: 10259, scheme: 'HTTPS', liveness: '/livez', readiness: '/readyz' },
 };
 
@@ -146,13 +146,15 @@ ${flags.map((flag) => `    - --${flag}\n`).join('')}    image: ${imageOf(compone
 ${probesOf(component.probes)}    resources:
       requests:
         cpu: ${cpu}${memory === undefined ? '' : `\n        memory: ${memory}`}
-${mounts === '' ? '' : `    volumeMounts:${mounts}\n`}  hostNetwork: true
+    volumeMounts:${mounts}
+  hostNetwork: true
   priority: 2000001000
   priorityClassName: system-node-critical
   securityContext:
     seccompProfile:
       type: RuntimeDefault
-${paths === '' ? '' : `  volumes:${paths}\n`}`;
+  volumes:${paths}
+`;
 }
 
 function probesOf({ host, port, scheme, liveness, readiness }: Probes): string {

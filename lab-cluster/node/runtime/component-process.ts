@@ -38,6 +38,7 @@ export function startComponent(daemon: Daemon, container: ContainerRecord, sandb
     sandbox,
     cause,
     startMs,
+    argv: container.argv,
     variable: (name) => container.config.env.findLast((one) => one.name === name)?.value ?? '',
     readFile: (path) => readMounted(daemon, container, sandbox, path),
     print: (line) => logOf(daemon, container.id).write(1, toBytes(`${line}\n`), daemon.sim.clock.nowUs),

@@ -25,6 +25,8 @@ export interface ComponentContainer {
   readonly cause: Context;
   /** How long the program starts before it does any work. */
   readonly startMs: number;
+  /** Its command line. */
+  readonly argv: readonly string[];
   /** The value of an environment variable. Empty if it is not set. */
   variable(name: string): string;
   /** Reads a file of a volume. Undefined if it does not exist. */

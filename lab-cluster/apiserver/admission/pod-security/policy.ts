@@ -20,9 +20,9 @@ export interface Policy {
 const PREFIX = 'pod-security.kubernetes.io/';
 const OPEN: LevelVersion = { level: 'privileged', version: 'latest' };
 /** The defaults of a server without a configuration file: everything is allowed. */
-const DEFAULTS: Policy = { enforce: OPEN, audit: OPEN, warn: OPEN };
+export const DEFAULTS: Policy = { enforce: OPEN, audit: OPEN, warn: OPEN };
 
-export function annotationKey(name: 'enforce-policy' | 'audit-violations' | 'error'): string {
+export function annotationKey(name: 'enforce-policy' | 'audit-violations' | 'error' | 'exempt'): string {
   return PREFIX + name;
 }
 
@@ -36,23 +36,24 @@ const UNLABELLED: ReadPolicy = { policy: DEFAULTS, errors: [] };
 const policies = new WeakMap<Readonly<Record<string, string>>, ReadPolicy>();
 
 /** Returns a policy in every case, and the errors in the labels. Models PolicyToEvaluate. */
-export function policyOf(labels: Readonly<Record<string, string>> | undefined): ReadPolicy {
+export function policyOf(labels: Readonly<Record<string, string>> | undefined, defaults: Policy): ReadPolicy {
+  if (defaults !== DEFAULTS) return readPolicy(labels ?? {}, defaults);
   if (labels === undefined) return UNLABELLED;
   let known = policies.get(labels);
-  if (known === undefined) policies.set(labels, (known = readPolicy(labels)));
+  if (known === undefined) policies.set(labels, (known = readPolicy(labels, defaults)));
   return known;
 }
 
-function readPolicy(labels: Readonly<Record<string, string>>): ReadPolicy {
+function readPolicy(labels: Readonly<Record<string, string>>, defaults: Policy): ReadPolicy {
   const errors: FieldError[] = [];
   const read = (mode: 'enforce' | 'audit' | 'warn', fallback: Level): LevelVersion => {
     const level = labels[PREFIX + mode];
     const version = labels[`${PREFIX}${mode}-version`];
     const known = level === undefined || isLevel(level);
     if (!known) errors.push(invalid(`metadata.labels[${PREFIX}${mode}]`, level, `must be one of ${LEVELS.join(', ')}`));
-    const number = version === undefined ? 'latest' : versionOf(version);
+    const number = version === undefined ? defaults[mode].version : versionOf(version);
     if (number === undefined) errors.push(invalid(`metadata.labels[${PREFIX}${mode}-version]`, version, 'must be "latest" or "v1.x"'));
-    return { level: level === undefined ? 'privileged' : isLevel(level) ? level : fallback, version: number ?? 'latest' };
+    return { level: level === undefined ? defaults[mode].level : isLevel(level) ? level : fallback, version: number ?? 'latest' };
   };
   const enforce = read('enforce', 'restricted');
   const audit = read('audit', 'privileged');
@@ -65,11 +66,11 @@ function readPolicy(labels: Readonly<Record<string, string>>): ReadPolicy {
   return { policy: { enforce, audit, warn: { level: enforce.level, version } }, errors };
 }
 
-function isLevel(text: string): text is Level {
+export function isLevel(text: string): text is Level {
   return (LEVELS as readonly string[]).includes(text);
 }
 
-function versionOf(text: string): number | 'latest' | undefined {
+export function versionOf(text: string): number | 'latest' | undefined {
   if (text === 'latest') return 'latest';
   const match = /^v1\.(\d|[1-9]\d*)$/.exec(text);
   return match === null ? undefined : Number(match[1]);
