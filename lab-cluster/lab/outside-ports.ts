@@ -1,4 +1,5 @@
 // Finds out how clients reach a Service or a pod, and lists the ports that clients outside the cluster can reach.
+import type { Endpoints } from '../api/core/endpoints/kind.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { Service } from '../api/core/service/types.ts';
 import { keyOf } from '../api/shared/object/object.ts';
@@ -37,11 +38,20 @@ export function outsidePorts(parts: Parts): readonly Visit[] {
   const addresses = nodeAddresses(parts);
   return parts.store.listAt<Service>('services').flatMap((service) =>
     (service.spec.ports ?? []).flatMap(({ port }) => {
-      const planned = planRequest(service, { port, nodeAddresses: addresses });
+      const planned = planRequest(service, { port, nodeAddresses: answeringNodes(parts, service) ?? addresses });
       if (!planned.ok || planned.request.protocol !== 'tcp') return [];
       return [{ service: keyOf(service), port, to: { address: planned.request.to, port: planned.request.port } }];
     }),
   );
+}
+
+/** With `externalTrafficPolicy: Local`, only the nodes with a ready pod answer at the node port. Undefined if it makes no difference. */
+function answeringNodes({ store, machines }: Parts, service: Service): readonly string[] | undefined {
+  if (service.spec.externalTrafficPolicy !== 'Local') return undefined;
+  const { subsets = [] } = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined) ?? {};
+  const names = new Set(subsets.flatMap(({ addresses = [] }) => addresses.map(({ nodeName }) => nodeName)));
+  const nodes = machines.workers.filter(({ name }) => names.has(name));
+  return nodes.length === 0 ? undefined : nodes.map(({ address }) => address);
 }
 
 function nodeAddresses({ machines }: Parts): readonly string[] {
