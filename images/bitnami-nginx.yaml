@@ -8,7 +8,6 @@ configuredBy: [/opt/bitnami/nginx/conf, /etc/nginx]
 startTime: 300ms
 memory: 6Mi
 executables: [nginx, /opt/bitnami/scripts/nginx/run.sh]
-contents: debian
 tools: [curl]
 user: "1001:0"
 workingDir: /app

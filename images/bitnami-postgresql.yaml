@@ -7,14 +7,13 @@ server:
   - -c
   - >-
     export POSTGRES_PASSWORD="${POSTGRESQL_PASSWORD:-$POSTGRES_PASSWORD}" POSTGRES_USER="${POSTGRESQL_USERNAME:-${POSTGRES_USER:-postgres}}"
-    POSTGRES_DB="${POSTGRESQL_DATABASE:-${POSTGRES_DB:-postgres}}" PGDATA=/bitnami/postgresql/data; exec postgres
+    POSTGRES_DB="${POSTGRESQL_DATABASE:-${POSTGRES_DATABASE:-${POSTGRES_DB:-postgres}}}" PGDATA=/bitnami/postgresql/data; exec postgres
 protocol: tcp
 ports: [5432]
 startTime: 2500ms
 memory: 16Mi
 stop: { after: 300ms }
 executables: [/opt/bitnami/scripts/postgresql/run.sh]
-contents: debian
 tools: [postgres, psql, pg_isready]
 user: "1001:0"
 requiredEnv:

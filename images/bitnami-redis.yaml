@@ -1,6 +1,6 @@
 # Redis of Bitnami: it wants a password, or the permission to have none.
 image: bitnami/redis
-aliases: [bitnamilegacy/redis, bitnami/valkey, bitnamilegacy/valkey]
+aliases: [bitnamilegacy/redis]
 sizeMB: 60
 server: [sh, -c, 'exec redis-server --dir /bitnami/redis/data --requirepass "$REDIS_PASSWORD"']
 protocol: tcp
@@ -8,7 +8,6 @@ ports: [6379]
 startTime: 300ms
 memory: 5Mi
 executables: [/opt/bitnami/scripts/redis/run.sh]
-contents: debian
 tools: [redis-server, redis-cli]
 user: "1001:0"
 requiredEnv:

@@ -1,6 +1,6 @@
 # The key-value store of Kubernetes, as a server of its own.
 image: quay.io/coreos/etcd
-aliases: [registry.k8s.io/etcd, k8s.gcr.io/etcd, gcr.io/etcd-development/etcd, bitnami/etcd]
+aliases: [registry.k8s.io/etcd, k8s.gcr.io/etcd, gcr.io/etcd-development/etcd]
 sizeMB: 23
 server: [etcd]
 # In the static pod of the control plane it is the member that the API server uses.

@@ -16,4 +16,5 @@ page: |
   Hostname: {pod}
 logs:
   - { after: 25ms, line: "{slashed} Server listening on port 8080" }
+requestLog: "{slashed} Serving request: {path}"
 user: "65532:65532"

@@ -16,5 +16,7 @@ files:
     const { createServer } = require('node:http');
     const text = `Hello Kubernetes bootcamp! | Running on: ${process.env.HOSTNAME} | v=1\n`;
     createServer((request, response) => response.end(text)).listen(8080);
+env: { NPM_CONFIG_LOGLEVEL: info, NODE_VERSION: 6.3.1 }
+requestLog: "Running On: {pod} | Total Requests: {count} | Log Time: {iso}"
 logs:
   - { after: 290ms, line: "Kubernetes Bootcamp App Started At: {iso} | Running On:  {pod}" }

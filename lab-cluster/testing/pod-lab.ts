@@ -1,58 +1,79 @@
-// Runs pods and commands in a cluster, for tests of what containers do.
-import type { Cluster } from '../lab/cluster-types.ts';
+// A started cluster for tests that create pods and look at what these do.
+import type { Pod } from '../api/core/pod/types.ts';
+import type { Cluster, ClusterOptions } from '../index.ts';
+import { bootedCluster } from './boot.ts';
 
-const admin = { name: 'admin', groups: ['system:masters'] };
-export const pods = '/api/v1/namespaces/default/pods';
+const admin = { name: 'admin', groups: ['system:masters', 'system:authenticated'] };
+const NAMESPACE = '/api/v1/namespaces/default';
+/** Enough to pull two large images and to start a database. */
+const START_SECONDS = 40;
 
-export function podLab(cluster: Cluster) {
-  function ask(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): unknown {
+export class PodLab {
+  readonly cluster: Cluster;
+  #sessions = 0;
+
+  constructor(options: ClusterOptions = {}) {
+    this.cluster = bootedCluster({ addons: true, ...options });
+  }
+
+  wait(seconds: number): void {
+    this.cluster.runUntil(this.cluster.nowUs + seconds * 1_000_000);
+  }
+
+  /** Sends a request as an administrator, and returns the text or object of the answer. */
+  ask(method: 'GET' | 'POST' | 'PUT' | 'DELETE', path: string, body?: object): unknown {
     let answer: unknown;
-    cluster.apply({ type: 'api', request: { method, path, user: admin, ...(body === undefined ? {} : { body }) } }, (output) => {
+    const request = { method, path, user: admin, ...(body === undefined ? {} : { body }) };
+    this.cluster.apply({ type: 'api', request }, (output) => {
       if (output.type === 'api') answer = output.response.raw?.text ?? output.response.body;
     });
-    cluster.runUntil(cluster.nowUs + 1_000_000);
+    this.wait(1);
     return answer;
   }
 
-  /** Creates a pod, and for `port` a Service with its name. Waits `seconds`. */
-  function run(
-    name: string,
-    container: object,
-    { port = 0, seconds = 10, ...spec }: { port?: number; seconds?: number; [field: string]: unknown } = {},
-  ): void {
-    const metadata = { name, labels: { app: name } };
-    ask('POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'c', ...container }], ...spec } });
-    if (port > 0) {
-      const service = { selector: { app: name }, ports: [{ port }] };
-      ask('POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: service });
-    }
-    cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
+  /** Creates an object in the namespace `default`. */
+  create(resource: string, object: object): void {
+    const answer = this.ask('POST', `${NAMESPACE}/${resource}`, { apiVersion: 'v1', ...object });
+    const { kind, message } = answer as { readonly kind?: string; readonly message?: string };
+    if (kind === 'Status') throw new Error(`the API server rejects the object: ${message}`);
   }
 
-  function logOf(name: string): string {
-    return String(ask('GET', `${pods}/${name}/log`));
+  /** Creates a pod with one container `c`, which by default is that of busybox. */
+  createPod(name: string, container: object, { labels = { app: name }, ...spec }: Readonly<Record<string, unknown>> = {}): void {
+    const containers = [{ name: 'c', image: 'busybox', ...container }];
+    this.create('pods', { kind: 'Pod', metadata: { name, labels }, spec: { restartPolicy: 'Never', containers, ...spec } });
   }
 
-  let sessions = 0;
-  /** What a script prints in the container of a running pod, as with kubectl exec. */
-  function exec(pod: string, script: string, seconds = 10): string {
+  /** Creates such a pod, and waits until it has started. */
+  startPod(...pod: Parameters<PodLab['createPod']>): void {
+    this.createPod(...pod);
+    this.wait(START_SECONDS);
+  }
+
+  /** What a script prints in the container `c`. */
+  shell(pod: string, script: string): string {
+    return this.exec(pod, ['sh', '-c', script]);
+  }
+
+  pod(name: string): Pod {
+    const pod = this.cluster.objectAt(`pods/default/${name}`);
+    if (pod === undefined) throw new Error(`no pod ${name}`);
+    return pod as Pod;
+  }
+
+  logOf(name: string): string {
+    return String(this.ask('GET', `${NAMESPACE}/pods/${name}/log`));
+  }
+
+  /** What a command prints in a container, as with `kubectl exec`. */
+  exec(pod: string, command: readonly string[], { container = 'c', seconds = 5 } = {}): string {
     let text = '';
-    const query = { container: 'c', command: ['sh', '-c', script], stdout: 'true', stderr: 'true' };
-    const request = { method: 'POST', path: `${pods}/${pod}/exec`, query, user: admin, canUpgrade: true } as const;
-    cluster.apply({ type: 'connect', session: ++sessions, request }, (answer) => {
+    const query = { container, command, stdout: 'true', stderr: 'true' };
+    const request = { method: 'POST', path: `${NAMESPACE}/pods/${pod}/exec`, query, user: admin, canUpgrade: true } as const;
+    this.cluster.apply({ type: 'connect', session: ++this.#sessions, request }, (answer) => {
       if (answer.type === 'message' && answer.message.type === 'data') text += answer.message.bytes;
     });
-    cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
+    this.wait(seconds);
     return text;
   }
-
-  let clients = 0;
-  /** What a script prints that runs in a pod of its own. */
-  function output(script: string, image = 'acme/tools', seconds = 20): string {
-    const name = `client-${++clients}`;
-    run(name, { image, command: ['sh', '-c', script] }, { restartPolicy: 'Never', seconds });
-    return logOf(name);
-  }
-
-  return { ask, run, logOf, exec, output };
 }

@@ -5,6 +5,7 @@ import type { Process } from '../../unix/program.ts';
 import { type ContainerRecord, containerTable, imageStore } from '../runtime/container-table.ts';
 import { loggedBetween } from '../runtime/container-output.ts';
 import type { CriSandbox } from '../runtime/cri.ts';
+import { seccompProfileOf } from '../runtime/isolation/seccomp.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
 import { decimalSize, formatTable, humanAge } from './table.ts';
@@ -162,6 +163,14 @@ function* printLog(host: CommandHost, process: Process, given: Arguments): Task<
   return 0;
 }
 
+/** Simplified: the profile of the runtime comes without its list of allowed calls. */
+function seccompOf({ sim }: CommandHost, { config: { security } }: ContainerRecord): object | undefined {
+  if (security?.seccomp?.type === 'RuntimeDefault' && security.isPrivileged !== true)
+    return { defaultAction: 'SCMP_ACT_ERRNO', architectures: ['SCMP_ARCH_X86_64', 'SCMP_ARCH_X86', 'SCMP_ARCH_X32'] };
+  const profile = seccompProfileOf(sim.machine, security);
+  return typeof profile === 'object' ? profile : undefined;
+}
+
 function* inspect(host: CommandHost, process: Process, { operands }: Arguments): Task<number> {
   const container = yield* find(host, process, operands[0]);
   if (container === undefined) return 1;
@@ -182,7 +191,8 @@ function* inspect(host: CommandHost, process: Process, { operands }: Arguments):
     message,
   };
   const { memoryLimitBytes, cpuShares } = container.config;
-  const info = { sandboxID: container.sandboxId, args: container.argv, resources: { memoryLimitBytes, cpuShares } };
+  const runtimeSpec = { process: { args: container.argv }, linux: { seccomp: seccompOf(host, container) } };
+  const info = { sandboxID: container.sandboxId, args: container.argv, resources: { memoryLimitBytes, cpuShares }, runtimeSpec };
   yield* process.print(toBytes(`${JSON.stringify({ status, info }, undefined, 2)}\n`));
   return 0;
 }

@@ -2,6 +2,7 @@
 import type { Bytes, Program, System } from '../../unix/program.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
 import type { RuntimeProduct } from '../runtime/products/product.ts';
+import { appArmorParser } from './apparmor-parser.ts';
 import { crictl } from './crictl.ts';
 import { ctr } from './ctr.ts';
 import { dockerLike } from './docker.ts';
@@ -9,6 +10,7 @@ import { journalctl } from './journalctl.ts';
 import { systemctl } from './systemctl.ts';
 
 const NODE_COMMANDS: Readonly<Record<Bytes, NodeCommand>> = {
+  apparmor_parser: appArmorParser,
   crictl,
   journalctl,
   systemctl,
@@ -19,8 +21,8 @@ const NODE_COMMANDS: Readonly<Record<Bytes, NodeCommand>> = {
 };
 
 /** Those that a node has: each container runtime brings its own. */
-export function commandsOf({ clients }: RuntimeProduct): readonly Bytes[] {
-  return ['crictl', 'journalctl', 'systemctl', ...clients];
+export function commandsOf({ clients, securityModule }: RuntimeProduct): readonly Bytes[] {
+  return ['crictl', 'journalctl', 'systemctl', ...clients, ...(securityModule === 'AppArmor' ? ['apparmor_parser'] : [])];
 }
 
 /** The programs by what their files contain. */

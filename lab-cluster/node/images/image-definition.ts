@@ -46,6 +46,8 @@ export interface ImageDefinition {
   readonly memoryBytes: number;
   /** The CPU time that the program needs for an HTTP request. */
   readonly requestMs: number;
+  /** The line that the program prints for each request that `page` or `routes` answer. */
+  readonly requestLog?: string;
   /** Files that the program creates at its start. If it cannot, it ends with an error. */
   readonly writes: readonly NeededWrite[];
   readonly logs: readonly LogEntry[];

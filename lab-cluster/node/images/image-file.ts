@@ -43,6 +43,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const sizeMB = file.number('sizeMB', 0, 100_000);
   const ports = file.has('ports') ? file.ports('ports') : undefined;
   const page = file.text('page');
+  const requestLog = file.text('requestLog');
   const workingDir = file.text('workingDir');
   const server = file.has('server') ? file.requiredTexts('server') : undefined;
   const component = file.choice('component', COMPONENTS);
@@ -79,6 +80,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
     ...(ports === undefined ? {} : { ports }),
     ...(page === undefined ? {} : { page }),
+    ...(requestLog === undefined ? {} : { requestLog }),
     ...(server === undefined ? {} : { server }),
     ...(component === undefined ? {} : { component }),
     ...(command === undefined ? {} : { command }),

@@ -24,7 +24,9 @@ import {
   TERMINATION_MESSAGE_PATH,
   UNKNOWN_PROGRAM,
 } from './image-files.ts';
+import { showProfiles } from './isolation/app-armor.ts';
 import { namedCommands } from './named-commands.ts';
+import { expectCopiedFiles } from './named-files.ts';
 import { installNodeSystem } from './node-system.ts';
 import { runtimeOf } from './products/registry.ts';
 
@@ -58,8 +60,10 @@ export function ownLayer(setup: Setup): Volume {
   if (terminationMessagePath !== TERMINATION_MESSAGE_PATH) putFile(volume, toBytes(terminationMessagePath), '', 0o666);
   if (setup.computed !== undefined) putProgram(volume, COMPUTED_ENTRY, COMPUTED_PROGRAM);
   if (image.contents !== 'any') return volume;
-  // Nothing is known of the image's own programs, except that it has those which the pod's command names.
-  expectPrograms(volume, namedCommands([...config.command, ...config.args]), UNKNOWN_PROGRAM, folder);
+  // Nothing is known of the image's own programs and files, except that it has those which the pod's command names.
+  const words = [...config.command, ...config.args];
+  expectPrograms(volume, namedCommands(words), UNKNOWN_PROGRAM, folder);
+  expectCopiedFiles(volume, words);
   return volume;
 }
 
@@ -70,8 +74,10 @@ export function mountsOf({ sim, config, sandbox }: Setup): readonly MountRequest
     if (found === undefined) return [];
     const { volume, source, type } = found;
     const inside = [found.path, toBytes(subPath)].filter((part) => part !== '').join('/');
-    if (/^\/*$/.test(inside) && hasHostFiles(sim.machine) && volume === hostFiles(sim.machine))
+    if (/^\/*$/.test(inside) && hasHostFiles(sim.machine) && volume === hostFiles(sim.machine)) {
       installNodeSystem(volume, runtimeOf(sim.machine));
+      showProfiles(sim.machine);
+    }
     return [{ path: toBytes(path), volume, subPath: inside, isReadOnly: isReadOnly || found.isReadOnly, source, type }];
   });
 }

@@ -4,6 +4,7 @@ import { slot } from '../../sim/machine.ts';
 import type { Context, Micros, Sim, Task } from '../../sim/sim.ts';
 import { Promised } from '../../sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Confinement } from '../../unix/files/confinement.ts';
 import type { Attempt, Errno } from '../../unix/files/files.ts';
 import { errorText } from '../../unix/files/error-text.ts';
 import { ProcessFiles } from '../../unix/files/process-files.ts';
@@ -13,23 +14,26 @@ import { ContainerSystem } from '../../unix/system/container-system.ts';
 import { CpuPool } from '../../unix/system/cpu-pool.ts';
 import { capabilityBits } from '../../unix/system/capabilities.ts';
 import { findExecutable } from '../../unix/system/executable.ts';
+import type { KernelSettings } from '../../unix/system/kernel-settings.ts';
 import { DEFAULT_MACHINE } from '../../unix/system/machine.ts';
 import type { PidNamespace } from '../../unix/system/pid-namespace.ts';
 import type { RunningProcess } from '../../unix/system/running-process.ts';
 import type { CommandHost } from '../commands/command.ts';
 import { nodeCommands } from '../commands/node-commands.ts';
 import type { ContainerLog } from './container-log.ts';
-import { CLIENT_PROGRAM, commonPrograms, expectPrograms, TERMINATION_MESSAGE_PATH } from './image-files.ts';
+import { CLIENT_PROGRAM, commonPrograms, expectPrograms, TERMINATION_MESSAGE_PATH, UNKNOWN_PROGRAM } from './image-files.ts';
 import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
 import type { CriSandbox } from './cri.ts';
 import { machineOf } from './handlers.ts';
 import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
+import { kernelSettingsOf } from './isolation/kernel-settings.ts';
 import { MainStreams } from './main-streams.ts';
-import { namedCommands } from './named-commands.ts';
+import { finalCommands, namedCommands } from './named-commands.ts';
 import { podSharedMemory } from './pod-processes.ts';
 import { ownPrograms, type ProgramHost } from './own-programs.ts';
 import { runtimeOf } from './products/registry.ts';
 import { programsOfRelease } from './release-programs.ts';
+import { confinementOf } from './security-profiles.ts';
 
 export interface ContainerUnixOptions extends ProgramHost {
   /** The container's. */
@@ -77,6 +81,7 @@ export class ContainerUnix extends ContainerSystem {
   /** Settled when the entry point has ended, and with it the container. */
   readonly end = new Promised<number>();
   readonly openedAtUs: Micros;
+  readonly confinement: Confinement | undefined;
   readonly #environment: ReadonlyMap<Bytes, Bytes>;
   readonly #folder: Bytes;
   readonly #user: Credentials;
@@ -112,15 +117,31 @@ export class ContainerUnix extends ContainerSystem {
     });
     this.options = options;
     this.openedAtUs = sim.clock.nowUs;
+    this.confinement = confinementOf(sim.machine, config);
     this.streams = new MainStreams(this, log, config);
     this.#user = userOf(options);
     this.#environment = environmentOf(options, this.#user.uid);
     this.#folder = folderOf(options);
+    if (options.image.contents === 'any' && options.computed === undefined) this.#expectStartedPrograms();
+  }
+
+  /** A start script from a volume ends with a program of the image, even if nothing else is known of the image. */
+  #expectStartedPrograms(): void {
+    const { command, args } = this.options.config;
+    for (const path of namedCommands([...command, ...args]).filter((name) => name.includes('/'))) {
+      const script = this.#readAsRoot(path);
+      if (!script.startsWith('\x7fELF')) expectPrograms(this.root.volume, finalCommands(toText(script)), UNKNOWN_PROGRAM, this.#folder);
+    }
   }
 
   override get isolation(): ContainerIsolation {
     const { id, sandbox, config, sim } = this.options;
     return (this.#isolation ??= containerIsolation(runtimeOf(sim.machine), sandbox, config, id));
+  }
+
+  override get kernelSettings(): KernelSettings {
+    const { sim, sandbox, config } = this.options;
+    return kernelSettingsOf(sim.machine, sandbox, config);
   }
 
   override get capabilities(): string {
@@ -204,9 +225,14 @@ export class ContainerUnix extends ContainerSystem {
 
   #terminationMessage(): string {
     const { terminationMessagePath = TERMINATION_MESSAGE_PATH } = this.options.config;
-    const user = { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0, descriptors: new Map() };
-    const content = new ProcessFiles(this, user).readFile(toBytes(terminationMessagePath));
-    return content.ok ? toText(content.value.slice(0, MAX_MESSAGE_BYTES)) : '';
+    return toText(this.#readAsRoot(terminationMessagePath).slice(0, MAX_MESSAGE_BYTES));
+  }
+
+  /** Empty if the file is missing. */
+  #readAsRoot(path: string): Bytes {
+    const user = { pid: 0, uid: 0, gid: 0, groups: [], folder: this.#folder, umask: 0, descriptors: new Map() };
+    const content = new ProcessFiles(this, user).readFile(toBytes(path));
+    return content.ok ? content.value : '';
   }
 }
 

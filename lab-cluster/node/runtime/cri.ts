@@ -23,6 +23,8 @@ export interface SandboxConfig {
   readonly handler?: string;
   readonly hostPid?: boolean;
   readonly hostIpc?: boolean;
+  /** Settings of the kernel, by their names with dots. */
+  readonly sysctls?: Readonly<Record<string, string>>;
   /** Its users are not those of the node: `hostUsers: false`. */
   readonly hasOwnUsers?: boolean;
   /** Decides the pod's control group. Simplified: upstream's kubelet makes the group, and names it. */

@@ -7,6 +7,7 @@ import { unlistedImage } from '../images/unlisted-image.ts';
 import type { ContainerConfig } from './cri.ts';
 import { DEFAULT_PATH, imageFiles, SERVER_ENTRY } from './image-files.ts';
 import { imageProgram, isConfigured, isWithin } from './image-program.ts';
+import { loadedLibraries } from './named-files.ts';
 import type { Program } from './program.ts';
 import { isForeignScript, scriptOf, serverOf } from './understood.ts';
 
@@ -52,7 +53,7 @@ function commandInArgs(image: ImageDefinition, args: readonly string[]): readonl
   return image.contents !== 'none' && isCommand ? args : [];
 }
 
-/** Whether the command line only starts a program or script of an image whose files are unknown. */
+/** Whether the command line starts a program or script, or loads a library, of an image whose files are unknown. */
 function isUnknown(image: ImageDefinition, { mounts, workingDir = '' }: ContainerConfig, words: readonly string[]): boolean {
   const files = filesOf(imageFiles(image), { nowS: 0 });
   const isMissing = (path: string): boolean => {
@@ -65,6 +66,7 @@ function isUnknown(image: ImageDefinition, { mounts, workingDir = '' }: Containe
   if (serverOf(words) !== undefined) return false;
   if (first.includes('/') ? isMissing(first) : DEFAULT_PATH.split(':').every((folder) => isMissing(`${folder}/${first}`))) return true;
   const shell = words.findIndex(isShell);
+  if (shell >= 0 && loadedLibraries(words).some(isMissing)) return true;
   const operands = shell < 0 ? [] : words.slice(shell + 1);
   const script = operands.find((word) => !/^[-+]/.test(word));
   return script !== undefined && !operands.some((word) => /^-[a-z]*c/.test(word)) && isMissing(script);

@@ -7,6 +7,13 @@ const NOT_COMMANDS = /^(?:if|then|else|elif|fi|for|while|until|do|done|case|esac
 const MAX_CHARACTERS = 100_000;
 const MAX_COMMANDS = 100;
 
+/** The programs with which a start script ends: those after `exec`, and that of its last line. */
+export function finalCommands(script: string): readonly string[] {
+  const lines = script.slice(0, MAX_CHARACTERS).replaceAll('\\\n', ' ').trimEnd().split('\n');
+  const final = lines.filter((line, at) => /^\s*exec\s/.test(line) || at === lines.length - 1);
+  return namedCommands(['sh', `${final.join('\n')}\n`]);
+}
+
 export function namedCommands(words: readonly string[]): readonly string[] {
   const shell = words.findIndex(isShell);
   const script = shell < 0 ? '' : (words.slice(shell).find((word) => /\s/.test(word)) ?? '');

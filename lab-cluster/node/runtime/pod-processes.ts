@@ -9,6 +9,7 @@ import type { PidNamespace } from '../../unix/system/pid-namespace.ts';
 import type { CriSandbox } from './cri.ts';
 import { putProgram } from './image-files.ts';
 import { isolatedNetwork } from './isolated-network.ts';
+import { forgetKernelSettings } from './isolation/kernel-settings.ts';
 
 const PAUSE = '/pause';
 /** The user of the image registry.k8s.io/pause. */
@@ -62,4 +63,5 @@ export function podSharedMemory(machine: Machine, { id }: CriSandbox): Volume {
 export function forgetPodProcesses(machine: Machine, sandboxId: string): void {
   sharedProcesses(machine).delete(sandboxId);
   sharedMemories(machine).delete(sandboxId);
+  forgetKernelSettings(machine, sandboxId);
 }

@@ -1,11 +1,11 @@
-// A read-only file system whose content is computed when a process reads it, like /proc.
+// A file system whose content is computed when a process reads it, like /proc.
 import type { Bytes, OpenFile } from '../program.ts';
 import type { FilesUser } from './files-user.ts';
-import type { FolderInode, Inode } from './inode.ts';
+import type { ComputedWrite, FolderInode, Inode } from './inode.ts';
 import { ROOT, Volume } from './volume.ts';
 
 export type ComputedNode =
-  | { readonly type: 'file'; readonly read: (user: FilesUser) => Bytes }
+  | { readonly type: 'file'; readonly read: (user: FilesUser) => Bytes; readonly write?: ComputedWrite }
   | { readonly type: 'link'; readonly target: (user: FilesUser) => Bytes; readonly file?: OpenFile }
   | ComputedFolder;
 
@@ -47,6 +47,7 @@ export class ComputedVolume extends Volume {
     if (node.type === 'file') {
       return {
         ...common,
+        ...(node.write && { mode: 0o644, write: node.write }),
         type: 'computed',
         get content() {
           return node.read(user);

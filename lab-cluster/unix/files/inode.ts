@@ -1,7 +1,7 @@
 // What a file system stores for a file, folder, link or device. Names stand in the folders, so that a file can have several.
 import type { Bytes, OpenFile } from '../program.ts';
 import type { FileMemory } from './file-memory.ts';
-import type { FileFacts } from './files.ts';
+import type { Errno, FileFacts } from './files.ts';
 
 interface Common {
   readonly number: number;
@@ -40,7 +40,11 @@ export interface LinkInode extends Common {
 export interface ComputedInode extends Common {
   readonly type: 'computed';
   readonly content: Bytes;
+  readonly write?: ComputedWrite;
 }
+
+/** Takes what a process writes, or is the reason why no process can open the file for that. */
+export type ComputedWrite = ((text: Bytes) => Errno | undefined) | Errno;
 
 export interface DeviceInode extends Common {
   readonly type: 'device';

@@ -1,9 +1,10 @@
 // The operations on files, for one process: paths relative to its folder, with its rights.
 import type { Bytes, OpenFile } from '../program.ts';
 import type { Attempt, ChangeTarget, Errno, FileFacts, Files, MountFacts, OpenOptions } from './files.ts';
+import type { Confinement, FileOperation } from './confinement.ts';
 import type { FileMemory } from './file-memory.ts';
 import type { FilesUser } from './files-user.ts';
-import { factsOf, type FolderInode, type Inode } from './inode.ts';
+import { type ComputedInode, factsOf, type FolderInode, type Inode } from './inode.ts';
 import { type Found, type Mount, type Place, walk } from './mounts.ts';
 import { contentFile, OpenRegularFile } from './open-regular-file.ts';
 import { createNamedPipe } from '../system/pipe.ts';
@@ -18,6 +19,7 @@ export interface FileHost {
   readonly nowS: number;
   /** What the container's files in memory take. */
   readonly fileMemory?: FileMemory;
+  readonly confinement?: Confinement | undefined;
   openDevice(device: Bytes, user: FilesUser): Attempt<OpenFile>;
 }
 
@@ -49,7 +51,9 @@ export class ProcessFiles implements Files {
 
   open(path: Bytes, options: OpenOptions): Attempt<OpenFile> {
     const writes = options.write === true || options.append === true;
-    const place = options.create === true ? this.#findOrCreate(path, options) : this.#place(path, true);
+    const place =
+      this.#refusal(writes || options.create === true ? 'write' : 'read', path) ??
+      (options.create === true ? this.#findOrCreate(path, options) : this.#place(path, true));
     if (typeof place === 'string') return failed(place);
     const { inode, mount } = place;
     if (inode.type === 'folder' && writes) return failed('EISDIR');
@@ -60,7 +64,7 @@ export class ProcessFiles implements Files {
     if (inode.type === 'pipe') return { ok: true, value: writes ? inode.writer : inode.reader };
     if (writes && mount.isReadOnly) return failed('EROFS');
     if (inode.type === 'folder') return { ok: true, value: FOLDER };
-    if (inode.type === 'computed') return writes ? failed('EACCES') : { ok: true, value: contentFile(inode.content) };
+    if (inode.type === 'computed') return writes ? openComputed(inode) : { ok: true, value: contentFile(inode.content) };
     if (options.truncate === true && writes && inode.content !== '') {
       const error = mount.volume.write(inode, '', this.#host.nowS, this.#host.fileMemory);
       if (error !== undefined) return failed(error);
@@ -69,7 +73,7 @@ export class ProcessFiles implements Files {
   }
 
   readFile(path: Bytes): Attempt<Bytes> {
-    const place = this.#place(path, true);
+    const place = this.#refusal('read', path) ?? this.#place(path, true);
     if (typeof place === 'string') return failed(place);
     const { inode } = place;
     if (!allows(inode, this.#user, READ)) return failed('EACCES');
@@ -84,7 +88,7 @@ export class ProcessFiles implements Files {
   }
 
   writeFile(path: Bytes, content: Bytes): Attempt<void> {
-    const place = this.#findOrCreate(path, {});
+    const place = this.#refusal('write', path) ?? this.#findOrCreate(path, {});
     if (typeof place === 'string') return failed(place);
     const { inode, mount } = place;
     if (inode.type === 'folder') return failed('EISDIR');
@@ -105,7 +109,7 @@ export class ProcessFiles implements Files {
   }
 
   list(path: Bytes): Attempt<readonly Bytes[]> {
-    const place = this.#place(path, true);
+    const place = this.#refusal('read', path) ?? this.#place(path, true);
     if (typeof place === 'string') return failed(place);
     if (place.inode.type !== 'folder') return failed('ENOTDIR');
     if (!allows(place.inode, this.#user, READ)) return failed('EACCES');
@@ -126,20 +130,20 @@ export class ProcessFiles implements Files {
   }
 
   makeFolder(path: Bytes, mode = 0o777): Attempt<void> {
-    return this.#make(path.replace(/(?<=.)\/+$/, ''), { type: 'folder' }, mode & ~this.#user.umask);
+    return this.#make('mkdir', path.replace(/(?<=.)\/+$/, ''), { type: 'folder' }, mode & ~this.#user.umask);
   }
 
   makePipe(path: Bytes, mode = 0o666): Attempt<void> {
-    return this.#make(path, { type: 'pipe', ...createNamedPipe() }, mode & ~this.#user.umask);
+    return this.#make('mknod', path, { type: 'pipe', ...createNamedPipe() }, mode & ~this.#user.umask);
   }
 
   symbolicLink(target: Bytes, path: Bytes): Attempt<void> {
-    return this.#make(path, { type: 'link', target }, 0o777);
+    return this.#make('symlink', path, { type: 'link', target }, 0o777);
   }
 
   removeFolder(path: Bytes): Attempt<void> {
     if (/(^|\/)\.\/*$/.test(path)) return failed('EINVAL');
-    return this.#removeEntry(path, (inode, isMount) => {
+    return this.#removeEntry('rmdir', path, (inode, isMount) => {
       if (inode.type !== 'folder') return 'ENOTDIR';
       if (isMount) return 'EBUSY';
       return inode.entries.size > 0 ? 'ENOTEMPTY' : undefined;
@@ -147,11 +151,11 @@ export class ProcessFiles implements Files {
   }
 
   remove(path: Bytes): Attempt<void> {
-    return this.#removeEntry(path, (inode, isMount) => (inode.type === 'folder' ? 'EISDIR' : isMount ? 'EBUSY' : undefined));
+    return this.#removeEntry('unlink', path, (inode, isMount) => (inode.type === 'folder' ? 'EISDIR' : isMount ? 'EBUSY' : undefined));
   }
 
   rename(from: Bytes, to: Bytes): Attempt<void> {
-    const source = this.#changeable(from);
+    const source = this.#refusal('rename', from) ?? this.#refusal('rename', to) ?? this.#changeable(from);
     if (typeof source === 'string') return failed(source);
     const target = this.#walk(to, false);
     if (typeof target === 'string') return failed(target);
@@ -185,7 +189,7 @@ export class ProcessFiles implements Files {
   link(existing: Bytes, path: Bytes): Attempt<void> {
     const source = this.#place(existing, false);
     if (typeof source === 'string') return failed(source);
-    const target = this.#changeable(path);
+    const target = this.#refusal('link', path) ?? this.#changeable(path);
     if (typeof target === 'string') return failed(target);
     if (target.place !== undefined) return failed('EEXIST');
     if (source.inode.type === 'folder') return failed('EPERM');
@@ -197,7 +201,7 @@ export class ProcessFiles implements Files {
   }
 
   changeMode(path: Bytes, mode: number): Attempt<void> {
-    return this.#change(path, true, (inode) => {
+    return this.#change('chmod', path, true, (inode) => {
       if (!isOwner(inode, this.#user)) return 'EPERM';
       inode.mode = mode & 0o7777;
       return undefined;
@@ -205,7 +209,7 @@ export class ProcessFiles implements Files {
   }
 
   changeOwner(path: Bytes, owner: { readonly uid?: number; readonly gid?: number }, target?: ChangeTarget): Attempt<void> {
-    return this.#change(path, target !== 'link', (inode) => {
+    return this.#change('chown', path, target !== 'link', (inode) => {
       const { uid = inode.uid, gid = inode.gid } = owner;
       const isAllowed =
         hasPower(this.#user, 'givesFilesAway') || (this.#user.uid === inode.uid && uid === inode.uid && isInGroup(this.#user, gid));
@@ -217,7 +221,7 @@ export class ProcessFiles implements Files {
   }
 
   changeTimes(path: Bytes, times: { readonly accessedAt: number; readonly modifiedAt: number }, target?: ChangeTarget): Attempt<void> {
-    return this.#change(path, target !== 'link', (inode) => {
+    return this.#change('write', path, target !== 'link', (inode) => {
       if (!isOwner(inode, this.#user) && !allows(inode, this.#user, WRITE)) return 'EACCES';
       inode.accessedAt = times.accessedAt;
       inode.modifiedAt = times.modifiedAt;
@@ -238,6 +242,18 @@ export class ProcessFiles implements Files {
       const { maxBytes, usedBytes } = volume.disk ?? volume;
       return { device, source, path, type, isReadOnly, sizeBytes: maxBytes, usedBytes };
     });
+  }
+
+  #refusal(operation: FileOperation, path: Bytes): Errno | undefined {
+    const { confinement } = this.#host;
+    if (confinement === undefined) return undefined;
+    const found = this.#walk(path, /^(?:read|write|chmod|chown)$/.test(operation));
+    if (typeof found === 'string') return undefined;
+    const type = found.place?.inode.type ?? (operation === 'mkdir' ? 'folder' : undefined);
+    // Links in /proc lead to open files, such as standard output.
+    if ((type === 'link' && operation === 'write') || (type === undefined && operation === 'read')) return undefined;
+    const whole = found.place === undefined ? `${pathOf(found)}/${found.name}` : pathOf(found);
+    return confinement(operation, `${whole}${type === 'folder' ? '/' : ''}`.replace(/^\/+/, '/'));
   }
 
   #walk(path: Bytes, follow: boolean): Found | Errno {
@@ -262,11 +278,11 @@ export class ProcessFiles implements Files {
     return typeof made === 'string' ? made : { ...made, isNew: true };
   }
 
-  #make(path: Bytes, content: Content, mode: number): Attempt<void> {
+  #make(operation: FileOperation, path: Bytes, content: Content, mode: number): Attempt<void> {
     const found = this.#walk(path, false);
     if (typeof found === 'string') return failed(found);
     if (found.place !== undefined) return failed('EEXIST');
-    const made = this.#create(found, content, mode);
+    const made = this.#refusal(operation, path) ?? this.#create(found, content, mode);
     return typeof made === 'string' ? failed(made) : DONE;
   }
 
@@ -300,22 +316,23 @@ export class ProcessFiles implements Files {
     return { folder: { mount, name, inode }, name: found.name, place: found.place };
   }
 
-  #removeEntry(path: Bytes, objection: (inode: Inode, isMount: boolean) => Errno | undefined): Attempt<void> {
+  #removeEntry(operation: FileOperation, path: Bytes, objection: (inode: Inode, isMount: boolean) => Errno | undefined): Attempt<void> {
     const found = this.#changeable(path);
     if (typeof found === 'string') return failed(found);
     const { folder, name, place } = found;
     if (place === undefined) return failed('ENOENT');
-    const error = objection(place.inode, place.mount !== folder.mount);
+    const error = this.#refusal(operation, path) ?? objection(place.inode, place.mount !== folder.mount);
     if (error !== undefined) return failed(error);
     folder.mount.volume.leave(folder.inode, name, place.inode, this.#host.nowS);
     folder.mount.volume.release(place.inode, this.#host.nowS);
     return DONE;
   }
 
-  #change(path: Bytes, follow: boolean, act: (inode: Inode) => Errno | undefined): Attempt<void> {
+  #change(operation: FileOperation, path: Bytes, follow: boolean, act: (inode: Inode) => Errno | undefined): Attempt<void> {
     const place = this.#place(path, follow);
     if (typeof place === 'string') return failed(place);
-    if (place.mount.isReadOnly) return failed('EROFS');
+    const refusal = place.mount.isReadOnly ? 'EROFS' : this.#refusal(operation, path);
+    if (refusal !== undefined) return failed(refusal);
     const inode = place.mount.volume.edit(place.inode);
     inode.changedAt = this.#host.nowS;
     return attempt(act(inode));
@@ -332,6 +349,18 @@ const FOLDER: OpenFile = {
     return { ok: false, error: 'EISDIR' };
   },
 };
+
+function openComputed({ write = 'EACCES' }: ComputedInode): Attempt<OpenFile> {
+  if (typeof write === 'string') return failed(write);
+  const file: OpenFile = {
+    ...contentFile(''),
+    *write(text) {
+      const error = write(text);
+      return error === undefined ? { ok: true, value: text.length } : failed(error);
+    },
+  };
+  return { ok: true, value: file };
+}
 
 function failed(error: Errno): { readonly ok: false; readonly error: Errno } {
   return { ok: false, error };

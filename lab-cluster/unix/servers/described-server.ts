@@ -20,6 +20,8 @@ export interface DescribedServer {
   readonly exitCode: number;
   /** The CPU time for each request. */
   readonly requestMs?: number;
+  /** What it prints for a request, with `{path}` and `{count}`. */
+  readonly logLine?: () => Bytes;
 }
 
 /** A path whose answer a shell script prints. Its variables `query_name` are the values of the query. */
@@ -37,11 +39,15 @@ export function describedServer({
   routes = [],
   exitCode,
   requestMs = 0,
+  logLine,
 }: DescribedServer): Program {
   if (page === undefined) return (process) => serveConnections(process, { ports, serve: listenOnly, exitCode });
+  let count = 0;
   const handle = function* handle(request: HttpRequest, worker: Process): Task<HttpResponse> {
     const route = routes.find(({ path }) => path === request.path);
     yield* worker.compute(requestMs);
+    const line = logLine?.().replaceAll('{count}', String(++count));
+    if (line !== undefined) yield* worker.print(`${line.replaceAll('{path}', () => request.path)}\n`);
     return yield* route === undefined ? answer(request, worker, page) : runScript(request, worker, route);
   };
   return (process) => runHttpServer(process, { ports, tlsPorts, acceptsTls, handle, exitCode });

@@ -14,6 +14,7 @@ import type { CpuPool } from './cpu-pool.ts';
 import { Cpu } from './cpu.ts';
 import { findExecutable } from './executable.ts';
 import { type Isolation, PLAIN_ISOLATION } from './isolation.ts';
+import type { KernelSettings } from './kernel-settings.ts';
 import { DEFAULT_MACHINE, type MachineFacts } from './machine.ts';
 import { type FailedMount, type MountRequest, MountTable } from './mount-table.ts';
 import { PidNamespace } from './pid-namespace.ts';
@@ -148,6 +149,10 @@ export class ContainerSystem implements System, ProcessHost {
   /** Containers of a node say more. */
   get isolation(): Isolation {
     return PLAIN_ISOLATION;
+  }
+
+  get kernelSettings(): KernelSettings {
+    return { isWritable: false, valuesOf: () => new Map() };
   }
 
   get pingers(): System['pingers'] {

@@ -6,6 +6,7 @@ import type { Mount } from '../files/mounts.ts';
 import type { Bytes } from '../program.ts';
 import type { Cpu } from './cpu.ts';
 import type { Isolation } from './isolation.ts';
+import { type KernelSettings, settingsFolder } from './kernel-settings.ts';
 import { KERNEL_VERSION, type MachineFacts } from './machine.ts';
 import { processFolder, type ShownProcess } from './proc-process.ts';
 
@@ -23,6 +24,7 @@ export interface ProcSource {
   readonly capabilities: string;
   readonly hasNoNewPrivileges: boolean;
   readonly isolation: Isolation;
+  readonly kernelSettings: KernelSettings;
   readonly memory: { readonly usedBytes: number };
   process(pid: number): ShownProcess | undefined;
   readonly processes: readonly ShownProcess[];
@@ -63,19 +65,13 @@ function findProcess(source: ProcSource, pid: number): ComputedNode | undefined 
   return process && processFolder(process, source);
 }
 
-function sysFolder({ machine, hostname, rng }: ProcSource): ComputedNode {
-  const id = (): Bytes => `${rng.uuid()}\n`;
-  return computedFolder({
-    kernel: computedFolder({
-      hostname: file(() => `${hostname}\n`),
-      osrelease: file(() => `${machine.kernelRelease}\n`),
-      ostype: file(() => 'Linux\n'),
-      pid_max: file(() => '4194304\n'),
-      random: computedFolder({ uuid: file(id) }),
-      version: file(() => `${KERNEL_VERSION}\n`),
-    }),
-    net: computedFolder({ core: computedFolder({ somaxconn: file(() => '4096\n') }) }),
-    vm: computedFolder({ max_map_count: file(() => '65530\n'), overcommit_memory: file(() => '1\n'), swappiness: file(() => '60\n') }),
+function sysFolder({ machine, hostname, rng, kernelSettings }: ProcSource): ComputedNode {
+  return settingsFolder(kernelSettings, {
+    'kernel.hostname': file(() => `${hostname}\n`),
+    'kernel.osrelease': file(() => `${machine.kernelRelease}\n`),
+    'kernel.ostype': file(() => 'Linux\n'),
+    'kernel.random.uuid': file(() => `${rng.uuid()}\n`),
+    'kernel.version': file(() => `${KERNEL_VERSION}\n`),
   });
 }
 

@@ -104,6 +104,7 @@ import { stressNg } from './stress/stress-ng.ts';
 import { stress } from './stress/stress.ts';
 import { strings } from './strings.ts';
 import { sync } from './sync.ts';
+import { sysctl } from './sysctl.ts';
 import { tac } from './tac.ts';
 import { tail } from './tail.ts';
 import { tar } from './tar.ts';
@@ -252,6 +253,7 @@ export const tools: readonly Tool[] = [
   strings,
   stty,
   sync,
+  sysctl,
   tac,
   tail,
   tar,
