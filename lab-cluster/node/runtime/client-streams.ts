@@ -103,14 +103,11 @@ export function signalGroup(system: ContainerSystem): ConstructorParameters<type
 }
 
 /** Passes what the client types, and its size, to a terminal. Returns when the client has left or ended its input. */
-export function* typeInto(terminal: Terminal, streams: ProcessStreams): Task<void> {
-  const { terminal: client, stdin, stdout } = streams;
+export function* typeInto(terminal: Terminal, { terminal: client, stdin }: ProcessStreams): Task<void> {
   if (client !== undefined) {
     terminal.resize(client.size.columns, client.size.rows);
     client.onResize(({ columns, rows }) => terminal.resize(columns, rows));
   }
   if (stdin === undefined) return;
   for (let bytes = yield* stdin.read(); bytes !== ''; bytes = yield* stdin.read()) terminal.type(bytes);
-  // A client that has left gets no output either.
-  if (!(yield* stdout.write(''))) terminal.hangUp();
 }

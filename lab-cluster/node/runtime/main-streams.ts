@@ -1,6 +1,6 @@
 // Standard input, output and error of a container's entry point. The output goes to the log and to all attached clients.
-import type { Task } from '../../sim/sim.ts';
-import { Promised } from '../../sim/task.ts';
+import type { Context, Task } from '../../sim/sim.ts';
+import { Promised, sleep } from '../../sim/task.ts';
 import type { Attempt, Bytes, OpenFile } from '../../unix/open-file.ts';
 import type { ContainerSystem } from '../../unix/system/container-system.ts';
 import { Terminal } from '../../unix/system/terminal.ts';
@@ -8,6 +8,9 @@ import { ClientOutput, emptyInput, signalGroup, typeInto } from './client-stream
 import type { ContainerLog } from './container-log.ts';
 import type { ProcessStreams } from './container-processes.ts';
 import type { ContainerConfig } from './cri.ts';
+
+/** A client that has ended its input still gets the output of this time. */
+const DETACH_MS = 100;
 
 type Outputs = readonly [stdout: ClientOutput, stderr: ClientOutput];
 
@@ -24,7 +27,7 @@ export class MainStreams {
   constructor(system: ContainerSystem, log: ContainerLog, { tty, stdin, stdinOnce }: ContainerConfig) {
     this.#system = system;
     this.#log = log;
-    this.#endsWithClient = stdinOnce;
+    this.#endsWithClient = stdinOnce && !tty;
     this.terminal = tty ? new Terminal({ output: (bytes) => this.#take(0, bytes), signal: signalGroup(system) }) : undefined;
     const pipe = stdin && !tty ? system.createPipe() : undefined;
     this.#input = pipe?.writer;
@@ -37,8 +40,11 @@ export class MainStreams {
     ]);
   }
 
-  /** Connects a client until it leaves or the entry point has ended. */
-  *attach(streams: ProcessStreams, end: Promised<number>): Task<void> {
+  /**
+   * Connects a client until it leaves or the entry point has ended. A terminal outlasts its clients.
+   * Models Attach of containerd's internal/cri/io/container_io.go.
+   */
+  *attach(streams: ProcessStreams, end: Promised<number>, client: Context): Task<void> {
     const { sim } = this.#system;
     const outputs: Outputs = [new ClientOutput(streams.stdout), new ClientOutput(streams.stderr)];
     const over = new Promised<undefined>();
@@ -49,10 +55,15 @@ export class MainStreams {
     };
     for (const output of outputs) sim.spawn(settleAfter(output.run()));
     sim.spawn(settleAfter(end.wait()));
-    sim.spawn(this.terminal === undefined ? this.#feed(streams) : typeInto(this.terminal, streams));
+    const input = this.terminal === undefined ? this.#feed(streams) : typeInto(this.terminal, streams);
+    const detach = function* (): Task<void> {
+      yield* input;
+      yield* sleep(sim, DETACH_MS, client.background);
+    };
+    sim.spawn(streams.stdin === undefined || this.#endsWithClient ? input : settleAfter(detach()));
     yield* over.wait();
-    if (end.settled) for (const output of outputs) yield* output.finish();
     this.#clients.delete(outputs);
+    for (const output of outputs) yield* output.finish();
   }
 
   *#feed({ stdin }: ProcessStreams): Task<void> {

@@ -26,10 +26,10 @@ export function unixProcesses(sim: Sim, product: RuntimeProduct, find: FindSyste
       const order = { system, command, client, product };
       return yield* streams.terminal === undefined ? runPlain(order, streams) : runOnTerminal(sim, order, streams);
     },
-    *attach({ id }, streams) {
+    *attach({ id }, streams, client) {
       const system = find(id);
       if (system === undefined) return GONE;
-      yield* system.streams.attach(streams, system.end);
+      yield* system.streams.attach(streams, system.end, client);
       return { exitCode: 0 };
     },
   };
@@ -67,10 +67,16 @@ function* runOnTerminal(sim: Sim, order: Order, streams: ProcessStreams): Task<C
   const output = new ClientOutput(streams.stdout);
   const terminal = new ClientTerminal(system, output);
   sim.spawn(output.run());
-  sim.spawn(typeInto(terminal, streams));
+  sim.spawn(typeUntilHangUp(terminal, streams));
   const end = yield* run(order, new Map([0, 1, 2].map((number) => [number, terminal])), (pid) => (terminal.foreground = pid));
   yield* output.finish();
   return end;
+}
+
+function* typeUntilHangUp(terminal: ClientTerminal, streams: ProcessStreams): Task<void> {
+  yield* typeInto(terminal, streams);
+  // A client that has left gets no output either.
+  if (!(yield* streams.stdout.write(''))) terminal.hangUp();
 }
 
 /** Real containers start a command more slowly than kubectl sends its size. */

@@ -16,6 +16,8 @@ beforeAll(async () => {
   const echo = 'while read line; do echo "got $line"; done';
   for (const name of ['echo-1.27', 'echo-1.34'])
     await create(name, { image: 'busybox', command: ['sh', '-c', echo], stdin: true, stdinOnce: true });
+  await create('reader', { image: 'busybox', command: ['sh', '-c', echo], stdin: true });
+  await create('console', { image: 'busybox', stdin: true, stdinOnce: true, tty: true });
   await create('loop', { image: 'busybox', command: ['sh', '-c', 'trap "echo bye; exit 5" TERM; while true; do sleep 1; done'] });
   await lab.call('skip', { ms: 10_000 });
 });
@@ -23,6 +25,7 @@ afterAll(() => lab.stop());
 
 /** The program that gives another one a terminal. */
 const TERMINAL = 'script';
+const CLOSE = 'close the terminal';
 const hasTerminal = spawnSync(TERMINAL, ['--version']).status === 0;
 
 describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
@@ -31,7 +34,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
   const run = (args: readonly string[], more: Pick<KubectlOptions, 'input'> = {}): Promise<Ran> =>
     runKubectl(binary ?? '', args, { ...options(), ...more });
 
-  /** Runs kubectl in a terminal in which a user types `keys`, each after the text that it waits for. */
+  /** Runs kubectl in a terminal in which a user types `keys`, each after the text that it waits for. `CLOSE` closes it. */
   function type(args: string, keys: readonly (readonly [after: string, keys: string])[]): Promise<string> {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
@@ -45,7 +48,8 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
         const at = out.indexOf(next[0], seen);
         if (at < 0) return;
         seen = at + next[0].length;
-        child.stdin.write(next[1]);
+        if (next[1] === CLOSE) child.kill('SIGKILL');
+        else child.stdin.write(next[1]);
         waiting.shift();
       }
     });
@@ -68,6 +72,23 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
 
   test.skipIf(binary === undefined)('attach connects with the input and output of the entry point', async () => {
     expect((await run(['attach', '-i', `echo-${version}`], { input: 'one\n' })).out).toContain('got one\n');
+  });
+
+  test.skipIf(binary === undefined)('attach ends with its input, and without stdinOnce the next client can continue', async () => {
+    for (const word of ['one', 'two'])
+      expect(await run(['attach', '-i', 'reader'], { input: `${word}\n` })).toMatchObject({ code: 0, out: `got ${word}\n` });
+  });
+
+  test.skipIf(binary === undefined || !hasTerminal)('a shell keeps running when the terminal of attach is closed', async () => {
+    const attach = (line: string, answer: string): Promise<string> =>
+      type('attach -it console', [
+        ['pressing enter.', '\r'],
+        ['# ', `${line}\r`],
+        [answer, CLOSE],
+      ]);
+    await attach(`kept=${version}; echo $((6*7))`, '42');
+    await lab.call('skip', { ms: 30_000 });
+    expect(await attach('echo "<$kept>" $((6*7))', '42')).toContain(`<${version}> 42`);
   });
 
   test.skipIf(binary === undefined || !hasTerminal)('exec -it opens a shell', async () => {
