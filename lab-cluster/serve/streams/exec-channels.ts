@@ -46,9 +46,15 @@ export class Channels {
 export interface ExecChannels {
   readonly protocol: string;
   readonly hasTerminal: boolean;
+  /** The streams that the client has asked for. Other output is discarded. */
+  readonly expected: ReadonlySet<string>;
 }
 
-export function serveExecChannels(socket: WebSocketConnection, { protocol, hasTerminal }: ExecChannels, link: SessionLink): SessionServer {
+export function serveExecChannels(
+  socket: WebSocketConnection,
+  { protocol, hasTerminal, expected }: ExecChannels,
+  link: SessionLink,
+): SessionServer {
   const session = new ClientSession(link, socket);
   const channels = new Channels(socket, protocol);
   const sizes = new SizeReader();
@@ -66,13 +72,16 @@ export function serveExecChannels(socket: WebSocketConnection, { protocol, hasTe
     close: () => session.close(),
   });
   // An empty message tells the client that the connection works.
-  inOrder(() => channels.send(STDOUT, Buffer.alloc(0)));
+  const firstChannel = expected.has('stdout') ? STDOUT : expected.has('stderr') ? STDERR : STATUS_CHANNEL;
+  inOrder(() => channels.send(firstChannel, Buffer.alloc(0)));
   let hasExited = false;
   const deliver = (message: ServerMessage): void => {
     if (message.type === 'taken') session.taken(message.stream, message.count);
     else if (message.type === 'data' && (message.stream === STDOUT || message.stream === STDERR)) {
       const { stream, bytes } = message;
-      channels.send(stream, Buffer.from(bytes, 'latin1'), () => session.written(stream, bytes.length));
+      const written = (): void => session.written(stream, bytes.length);
+      if (expected.has(stream === STDOUT ? 'stdout' : 'stderr')) channels.send(stream, Buffer.from(bytes, 'latin1'), written);
+      else written();
     } else if (message.type === 'exit') {
       hasExited = true;
       const status = exitBytes(message.status, hasStatus);

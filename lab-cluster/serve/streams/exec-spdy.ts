@@ -68,7 +68,9 @@ export function serveExecSpdy(connection: ByteLink, { expected, protocol }: Exec
       else if (message.type === 'data') {
         const { stream, bytes } = message;
         const type = stream === STDERR ? 'stderr' : 'stdout';
-        whenOpen(() => send(type, Buffer.from(bytes, 'latin1'), () => session.written(stream, bytes.length)));
+        const written = (): void => session.written(stream, bytes.length);
+        if (expected.has(type)) whenOpen(() => send(type, Buffer.from(bytes, 'latin1'), written));
+        else written();
       } else if (message.type === 'exit') whenOpen(() => send('error', exitBytes(message.status, protocol.startsWith('v4.'))));
     },
     end: () =>

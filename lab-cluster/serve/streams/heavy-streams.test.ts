@@ -47,7 +47,7 @@ function echoed(port: number, data: Buffer): Promise<string> {
   });
 }
 
-describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
+describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const binary = findKubectl(version);
   const options = (): { kubeconfig: string; cacheDir: string } => ({
     kubeconfig: lab.kubeconfig,

@@ -1,9 +1,11 @@
 // Tests files of 100 MiB through `kubectl cp` and `kubectl port-forward`, also while the kubelet on their way is killed.
 import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { findKubectl, type Ran, runKubectl } from '../../testing/kubectl.ts';
 import { forwardPort } from '../../testing/kubectl-forward.ts';
@@ -29,7 +31,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
+describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const binary = findKubectl(version) ?? '';
   const isMissing = binary === '';
   const options = (): { kubeconfig: string; cacheDir: string } => ({
@@ -48,6 +50,16 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     const forward = await forwardPort(binary, ['pod/web', ':80'], options());
     expect(await download(forward.port)).toBe(expected);
     forward.stop();
+  });
+
+  test.skipIf(isMissing)('a command waits while the output of kubectl is not read, and loses nothing', async () => {
+    const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
+    const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+    await once(child.stdout, 'readable');
+    await lab.call('skip', { ms: 10_000 });
+    expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 1 });
+    expect(hash(await buffer(child.stdout))).toBe(expected);
+    expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 0 });
   });
 
   test.skipIf(isMissing)('each stream ends when its kubelet is killed, and works again after the restart', async () => {

@@ -54,11 +54,10 @@ export function negotiate(request: IncomingMessage): Agreement | Refusal {
     return { response, serve: (socket, head, link) => serveForwardSpdy(batchedLink(tunnel(socket, head)), link) };
   }
   const open = (socket: Socket, head: Buffer): WebSocketConnection => new WebSocketConnection(batchedLink(socketLink(socket, head)));
-  if (!isForward)
-    return {
-      response,
-      serve: (socket, head, link) => serveExecChannels(open(socket, head), { protocol, hasTerminal: isOn(searchParams, 'tty') }, link),
-    };
+  if (!isForward) {
+    const streams = { protocol, hasTerminal: isOn(searchParams, 'tty'), expected: new Set(expectedStreams(protocol, searchParams)) };
+    return { response, serve: (socket, head, link) => serveExecChannels(open(socket, head), streams, link) };
+  }
   const ports = forwardedPorts(searchParams);
   if (typeof ports === 'string') return { code: 400, text: ports };
   return { response, serve: (socket, head, link) => serveForwardChannels(open(socket, head), { protocol, ports }, link) };
