@@ -33,7 +33,7 @@ import {
   type Signing,
 } from './lab/control-plane-programs.ts';
 import { closeConnections } from './lab/faults.ts';
-import { podNetwork } from './lab/pod-network.ts';
+import { nodeNetwork, podNetwork } from './lab/pod-network.ts';
 import { KubectlProcess } from './lab/kubectl-process.ts';
 import { RunningCluster } from './lab/running-cluster.ts';
 import { markNode, writeFiles } from './lab/presets/join-control-plane.ts';
@@ -249,7 +249,15 @@ function startNode(
     ...(nodeCpus !== undefined && { capacity: { cpu: String(nodeCpus) } }),
   };
   start('kubelet', (sim) => {
-    startKubelet(sim, { nodeName, transport: createNetTransport(sim), runtimeAddress: runtimeAddress(nodeName), ...rented, ...own });
+    const network = (ctx: Context): ReturnType<typeof nodeNetwork> => nodeNetwork(sources, sim, ctx);
+    startKubelet(sim, {
+      nodeName,
+      transport: createNetTransport(sim),
+      network,
+      runtimeAddress: runtimeAddress(nodeName),
+      ...rented,
+      ...own,
+    });
     if (controlPlane !== undefined) sim.spawn(markNode(sim, controlPlane));
   });
   if (addons.length === 0) start('kube-proxy', (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) }));

@@ -1,6 +1,7 @@
 // What users do to processes and machines: kill, restart, switch off, unplug, fill a disk. The trace gets a step for each process.
 import { podNetworkOf } from '../network/cni.ts';
 import { setFilled } from '../node/disk-use.ts';
+import { restoreKubeletFile } from '../node/pod-volumes.ts';
 import { keepThroughReboot } from '../node/runtime/reboot.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
@@ -11,7 +12,7 @@ import type { PictureMaker } from './collect-picture.ts';
 /** What the disk of a machine with the change `fillDisk` has left. */
 const FREE_WHEN_FULL = 0.04;
 
-/** `text`: the input in the trace. Each change has an opposite. */
+/** `text`: the input in the trace. The first six are three pairs of opposites. */
 export const machineChanges = {
   switchOff: 'switch off',
   switchOn: 'switch on',
@@ -19,6 +20,7 @@ export const machineChanges = {
   plugIn: 'plug in',
   fillDisk: 'fill the disk of',
   freeDisk: 'free the disk of',
+  resetKubelet: 'restore the kubelet settings of',
 } as const;
 
 export type MachineChange = keyof typeof machineChanges;
@@ -75,6 +77,11 @@ export class Faults {
         return setFilled(machine, FREE_WHEN_FULL);
       case 'freeDisk':
         return setFilled(machine, undefined);
+      case 'resetKubelet': {
+        const isChanged = restoreKubeletFile(machine);
+        if (isChanged) this.changeProcess('SIGKILL', `kubelet/${name}`, ctx);
+        return this.changeProcess('restart', `kubelet/${name}`, ctx) || isChanged;
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import type { Pod } from '../api/core/pod/types.ts';
 import { containerResources } from '../node/kubelet/container-config.ts';
 import { containerSecurity } from '../node/kubelet/container-security.ts';
 import { sandboxConfig } from '../node/kubelet/sandbox-config.ts';
+import { defaultSettings } from '../node/kubelet/settings.ts';
 import { type ContainerIsolation, containerIsolation, type NamespaceOwner } from '../node/runtime/isolation/container-isolation.ts';
 import type { RuntimeProduct } from '../node/runtime/products/product.ts';
 import type { IsolationTable } from '../view/picture-types.ts';
@@ -22,7 +23,7 @@ export function podIsolation(pod: Pod, product: RuntimeProduct): readonly Isolat
 }
 
 function containerRows(pod: Pod, container: Container, product: RuntimeProduct): IsolationTable['rows'] {
-  const sandbox = { id: pod.metadata.uid, config: sandboxConfig(pod, pod.spec.nodeName ?? '', 0) };
+  const sandbox = { id: pod.metadata.uid, config: sandboxConfig(pod, { nodeName: pod.spec.nodeName ?? '', settings: defaultSettings }, 0) };
   const security = containerSecurity(pod, container);
   const { capabilities, allowPrivilegeEscalation } = container.securityContext ?? {};
   const { cpuShares, cpuLimit, memoryLimitBytes } = containerResources(container);

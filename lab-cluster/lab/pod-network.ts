@@ -7,6 +7,11 @@ import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
 
 const FOREGROUND_US = 60_000_000;
 
+/** The network of a process of the machine itself. */
+export function nodeNetwork(sources: NetworkSources, sim: Sim, cause: Context): PodNetwork {
+  return new PodNetwork({ sim, address: sim.machine.address, cluster: () => clusterNetwork(sources), cause: () => cause });
+}
+
 /** `sim`: the part of the simulation in which the container runs. `client`: the request of the user whose command runs now. */
 export function podNetwork(
   sources: NetworkSources,

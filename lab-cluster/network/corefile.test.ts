@@ -80,9 +80,12 @@ test('CoreDNS follows a change of its ConfigMap, and its pods crash if they star
   client.patch(map, { data: { Corefile: '. {\n nonsense\n}' } });
   const servers = (): readonly Pod[] => client.list<Pod>(pods).filter(({ metadata }) => metadata.name.startsWith('coredns-'));
   for (const { metadata } of servers()) client.delete(`${pods}/${metadata.name}`);
-  client.run(40);
-  expect(servers().map(({ status }) => status.containerStatuses?.[0]?.state?.waiting?.reason)).toEqual([
-    'CrashLoopBackOff',
-    'CrashLoopBackOff',
-  ]);
+  // Between two back-offs, the status shows the container's end.
+  const waiting = new Set<string>();
+  for (let seconds = 0; seconds < 60; seconds += 2) {
+    client.run(2);
+    for (const { metadata, status } of servers())
+      if (status.containerStatuses?.[0]?.state?.waiting?.reason === 'CrashLoopBackOff') waiting.add(metadata.name);
+  }
+  expect(waiting.size).toBe(2);
 });

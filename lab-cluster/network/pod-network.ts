@@ -22,8 +22,8 @@ import type { ClusterNetwork, PacketSender } from './walk-types.ts';
 export interface PodNetworkOptions {
   /** A process of the pod's machine. */
   readonly sim: Sim;
-  /** `namespace/name` */
-  readonly pod: string;
+  /** `namespace/name`. Absent for a process of the machine itself. */
+  readonly pod?: string;
   /** The pod's address. With the host's network, that of the machine. */
   readonly address: string;
   /** What the cluster's machines and servers are now. */
@@ -78,6 +78,8 @@ export class PodNetwork implements Network {
     const address = delivery && queryAddress(delivery.packet.destination);
     const reply = address === undefined ? undefined : yield* sim.net.call<DnsResponse>(address, query, cause, DNS_MS);
     if (reply?.ok !== true) {
+      if (delivery === undefined)
+        yield* sendRecorded(sim, cause, { ...walk, verdict: `The DNS query for ${name} got no answer. ${walk.verdict}` });
       const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
       if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
       return { code: 'timeout', records: [] };
@@ -103,7 +105,7 @@ export class PodNetwork implements Network {
       if (opened.ok || !isNodes || port < FIRST_NODE_PORT) return opened;
       refused = opened;
     }
-    const title = `Request to ${this.#describe(address, port)} from pod ${pod}`;
+    const title = `Request to ${this.#describe(address, port)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
     const route = (): ReturnType<typeof routePacket> =>
       routePacket(this.#options.cluster(), { title, from, to: address, port, protocol: 'tcp' }, sim.rng);
     let { walk, delivery } = route();
@@ -143,6 +145,7 @@ export class PodNetwork implements Network {
 
   get #sender(): PacketSender {
     const { sim, pod, address } = this.#options;
+    if (pod === undefined) return { kind: 'node', node: sim.machine.name };
     return address === sim.machine.address ? { kind: 'node', node: sim.machine.name, pod } : { kind: 'pod', pod };
   }
 

@@ -6,6 +6,8 @@ import type { Machine } from '../../sim/machine.ts';
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 
+type Toggle = Exclude<MachineChange, 'resetKubelet'>;
+
 export type MachinePart = 'power' | 'network' | 'disk';
 
 const part = check<MachinePart>('power, network or disk', (value) => value === 'power' || value === 'network' || value === 'disk');
@@ -13,7 +15,7 @@ const part = check<MachinePart>('power, network or disk', (value) => value === '
 export const changeMachine = defineMethod({
   name: 'changeMachine',
   params: { machine: text, part },
-  run(lab, params): { readonly change: MachineChange } {
+  run(lab, params): { readonly change: Toggle } {
     const { kernel } = lab.cluster.parts;
     const machine = kernel.machines.find(({ name }) => name === params.machine);
     const change = machine === undefined ? 'switchOff' : nextChange(kernel, machine, params.part);
@@ -22,7 +24,7 @@ export const changeMachine = defineMethod({
   },
 });
 
-function nextChange(kernel: Kernel, machine: Machine, which: MachinePart): MachineChange {
+function nextChange(kernel: Kernel, machine: Machine, which: MachinePart): Toggle {
   switch (which) {
     case 'power':
       return kernel.isOn(machine) ? 'switchOff' : 'switchOn';

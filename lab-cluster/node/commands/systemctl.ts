@@ -6,6 +6,7 @@ import { journalLine } from './journalctl.ts';
 import { humanAge } from './table.ts';
 
 const SHOWN_LINES = 10;
+const CHANGE_MS = 100;
 const CHANGES = ['start', 'stop', 'restart'] as const;
 
 export const systemctl: NodeCommand = (host) =>
@@ -28,6 +29,8 @@ export const systemctl: NodeCommand = (host) =>
     }
     const change = CHANGES.find((each) => each === action);
     if (change !== undefined) {
+      // The user's session passes through the kubelet, and must be open before the kubelet ends.
+      yield* process.sleep(CHANGE_MS);
       if (change === 'restart' || isActive(service) === (change === 'stop'))
         controlService(service, change, host.client ?? { span: 0, background: false });
       return 0;

@@ -5,12 +5,11 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
-import { defaultCapacity } from './options.ts';
 import type { Refusal } from './refusals.ts';
 
 /** Simplified: checks resources and the number of pods. Only the scheduler checks node affinity and taints. */
 export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | undefined {
-  const refusal = kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(worker.pod);
+  const refusal = kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(kubelet, worker.pod);
   return refusal ?? resourcesShort(kubelet, worker, worker.pod);
 }
 
@@ -27,9 +26,11 @@ const SAFE_SYSCTLS = new Set([
   ],
 ]);
 
-/** Simplified: no kubelet allows more of them (`allowedUnsafeSysctls`). */
-function forbiddenSysctl({ spec }: Pod): Refusal | undefined {
-  const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.has(name.replaceAll('/', '.')));
+function forbiddenSysctl({ settings }: Kubelet, { spec }: Pod): Refusal | undefined {
+  const isAllowed = (name: string): boolean =>
+    SAFE_SYSCTLS.has(name) ||
+    settings.allowedUnsafeSysctls.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
+  const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !isAllowed(name.replaceAll('/', '.')));
   return forbidden && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${forbidden.name}" not allowlisted` };
 }
 
@@ -43,7 +44,7 @@ function appArmorMissing({ sim }: Kubelet, { spec }: Pod): Refusal | undefined {
 
 /** Whether the other pods of the node leave too little for a version of the worker's pod. */
 export function resourcesShort(kubelet: Kubelet, worker: PodWorker, pod: Pod): Refusal | undefined {
-  const capacity = { ...defaultCapacity, ...kubelet.options.capacity };
+  const capacity = kubelet.allocatable;
   const requests = podRequests(pod.spec);
   const cpu = requests['cpu'] ?? 0;
   const memory = (requests['memory'] ?? 0) / 1000;

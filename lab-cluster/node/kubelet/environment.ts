@@ -7,7 +7,7 @@ import { milliValue } from '../../api/shared/quantities/quantity.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { referenceExpander } from './expansion.ts';
 import { type ObjectReader, type ReadKind, textData } from './object-reader.ts';
-import { defaultCapacity } from './options.ts';
+import { machineResources } from './settings.ts';
 
 export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
@@ -103,11 +103,7 @@ function mapText(map: Readonly<Record<string, string>> = {}): string {
     .join('\n');
 }
 
-const NODE_RESOURCES: Readonly<Record<string, string>> = {
-  cpu: defaultCapacity.cpu,
-  memory: defaultCapacity.memory,
-  'ephemeral-storage': defaultCapacity.ephemeralStorage,
-};
+const NODE_RESOURCES: Readonly<Record<string, string>> = machineResources;
 
 /** In units of the divisor, rounded up. Without a limit, the capacity of the node. */
 export function resourceText(

@@ -12,7 +12,7 @@ export type PageExchange = Exchange<KubeletPageRequest, KubeletPage, TextFrame>;
 const PLAIN = 'text/plain; charset=utf-8';
 const METRICS = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 /** Pages that a kubelet has and this one lacks. */
-const NOT_SIMULATED = /^\/(?:checkpoint|configz|debug|flagz|logs|metrics|runningpods|stats|statusz)(?:\/|$)/;
+const NOT_SIMULATED = /^\/(?:checkpoint|debug|flagz|logs|metrics|runningpods|stats|statusz)(?:\/|$)/;
 
 export function* answerPage(kubelet: Kubelet, exchange: PageExchange): Task<void> {
   const { ctx, request } = exchange;
@@ -28,6 +28,8 @@ export function* answerPage(kubelet: Kubelet, exchange: PageExchange): Task<void
 function pageAt(kubelet: Kubelet, path: string): KubeletPage {
   if (/^\/healthz(?:\/(?:ping|log|syncloop))?$/.test(path)) return { code: 200, contentType: PLAIN, text: 'ok' };
   if (path === '/pods' || path === '/pods/') return { code: 200, contentType: 'application/json', text: podList(kubelet) };
+  // Simplified: the page has only the settings that have an effect.
+  if (path === '/configz') return { code: 200, contentType: 'application/json', text: JSON.stringify({ kubeletconfig: kubelet.settings }) };
   if (NOT_SIMULATED.test(path)) return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };
   return { code: 404, contentType: PLAIN, text: '404 page not found\n' };
 }

@@ -16,10 +16,14 @@ import { emptyMap } from './rare-map.ts';
 import type { PendingResize, Refusal } from './refusals.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import type { ServiceVariables } from './service-variables.ts';
+import type { KubeletConfiguration, NodeResources } from './settings.ts';
 
 export interface Kubelet {
   readonly sim: Sim;
   readonly options: KubeletOptions;
+  readonly settings: KubeletConfiguration;
+  /** What the node has for its pods. */
+  readonly allocatable: NodeResources;
   readonly client: Client;
   readonly recorder: EventRecorder;
   readonly runtime: RuntimeClient;
@@ -50,7 +54,7 @@ export interface PodWorker {
   readonly uid: string;
   /** `namespace/name` */
   readonly key: string;
-  /** Its pod comes from a file of the node. */
+  /** Its pod comes from a file of the node, or from a URL. */
   isStatic: boolean;
   /** The object that shows a static pod in the API, once it exists. */
   mirrorUid: string | undefined;
@@ -67,8 +71,8 @@ export interface PodWorker {
   resize: { readonly wanted: Pod; readonly pending: PendingResize } | undefined;
   /** The containers do not have their new resources yet. */
   resizing: boolean;
-  /** Why the node cannot run the pod any longer. */
-  evicted: string | undefined;
+  /** Why the node cannot run the pod any longer, and how long the pod may take to end. */
+  evicted: { readonly message: string; readonly graceMs: number } | undefined;
   admitted: boolean;
   mounted: boolean;
   mountFailures: number;

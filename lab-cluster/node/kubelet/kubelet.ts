@@ -31,6 +31,8 @@ import { allocate, resumeResize } from './pod-resize.ts';
 import { requestSync } from './pod-worker.ts';
 import { createRuntimeClient } from './runtime-client.ts';
 import { ServiceVariables } from './service-variables.ts';
+import { allocatableOf } from './settings.ts';
+import { followFolder, followUrl } from './static-pod-sources.ts';
 import { isMirrorPod, StaticPods } from './static-pods.ts';
 import { recordReported } from './status-manager.ts';
 import { volumesFollowPod } from './volume-refresh.ts';
@@ -50,17 +52,18 @@ const BURST = 100;
 /** The service manager of the machine starts a kubelet again after this time. */
 const SERVICE_RESTART_US = 10_000_000;
 
-export function startKubelet(sim: Sim, given: KubeletOptions): void {
+export function startKubelet(sim: Sim, options: KubeletOptions): void {
   const start = sim.trace.start('life', sim.startedBy, { verb: 'start', object: sim.name });
   const settings = readConfiguration(sim.machine);
+  registerService('kubelet', sim);
   if (typeof settings === 'string') {
+    writeJournal(sim, 'kubelet', 'E', 'run.go:72', () => `"command failed" err=${JSON.stringify(settings)}`);
     sim.trace.end(start, { saw: settings, decided: 'end, and start again in 10 s', code: 1 });
     return void sim.clock.after(SERVICE_RESTART_US, true, () => sim.exit(start, 'restart'));
   }
   sim.trace.end(start);
-  registerService('kubelet', sim);
   writeJournal(sim, 'kubelet', 'I', 'server.go:529', () => `"Kubelet version" kubeletVersion="${RELEASE}"`);
-  const options = { ...given, capacity: { pods: String(settings.maxPods), ...given.capacity } };
+  const allocatable = allocatableOf(settings, options.capacity?.cpu);
   const user = { name: `system:node:${options.nodeName}`, groups: ['system:nodes', 'system:authenticated'] };
   const identity = { name: sim.name, user, userAgent: userAgentOf('kubelet'), qps: QPS, burst: BURST };
   const client = createClient(sim, options.transport, identity);
@@ -80,12 +83,16 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
     recorder,
     runtime,
     options,
+    settings,
+    allocatable,
     pressures: () => eviction.pressures,
     problems: () => [...(link.lost ? ['container runtime is down'] : []), ...(isNetworkReady() ? [] : [networkNotReady])],
   });
   const kubelet: Kubelet = {
     sim,
     options,
+    settings,
+    allocatable,
     client,
     recorder,
     runtime,
@@ -102,18 +109,22 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
     isNetworkReady,
     sync: (worker, ctx) => requestSync(kubelet, worker, ctx),
   };
-  const eviction = new EvictionManager(kubelet, settings, () => agent.markImages());
+  const eviction = new EvictionManager(kubelet, () => agent.markImages());
   startKubeletServer(kubelet);
   sim.spawn(eviction.run(start));
   sim.spawn(agent.run(start));
   watchNode(kubelet, agent);
   kubelet.serviceVariables.start();
-  const staticPods = new StaticPods(kubelet, settings);
-  const watchPods = onceOnly(() => {
-    sim.spawn(staticPods.run(start));
-    startPodInformer(kubelet, { agent, staticPods }, start);
-  });
+  const watchPods = onceOnly(() => startPodSources(kubelet, agent, start));
   connectRuntime(kubelet, agent, link, start, watchPods);
+}
+
+function startPodSources(kubelet: Kubelet, agent: NodeAgent, start: Context): void {
+  const staticPods = new StaticPods(kubelet);
+  kubelet.sim.spawn(followFolder(kubelet, staticPods, start));
+  // The kubelet removes containers and mirror pods that it does not know, so it reads the URL before the API.
+  const watchApi = onceOnly(() => startPodInformer(kubelet, { agent, staticPods }, start));
+  kubelet.sim.spawn(followUrl(kubelet, staticPods, start, watchApi));
 }
 
 /** The state of the connection to the runtime. */

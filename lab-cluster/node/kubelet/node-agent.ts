@@ -1,4 +1,4 @@
-// Maintains the Node object: registers it, renews its Lease every 10 s, reports its status every 5 minutes and on changes.
+// Maintains the Node object: registers it, renews its Lease, and reports its status. By default that is every 10 s and 5 minutes.
 // Models pkg/kubelet/kubelet_node_status.go and component-helpers/apimachinery/lease/controller.go.
 import { type Lease, leases } from '../../api/coordination/lease/kind.ts';
 import { nodes } from '../../api/core/node/kind.ts';
@@ -13,11 +13,11 @@ import { machineIdentity } from './machine-identity.ts';
 import { changedPressures, extendedChanges, hasPressures, nodeDraft, type NodeFacts, nodeStatus, nodeStatusPatch } from './node-status.ts';
 import type { KubeletOptions } from './options.ts';
 import type { RuntimeClient } from './runtime-client.ts';
+import { capacityOf, type KubeletConfiguration, type NodeResources, periodMs } from './settings.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
-const LEASE_SECONDS = 40;
-const RENEW_MS = 10_000;
-const REPORT_US = 300_000_000;
+/** The kubelet renews its Lease four times within the Lease's duration. */
+const RENEW_MS_PER_SECOND = 250;
 const RETRY_MS = 1_000;
 
 export interface NodeAgentParts {
@@ -26,6 +26,8 @@ export interface NodeAgentParts {
   readonly recorder: EventRecorder;
   readonly runtime: RuntimeClient;
   readonly options: KubeletOptions;
+  readonly settings: KubeletConfiguration;
+  readonly allocatable: NodeResources;
   /** The reasons why the node is not ready. Empty if it is ready. */
   problems(): readonly string[];
   /** The pressures that the node is under. */
@@ -72,7 +74,7 @@ export class NodeAgent {
       }
       const known = created.status.reason === 'AlreadyExists' ? yield* client.get(ctx, nodes, undefined, options.nodeName) : created;
       if (known.ok) {
-        this.#node = known.value;
+        this.#node = yield* this.#addLabels(ctx, known.value);
         this.#lacksStorage = false;
         break;
       }
@@ -82,7 +84,17 @@ export class NodeAgent {
     if (isNew || !isUnderNoPressure(this.#node.status)) this.#recordConditions(ctx);
     yield* this.#refreshImages(ctx, runtime);
     yield* this.report(ctx);
-    sim.spawn(this.#sendHeartbeats({ span: ctx.span, background: true }));
+    this.#startHeartbeats({ span: ctx.span, background: true });
+  }
+
+  /** Gives a known Node the labels that it lacks, such as its zone. Models updateDefaultLabels. */
+  *#addLabels(ctx: Context, node: KubeNode): Task<KubeNode> {
+    const { client, options } = this.#parts;
+    const missing = Object.entries(options.labels ?? {}).filter(([key]) => node.metadata.labels?.[key] === undefined);
+    if (missing.length === 0) return node;
+    const patch = { metadata: { labels: Object.fromEntries(missing) } };
+    const patched = yield* client.patch(ctx, nodes, undefined, options.nodeName, patch, 'strategic');
+    return patched.ok ? patched.value : node;
   }
 
   /**
@@ -160,14 +172,23 @@ export class NodeAgent {
     if (Number(node.metadata.resourceVersion) > Number(previous.metadata.resourceVersion)) this.#node = node;
   }
 
-  *#sendHeartbeats(ctx: Context): Task<void> {
-    const { sim, runtime } = this.#parts;
-    for (;;) {
-      yield* this.#renewLease(ctx);
-      if (this.#imagesChanged) yield* this.#refreshImages(ctx, runtime);
-      if (this.#imagesChanged || this.#isOutdated() || sim.clock.nowUs - this.#reportedUs >= REPORT_US) yield* this.report(ctx);
-      yield* sleep(sim, RENEW_MS + sim.rng.below(400), true);
-    }
+  #startHeartbeats(ctx: Context): void {
+    const { sim, settings } = this.#parts;
+    const leaseMs = settings.nodeLeaseDurationSeconds * RENEW_MS_PER_SECOND;
+    const statusMs = periodMs(settings.nodeStatusUpdateFrequency);
+    const renew = (): Task<void> => this.#renewLease(ctx);
+    const check = (): Task<void> => this.#checkStatus(ctx);
+    // With the default settings one timer serves both, which halves the events of an idle node.
+    if (leaseMs === statusMs) return sim.spawn(repeat(sim, leaseMs, [renew, check]));
+    sim.spawn(repeat(sim, leaseMs, [renew]));
+    sim.spawn(repeat(sim, statusMs, [check]));
+  }
+
+  *#checkStatus(ctx: Context): Task<void> {
+    const { sim, runtime, settings } = this.#parts;
+    if (this.#imagesChanged) yield* this.#refreshImages(ctx, runtime);
+    const isDue = sim.clock.nowUs - this.#reportedUs >= periodMs(settings.nodeStatusReportFrequency) * 1000;
+    if (this.#imagesChanged || this.#isOutdated() || isDue) yield* this.report(ctx);
   }
 
   /** True if an earlier report of a change did not reach the API server, or if a client has changed the status since. */
@@ -179,10 +200,10 @@ export class NodeAgent {
   }
 
   *#renewLease(ctx: Context): Task<void> {
-    const { sim, client, options } = this.#parts;
+    const { sim, client, options, settings } = this.#parts;
     const spec = {
       holderIdentity: options.nodeName,
-      leaseDurationSeconds: LEASE_SECONDS,
+      leaseDurationSeconds: settings.nodeLeaseDurationSeconds,
       renewTime: sim.clock.calendar.microTimestamp(sim.clock.nowUs),
     };
     if (this.#lease === undefined) {
@@ -234,9 +255,11 @@ export class NodeAgent {
   }
 
   #facts(): NodeFacts {
-    const { sim, options } = this.#parts;
+    const { sim, options, settings, allocatable } = this.#parts;
     return {
       options,
+      capacity: capacityOf(settings, options.capacity?.cpu),
+      allocatable,
       address: sim.machine.address,
       identity: machineIdentity(sim.machine),
       runtimeVersion: this.#runtimeVersion,
@@ -257,6 +280,14 @@ export class NodeAgent {
   #recordEvent(ctx: Context, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void {
     const name = this.#parts.options.nodeName;
     this.#parts.recorder.event(ctx, { kind: 'Node', metadata: { name, uid: name } }, type, reason, message);
+  }
+}
+
+/** Each pause is up to 4 % longer, so that the nodes do not stay in step. */
+function* repeat(sim: Sim, everyMs: number, steps: readonly (() => Task<void>)[]): Task<void> {
+  for (;;) {
+    for (const step of steps) yield* step();
+    yield* sleep(sim, everyMs + sim.rng.below(Math.min(Math.ceil(everyMs / 25), 2 ** 31)), true);
   }
 }
 

@@ -6,7 +6,8 @@ import { RELEASE } from '../../api/shared/requests/release.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import type { Pressure } from './eviction/signals.ts';
 import type { MachineIdentity } from './machine-identity.ts';
-import { defaultCapacity, type KubeletOptions } from './options.ts';
+import type { KubeletOptions } from './options.ts';
+import type { NodeResources } from './settings.ts';
 
 export const networkNotReady =
   'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady ' +
@@ -16,6 +17,8 @@ const MAX_IMAGES = 50;
 
 export interface NodeFacts {
   readonly options: KubeletOptions;
+  readonly capacity: NodeResources;
+  readonly allocatable: NodeResources;
   readonly address: string;
   readonly identity: MachineIdentity;
   readonly runtimeVersion: string;
@@ -54,16 +57,14 @@ export function nodeDraft(facts: NodeFacts): Draft<KubeNode> {
 }
 
 export function nodeStatus(facts: NodeFacts, previous: readonly NodeCondition[]): NodeStatus {
-  const { options, address, identity } = facts;
-  const { cpu, memory, ephemeralStorage, pods } = { ...defaultCapacity, ...options.capacity };
-  const resources = { cpu, 'ephemeral-storage': ephemeralStorage, memory, pods };
+  const { options, address, identity, capacity, allocatable } = facts;
   return {
     addresses: [
       { type: 'InternalIP', address },
       { type: 'Hostname', address: options.nodeName },
     ],
-    allocatable: resources,
-    capacity: resources,
+    allocatable,
+    capacity,
     conditions: nodeConditions(facts, previous),
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     images: facts.images.slice(0, MAX_IMAGES).map(({ name, ref, sizeBytes }) => ({ names: [ref, name], sizeBytes })),
@@ -158,7 +159,10 @@ export function nodeStatusPatch(next: NodeStatus, previous: NodeStatus, imagesCh
   const sameRuntime = previous.nodeInfo?.containerRuntimeVersion === next.nodeInfo?.containerRuntimeVersion;
   const sameBoot = previous.nodeInfo?.bootID === next.nodeInfo?.bootID;
   const extended = extendedChanges(previous);
-  const sameCapacity = ['cpu', 'memory', 'pods'].every((resource) => previous.capacity?.[resource] === next.capacity?.[resource]);
+  const sameCapacity = Object.keys(next.capacity ?? {}).every(
+    (resource) =>
+      previous.capacity?.[resource] === next.capacity?.[resource] && previous.allocatable?.[resource] === next.allocatable?.[resource],
+  );
   return {
     status: {
       '$setElementOrder/conditions': conditions.map(({ type }) => ({ type })),

@@ -1,5 +1,7 @@
 // The start options of a kubelet, like its command-line flags.
 import type { Transport } from '../../client/client.ts';
+import type { Context } from '../../sim/sim.ts';
+import type { Network } from '../../unix/network.ts';
 import type { NodeDriver } from '../storage-driver.ts';
 
 export interface KubeletOptions {
@@ -7,7 +9,10 @@ export interface KubeletOptions {
   readonly transport: Transport;
   /** Address of the node's container runtime. */
   readonly runtimeAddress: string;
-  readonly capacity?: Partial<NodeCapacity>;
+  /** For a machine with more CPUs than the others. */
+  readonly capacity?: { readonly cpu: string };
+  /** The network of the node, for requests of the kubelet itself. */
+  readonly network?: (cause: Context) => Network;
   /** Labels besides those of every node (`--node-labels`): zone, role. */
   readonly labels?: Readonly<Record<string, string>>;
   /** `--register-with-taints`. */
@@ -21,13 +26,3 @@ export interface KubeletOptions {
   /** The storage drivers that are installed on the node. */
   readonly storageDrivers?: readonly NodeDriver[];
 }
-
-/** Quantities in the format of the Node's status. */
-export interface NodeCapacity {
-  readonly cpu: string;
-  readonly memory: string;
-  readonly ephemeralStorage: string;
-  readonly pods: string;
-}
-
-export const defaultCapacity: NodeCapacity = { cpu: '4', memory: '8Gi', ephemeralStorage: '100Gi', pods: '110' };

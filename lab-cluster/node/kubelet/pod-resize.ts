@@ -11,7 +11,6 @@ import type { CriContainer } from '../runtime/cri.ts';
 import { resourcesShort } from './admission.ts';
 import { containerResources } from './container-config.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
-import { defaultCapacity } from './options.ts';
 import type { PendingResize } from './refusals.ts';
 
 /** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
@@ -51,7 +50,7 @@ export function retryResizes(kubelet: Kubelet, ctx: Context): void {
 }
 
 function pendingOf(kubelet: Kubelet, worker: PodWorker, wanted: Pod): PendingResize | undefined {
-  const capacity = { ...defaultCapacity, ...kubelet.options.capacity };
+  const capacity = kubelet.allocatable;
   const requests = podRequests(wanted.spec);
   for (const [resource, unit] of [
     ['memory', 1000],

@@ -167,7 +167,12 @@ function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, 
     kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${handler.problem}`);
     return undefined;
   }
-  const config = sandboxConfig(worker.pod, kubelet.options.nodeName, actions.sandboxAttempt, handler.name);
+  const config = sandboxConfig(
+    worker.pod,
+    { nodeName: kubelet.options.nodeName, settings: kubelet.settings },
+    actions.sandboxAttempt,
+    handler.name,
+  );
   const made = yield* kubelet.runtime.call(ctx, 'RunPodSandbox', { config });
   if (made.ok) {
     kubelet.cache.putSandbox(made.value);

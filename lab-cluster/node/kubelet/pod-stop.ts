@@ -11,9 +11,6 @@ import { deletePod } from './status-manager.ts';
 import { releaseClaims } from './volumes-in-use.ts';
 import { removeVolumes } from './volumes.ts';
 
-/** `immediateEvictionGracePeriodSeconds`. */
-const EVICTION_GRACE_MS = 1_000;
-
 export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
   worker.stage = 'stopping';
   worker.retry?.cancel();
@@ -127,7 +124,7 @@ function* stopContainer(kubelet: Kubelet, container: CriContainer, timeoutMs: nu
 }
 
 function graceMs(worker: PodWorker): number {
-  if (worker.evicted !== undefined) return EVICTION_GRACE_MS;
+  if (worker.evicted !== undefined) return worker.evicted.graceMs;
   const { deletionGracePeriodSeconds } = worker.pod.metadata;
   const requested = (deletionGracePeriodSeconds ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
   return Math.max(worker.gone ? 0 : requested, MIN_GRACE_MS);
@@ -135,7 +132,7 @@ function graceMs(worker: PodWorker): number {
 
 function whyStop(worker: PodWorker): string {
   if (worker.gone) return `Pod ${worker.key} is gone from the API`;
-  if (worker.evicted !== undefined) return `Pod ${worker.key} is evicted. ${worker.evicted.trim()}`;
+  if (worker.evicted !== undefined) return `Pod ${worker.key} is evicted. ${worker.evicted.message.trim()}`;
   if (worker.ended) return `All containers of pod ${worker.key} have ended`;
   return `Pod ${worker.key} is being deleted, with ${worker.pod.metadata.deletionGracePeriodSeconds ?? 0} s of grace`;
 }

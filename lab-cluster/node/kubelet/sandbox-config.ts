@@ -4,12 +4,23 @@ import { qosClassOf } from '../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { SandboxConfig } from '../runtime/cri.ts';
 import { resolvConf } from './pod-dns.ts';
+import type { KubeletConfiguration } from './settings.ts';
 
 /** The longest host name of Linux. */
 const MAX_HOSTNAME = 63;
 
+interface SandboxHost {
+  readonly nodeName: string;
+  readonly settings: KubeletConfiguration;
+}
+
 /** `handler`: what the pod's RuntimeClass names. */
-export function sandboxConfig({ metadata, spec, status }: Pod, nodeName: string, attempt: number, handler = ''): SandboxConfig {
+export function sandboxConfig(
+  { metadata, spec, status }: Pod,
+  { nodeName, settings }: SandboxHost,
+  attempt: number,
+  handler = '',
+): SandboxConfig {
   const { name, namespace = '', uid } = metadata;
   const hostNetwork = spec.hostNetwork === true;
   const { hostname = '', subdomain = '', hostAliases } = spec;
@@ -22,14 +33,14 @@ export function sandboxConfig({ metadata, spec, status }: Pod, nodeName: string,
     attempt,
     hostNetwork,
     hostname: hostNetwork ? nodeName : own,
-    resolvConf: resolvConf(spec, namespace),
+    resolvConf: resolvConf(spec, namespace, settings),
     qosClass: status.qosClass ?? qosClassOf(spec),
     ...(handler === '' ? {} : { handler }),
     ...(spec.hostPID === true ? { hostPid: true } : {}),
     ...(spec.hostIPC === true ? { hostIpc: true } : {}),
     ...(spec.hostUsers === false ? { hasOwnUsers: true } : {}),
     ...(spec.shareProcessNamespace === true ? { sharesProcesses: true } : {}),
-    ...(subdomain === '' ? {} : { domain: `${subdomain}.${namespace}.svc.cluster.local` }),
+    ...(subdomain === '' ? {} : { domain: `${subdomain}.${namespace}.svc.${settings.clusterDomain}` }),
     ...(hostAliases === undefined ? {} : { hostAliases }),
   };
 }

@@ -1,6 +1,6 @@
-// Runs the pods that stand in files of the node, also without an API server. Their mirror pods show them in the API.
-// Models pkg/kubelet/config/file_linux.go, common.go and pkg/kubelet/pod/mirror_client.go.
-import type { OwnerReference } from '../../api/shared/object/object.ts';
+// Runs the pods that come from files of the node or from a URL, also without an API server. Their mirror pods show them in the API.
+// Models pkg/kubelet/config/common.go and pkg/kubelet/pod/mirror_client.go.
+import { keyOf, type OwnerReference } from '../../api/shared/object/object.ts';
 import { pods } from '../../api/core/pod/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { MIRROR } from '../../api/core/pod/validate/annotations.ts';
@@ -11,10 +11,8 @@ import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
 import { toText } from '../../unix/bytes.ts';
 import type { Bytes } from '../../unix/open-file.ts';
-import { filesOf } from '../../unix/files/volume-files.ts';
-import { hasHostFiles, hostFiles } from '../pod-volumes.ts';
+import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
-import { durationUs, type KubeletConfiguration } from './configuration.ts';
 import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
 import { recordReported } from './status-manager.ts';
 
@@ -22,69 +20,73 @@ const HASH = 'kubernetes.io/config.hash';
 const NO_EXECUTE = { operator: 'Exists', effect: 'NoExecute' } as const;
 const RETRY_MS = 1_000;
 
-interface Manifest {
+/** What a file or a URL contains. */
+export interface Manifests {
+  /** The path or the URL. */
+  readonly origin: string;
   readonly content: Bytes;
-  /** Of its pod. */
-  readonly uid: string;
+}
+
+type Source = 'file' | 'http';
+
+interface Known {
+  readonly content: Bytes;
+  /** Of its pods. */
+  readonly uids: readonly string[];
 }
 
 export class StaticPods {
   readonly #kubelet: Kubelet;
-  readonly #settings: KubeletConfiguration;
-  /** The content of each manifest at the last look, by its path. */
-  #seen = new Map<Bytes, Manifest>();
+  /** By source, then by origin. */
+  readonly #known = new Map<Source, ReadonlyMap<string, Known>>();
 
-  constructor(kubelet: Kubelet, settings: KubeletConfiguration) {
+  constructor(kubelet: Kubelet) {
     this.#kubelet = kubelet;
-    this.#settings = settings;
   }
 
-  /** Simplified: upstream also gets notice of each change at once. */
-  *run(start: Context): Task<void> {
-    const everyMs = durationUs(this.#settings.fileCheckFrequency) / 1000;
-    for (let ctx = start; ; ctx = { span: start.span, background: true }) {
-      this.#look(ctx);
-      yield* sleep(this.#kubelet.sim, everyMs, true);
+  /** Takes all manifests of a source: starts their new pods, and stops those that are gone. */
+  set(source: Source, all: readonly Manifests[], ctx: Context): void {
+    const before = this.#known.get(source);
+    const now = new Map<string, Known>();
+    for (const manifests of all) {
+      const { origin, content } = manifests;
+      const known = before?.get(origin);
+      // The pods of an origin keep running while it has an error.
+      now.set(origin, known?.content === content ? known : { content, uids: this.#start(source, manifests, ctx) ?? known?.uids ?? [] });
     }
+    const kept = new Set([...now.values()].flatMap(({ uids }) => uids));
+    for (const { uids } of before?.values() ?? []) for (const uid of uids) if (!kept.has(uid)) this.#stop(uid, ctx);
+    this.#known.set(source, now);
   }
 
-  #look(ctx: Context): void {
-    const { machine } = this.#kubelet.sim;
-    if (!hasHostFiles(machine)) return;
-    const folder = this.#settings.staticPodPath;
-    const files = filesOf(hostFiles(machine), { nowS: 0 });
-    const names = files.list(folder);
-    const seen = new Map<Bytes, Manifest>();
-    for (const name of names.ok ? names.value : []) {
-      const path = `${folder}/${name}`;
-      const content = name.startsWith('.') ? undefined : files.readFile(path);
-      if (content?.ok !== true) continue;
-      const known = this.#seen.get(path);
-      const uid = known?.content === content.value ? known.uid : this.#start(path, content.value, ctx);
-      if (uid !== undefined) seen.set(path, { content: content.value, uid });
-    }
-    const uids = new Set([...seen.values()].map(({ uid }) => uid));
-    for (const { uid } of this.#seen.values()) if (!uids.has(uid)) this.#stop(uid, ctx);
-    this.#seen = seen;
-  }
-
-  /** Returns the uid of the pod, or undefined if the file has no valid one. */
-  #start(path: Bytes, content: Bytes, ctx: Context): string | undefined {
-    const { options, sim, workers } = this.#kubelet;
-    const span = sim.trace.start('sync', { span: ctx.span, background: false }, { verb: 'read', object: path });
-    const uid = hexIdentifier(`static ${options.nodeName} ${path} ${content}`).slice(0, 32);
-    const pod = podOf(content, { uid, node: options.nodeName, sim });
-    if (typeof pod === 'string') {
-      sim.trace.end(span, { saw: `${path} has no valid pod: ${pod}`, decided: 'Ignore the file', code: 422 });
+  /** Returns the uids of the pods, or undefined if one of them is invalid. */
+  #start(source: Source, manifests: Manifests, ctx: Context): readonly string[] | undefined {
+    const { sim, workers } = this.#kubelet;
+    const { origin } = manifests;
+    const span = sim.trace.start('sync', { span: ctx.span, background: false }, { verb: 'read', object: origin });
+    const found = podsOf(this.#kubelet, source, manifests);
+    if (typeof found === 'string') {
+      sim.trace.end(span, { saw: `${origin} has no valid pod: ${found}`, decided: 'Ignore it', code: 422 });
+      writeJournal(
+        sim,
+        'kubelet',
+        'E',
+        'common.go:187',
+        () => `"Could not process manifest" err=${JSON.stringify(found)} source="${origin}"`,
+      );
       return undefined;
     }
-    sim.trace.end(span, { saw: `${path} is new or has changed`, decided: `Run pod ${pod.metadata.name}` });
-    const worker = newWorker(pod, span);
-    worker.isStatic = true;
-    workers.set(uid, worker);
-    this.#kubelet.sync(worker, span);
-    sim.spawn(this.#createMirror(worker, span));
-    return uid;
+    const names = found.map(({ metadata }) => metadata.name).join(', ');
+    sim.trace.end(span, { saw: `${origin} is new or has changed`, decided: names === '' ? 'Run no pod' : `Run pod ${names}` });
+    for (const pod of found) {
+      if (workers.get(pod.metadata.uid)?.gone === false) continue;
+      const worker = newWorker(pod, span);
+      worker.isStatic = true;
+      workers.set(worker.uid, worker);
+      this.#kubelet.sync(worker, span);
+      sim.spawn(this.#createMirror(worker, span));
+    }
+    return found.map(({ metadata }) => metadata.uid);
   }
 
   #stop(uid: string, { span }: Context): void {
@@ -155,18 +157,35 @@ export function isMirrorPod({ metadata }: Pod): boolean {
   return metadata.annotations?.[MIRROR] !== undefined;
 }
 
+/** A file has one pod. A URL has a pod, a PodList or nothing. Returns the first error. */
+function podsOf({ options: { nodeName: node }, sim }: Kubelet, source: Source, { origin, content }: Manifests): readonly Pod[] | string {
+  if (source === 'http' && content === '') return [];
+  const read = readYaml(toText(content));
+  if (!read.ok) return read.problem;
+  const list = read.value as { readonly kind?: unknown; readonly items?: unknown } | null;
+  const items = source === 'http' && list?.kind === 'PodList' && Array.isArray(list.items) ? (list.items as object[]) : undefined;
+  const found: Pod[] = [];
+  for (const value of items?.map((item) => ({ kind: 'Pod', ...item })) ?? [read.value]) {
+    const uid = hexIdentifier(`static ${node} ${origin} ${items === undefined ? content : JSON.stringify(value)}`).slice(0, 32);
+    const pod = podOf(value, { uid, node, source, sim });
+    if (typeof pod === 'string') return pod;
+    if (found.some((other) => keyOf(other) === keyOf(pod))) return `two pods have the name ${keyOf(pod)}`;
+    found.push(pod);
+  }
+  return found;
+}
+
 interface Place {
   readonly uid: string;
   readonly node: string;
+  readonly source: Source;
   readonly sim: Sim;
 }
 
 /** The pod in a manifest, with what the kubelet adds. Returns the error if there is none. */
-function podOf(content: Bytes, { uid, node, sim }: Place): Pod | string {
-  const read = readYaml(toText(content));
-  if (!read.ok) return read.problem;
-  const value = read.value as { readonly kind?: unknown; readonly spec?: object; readonly metadata?: object } | null;
-  if (value?.kind !== 'Pod' || typeof value.spec !== 'object' || typeof value.metadata !== 'object') return 'it is no Pod';
+function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | string {
+  const value = manifest as { readonly kind?: unknown; readonly spec?: object | null; readonly metadata?: object | null } | null;
+  if (value?.kind !== 'Pod' || !value.spec || !value.metadata) return 'it is no Pod';
   const conformed = conformToKind(pods, cloneValue(value));
   if (!conformed.ok) return conformed.problem;
   const { metadata, spec } = conformed.value.object as Pod;
@@ -174,10 +193,11 @@ function podOf(content: Bytes, { uid, node, sim }: Place): Pod | string {
     ...metadata.annotations,
     [HASH]: uid,
     'kubernetes.io/config.seen': sim.clock.timestamp,
-    'kubernetes.io/config.source': 'file',
+    'kubernetes.io/config.source': source,
   };
   const named = { ...metadata, name: `${metadata.name}-${node}`, namespace: metadata.namespace ?? 'default', uid, annotations };
-  const tolerations = [...(spec.tolerations ?? []), NO_EXECUTE];
+  // Only pods from files stay on a node that is not ready.
+  const tolerations = source === 'file' ? [...(spec.tolerations ?? []), NO_EXECUTE] : spec.tolerations;
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: named, spec: { ...spec, nodeName: node, tolerations } } as unknown as Pod;
   const [error] = checkCreate(pods, pod).errors;
   return error === undefined ? pod : `${error.field}: ${error.detail}`;

@@ -4,11 +4,9 @@ import type { Volume, VolumeProjection } from '../../api/core/pod/spec/volume.ts
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { type Kubelet, mustStop, type PodWorker } from './kubelet-state.ts';
+import { periodMs } from './settings.ts';
 import { mountVolumes } from './volumes.ts';
 
-/** `syncFrequency` of the kubelet, and the random part of it by which the passes are longer. */
-const SYNC_US = 60_000_000;
-const JITTER_US = 30_000_000;
 /** Upstream watches the objects. Here pods of a node that update at the same time share a read. */
 const MAX_AGE_US = 5_000_000;
 /** The ConfigMap with the certificate of the API server, which every pod has and which does not change. */
@@ -23,7 +21,9 @@ export function keepVolumesFresh(kubelet: Kubelet, worker: PodWorker, { span }: 
     kubelet.sim.spawn(refresh(kubelet, worker, ctx));
     schedule();
   };
-  const schedule = (): void => void kubelet.sim.clock.after(SYNC_US + kubelet.sim.rng.below(JITTER_US), true, update);
+  const syncUs = periodMs(kubelet.settings.syncFrequency) * 1000;
+  // A pass comes up to half a period later.
+  const schedule = (): void => void kubelet.sim.clock.after(syncUs + kubelet.sim.rng.below(Math.min(syncUs / 2, 2 ** 31)), true, update);
   schedule();
 }
 

@@ -112,7 +112,7 @@ test('a kubelet reads its configuration when it starts, and does not start with 
     cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
     cluster.apply({ type: 'restart', process: 'kubelet/node-1' });
   };
-  restart('maxPods: 7\nevictionHard: {pid.available: "100%"}');
+  restart('maxPods: 7\nevictionHard: {pid.available: "32768"}');
   client.post(PODS, onNode1('one', {}));
   client.run(40);
   expect(client.get<KubeNode>('/api/v1/nodes/node-1').status.capacity?.['pods']).toBe('7');

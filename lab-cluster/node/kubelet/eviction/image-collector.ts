@@ -4,8 +4,8 @@ import type { Context, Micros, Task } from '../../../sim/sim.ts';
 import { DISK_BYTES, usedDiskBytes } from '../../disk-use.ts';
 import { containerTable, imageStore } from '../../runtime/container-table.ts';
 import type { CriImage } from '../../runtime/cri.ts';
-import { durationUs, type KubeletConfiguration } from '../configuration.ts';
 import type { Kubelet } from '../kubelet-state.ts';
+import { durationUs } from '../settings.ts';
 
 interface ImageRecord {
   readonly detectedUs: Micros;
@@ -14,27 +14,25 @@ interface ImageRecord {
 
 export class ImageCollector {
   readonly #kubelet: Kubelet;
-  readonly #settings: KubeletConfiguration;
   readonly #onRemoved: () => void;
   readonly #records = new Map<string, ImageRecord>();
 
-  constructor(kubelet: Kubelet, settings: KubeletConfiguration, onRemoved: () => void) {
+  constructor(kubelet: Kubelet, onRemoved: () => void) {
     this.#onRemoved = onRemoved;
     this.#kubelet = kubelet;
-    this.#settings = settings;
   }
 
   /** Frees space down to the low threshold when more than the high one is used. Returns the error, if too few images are unused. */
   *collect(ctx: Context): Task<string | undefined> {
     const { machine } = this.#kubelet.sim;
-    const { imageGCHighThresholdPercent: high, imageGCLowThresholdPercent: low } = this.#settings;
+    const { imageGCHighThresholdPercent: high, imageGCLowThresholdPercent: low } = this.#kubelet.settings;
     const used = usedDiskBytes(machine);
     if ((used * 100) / DISK_BYTES < high) {
       this.#note();
       return undefined;
     }
     const wanted = used - Math.floor((DISK_BYTES * low) / 100);
-    const freed = yield* this.remove(ctx, wanted, durationUs(this.#settings.imageMinimumGCAge));
+    const freed = yield* this.remove(ctx, wanted, durationUs(this.#kubelet.settings.imageMinimumGCAge));
     if (freed >= wanted) return undefined;
     return (
       'Failed to garbage collect required amount of images. ' +

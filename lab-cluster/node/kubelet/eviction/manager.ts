@@ -6,9 +6,8 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context, Micros, Task } from '../../../sim/sim.ts';
 import { sleep } from '../../../sim/task.ts';
 import type { Refusal } from '../refusals.ts';
-import { durationUs, type KubeletConfiguration } from '../configuration.ts';
 import type { Kubelet, PodWorker } from '../kubelet-state.ts';
-import { defaultCapacity } from '../options.ts';
+import { durationUs, unreserved } from '../settings.ts';
 import { ImageCollector } from './image-collector.ts';
 import { observe, useOfPods, volumeBytes } from './node-use.ts';
 import { crossed, type Observations, type Pressure, pressureOf, type Threshold, thresholdsOf } from './signals.ts';
@@ -18,6 +17,8 @@ const MONITOR_MS = 10_000;
 const IMAGE_COLLECTION_US = 300_000_000;
 /** How long the manager waits for the end of an evicted pod before it looks again. */
 const CLEANUP_SECONDS = 30;
+/** `immediateEvictionGracePeriodSeconds`. */
+const IMMEDIATE_MS = 1_000;
 const MEMORY_TAINT = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' } as const;
 
 export class EvictionManager {
@@ -27,13 +28,18 @@ export class EvictionManager {
   readonly #images: ImageCollector;
   /** When each threshold was last crossed. The condition stays for the transition period, so that it does not flap. */
   readonly #crossedUs = new Map<Pressure, Micros>();
+  /** Since when each threshold is crossed without a break. */
+  #sinceUs: ReadonlyMap<Threshold, Micros> = new Map();
+  readonly #memory: string;
   #imagesCheckedUs: Micros;
 
-  constructor(kubelet: Kubelet, settings: KubeletConfiguration, onImagesRemoved: () => void) {
+  constructor(kubelet: Kubelet, onImagesRemoved: () => void) {
+    const { settings } = kubelet;
+    this.#memory = unreserved(settings, 'memory');
     this.#kubelet = kubelet;
-    this.#thresholds = thresholdsOf(settings.evictionHard, settings.evictionMinimumReclaim);
+    this.#thresholds = thresholdsOf(settings);
     this.#transitionUs = durationUs(settings.evictionPressureTransitionPeriod);
-    this.#images = new ImageCollector(kubelet, settings, onImagesRemoved);
+    this.#images = new ImageCollector(kubelet, onImagesRemoved);
     this.#imagesCheckedUs = kubelet.sim.clock.nowUs;
   }
 
@@ -73,8 +79,7 @@ export class EvictionManager {
   }
 
   #observe(): Observations {
-    const { options, sim } = this.#kubelet;
-    return observe(sim.machine, options.capacity?.memory ?? defaultCapacity.memory);
+    return observe(this.#kubelet.sim.machine, this.#memory);
   }
 
   /** Evicts at most one pod, and returns it. */
@@ -83,23 +88,33 @@ export class EvictionManager {
     if (greedy !== undefined) return greedy;
     let seen = this.#observe();
     const { nowUs } = this.#kubelet.sim.clock;
-    const resources = new Set(crossed(this.#thresholds, seen, false).map(({ resource }) => resource));
-    for (const resource of resources) this.#crossedUs.set(pressureOf[resource], nowUs);
-    const isStillLow = ({ resource }: Threshold): boolean => resources.has(resource);
-    const [threshold] = crossed(this.#thresholds, seen, true).filter(isStillLow);
+    // A threshold stays crossed until the minimum is reclaimed.
+    const unresolved = crossed([...this.#sinceUs.keys()], seen, true);
+    const fresh = crossed(this.#thresholds, seen, false);
+    const all = this.#thresholds.filter((each) => fresh.includes(each) || unresolved.includes(each));
+    if (all.length + this.#sinceUs.size > 0) this.#sinceUs = new Map(all.map((each) => [each, this.#sinceUs.get(each) ?? nowUs]));
+    for (const { resource } of all) this.#crossedUs.set(pressureOf[resource], nowUs);
+    const threshold = all.find((each) => nowUs - (this.#sinceUs.get(each) ?? nowUs) >= (each.graceUs ?? 0));
     if (threshold === undefined) return undefined;
     const { resource } = threshold;
     this.#recordNodeEvent(ctx, 'EvictionThresholdMet', `Attempting to reclaim ${resource}`);
     if (resource === 'ephemeral-storage') {
       yield* this.#images.remove(ctx, Number.POSITIVE_INFINITY, 0);
       seen = this.#observe();
-      if (!crossed(this.#thresholds, seen, true).some((each) => each.resource === resource)) return undefined;
+      if (crossed([threshold], seen, true).length === 0) return undefined;
     }
     const active = this.#active();
     const [victim] = victimsOf(resource, useOfPods(this.#kubelet.sim.machine, active));
     const worker = active.find(({ pod }) => pod === victim?.pod);
     if (victim === undefined || worker === undefined) return undefined;
-    return this.#evict(worker, evictionMessage(victim, threshold, seen), ctx);
+    return this.#evict(worker, evictionMessage(victim, threshold, seen), ctx, this.#graceMs(threshold, worker.pod));
+  }
+
+  /** Only a soft threshold leaves the pod time to end. */
+  #graceMs({ graceUs }: Threshold, { spec: { terminationGracePeriodSeconds: own = 30 } }: Pod): number {
+    if (graceUs === undefined) return IMMEDIATE_MS;
+    const most = this.#kubelet.settings.evictionMaxPodGracePeriod;
+    return Math.max(IMMEDIATE_MS, (most < 0 ? own : Math.min(own, most)) * 1000);
   }
 
   /** A pod with more files than its limits allow is evicted even if the disk has space. */
@@ -120,10 +135,10 @@ export class EvictionManager {
     );
   }
 
-  #evict(worker: PodWorker, message: string, { span }: Context): PodWorker {
+  #evict(worker: PodWorker, message: string, { span }: Context, graceMs = IMMEDIATE_MS): PodWorker {
     const ctx: Context = { span, background: false };
     this.#kubelet.recorder.event(ctx, worker.pod, 'Warning', 'Evicted', message);
-    worker.evicted = message;
+    worker.evicted = { message, graceMs };
     this.#kubelet.sync(worker, ctx);
     return worker;
   }

@@ -1,7 +1,7 @@
 // Compares what a node has left of its memory, disk and process numbers with the thresholds of its kubelet. Pure functions.
 // Models pkg/kubelet/eviction/helpers.go.
 import { milliValue, spellMilli } from '../../../api/shared/quantities/quantity.ts';
-import type { Amounts } from '../configuration.ts';
+import { type Amounts, durationUs, type KubeletConfiguration, shareOf } from '../settings.ts';
 
 /** What a pod uses that can be scarce, under the names that messages have. */
 export type Scarce = 'memory' | 'ephemeral-storage' | 'pids';
@@ -20,6 +20,8 @@ export interface Threshold {
   readonly value: string;
   /** How much more than the threshold must be free before the kubelet stops to evict. */
   readonly reclaim: string;
+  /** How long a soft threshold must be crossed before the kubelet evicts. Undefined for a hard one. */
+  readonly graceUs: number | undefined;
 }
 
 /** In the order in which the kubelet deals with them. Simplified: file systems never run out of inodes. */
@@ -36,16 +38,19 @@ export const pressureOf: Readonly<Record<Scarce, Pressure>> = {
   pids: 'PIDPressure',
 };
 
-export function thresholdsOf(hard: Amounts, minimumReclaim: Amounts): readonly Threshold[] {
+/** For each signal, the hard threshold comes before the soft one. */
+export function thresholdsOf(settings: KubeletConfiguration): readonly Threshold[] {
   return SIGNALS.flatMap(([signal, resource]) => {
-    const value = hard[signal];
-    return value === undefined ? [] : [{ signal, resource, value, reclaim: minimumReclaim[signal] ?? '0' }];
+    const reclaim = settings.evictionMinimumReclaim[signal] ?? '0';
+    const from = ({ [signal]: value }: Amounts, graceUs?: number): readonly Threshold[] =>
+      value === undefined ? [] : [{ signal, resource, value, reclaim, graceUs }];
+    return [...from(settings.evictionHard), ...from(settings.evictionSoft, durationUs(settings.evictionSoftGracePeriod[signal] ?? '0'))];
   });
 }
 
 /** `10%` of the capacity, or an amount. */
 function amountOf(value: string, { capacity }: Observation): number {
-  return value.endsWith('%') ? Math.floor((capacity * Number(value.slice(0, -1))) / 100) : milliValue(value) / 1000;
+  return value.endsWith('%') ? shareOf(value, capacity) : milliValue(value) / 1000;
 }
 
 /** The thresholds that a node has crossed. With `isReclaiming`, it must have the minimum to reclaim, too. */

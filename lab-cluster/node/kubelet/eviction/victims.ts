@@ -21,7 +21,7 @@ const SYSTEM_CRITICAL = 2_000_000_000;
 
 /** Such pods are never evicted. */
 export function isCritical({ spec, metadata }: Pod): boolean {
-  return (spec.priority ?? 0) >= SYSTEM_CRITICAL || metadata.annotations?.['kubernetes.io/config.source'] === 'file';
+  return (spec.priority ?? 0) >= SYSTEM_CRITICAL || metadata.annotations?.['kubernetes.io/config.source'] !== undefined;
 }
 
 /** Pods that use more than they request come first, then those with a low priority, then those that exceed their requests most. */
