@@ -8,3 +8,4 @@ startTime: 300ms
 memory: 14Mi
 contents: debian
 executables: [/usr/local/bin/kube-proxy]
+tools: [iptables, iptables-save, nft]

@@ -15,6 +15,9 @@ clusterCIDR: 10.244.0.0/16
 iptables:
   minSyncPeriod: 1s
   syncPeriod: 30s
+ipvs:
+  scheduler: ""
+  strictARP: false
 kind: KubeProxyConfiguration
 mode: ""
 `;

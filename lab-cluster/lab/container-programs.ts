@@ -6,7 +6,7 @@ import { type Forward, startCoreDns } from '../network/coredns.ts';
 import { startMetalLbController } from '../network/metallb/controller.ts';
 import type { MetalLbOptions } from '../network/metallb/program.ts';
 import { startSpeaker } from '../network/metallb/speaker.ts';
-import { startKubeProxy } from '../node/kube-proxy/kube-proxy.ts';
+import { runKubeProxy } from '../node/kube-proxy/container-program.ts';
 import { startMetricsServer } from '../node/metrics-server/metrics-server.ts';
 import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import type { CriSandbox } from '../node/runtime/cri.ts';
@@ -32,10 +32,7 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   },
   'kube-proxy': {
     processName: (_, { name }) => `kube-proxy/${name}`,
-    run: (sim, { readFile }) => {
-      const configuration = readFile('/var/lib/kube-proxy/config.conf') ?? '';
-      startKubeProxy(sim, { nodeName: sim.machine.name, transport: createNetTransport(sim), configuration });
-    },
+    run: (sim, container) => runKubeProxy(sim, createNetTransport(sim), container),
   },
   'metrics-server': {
     processName: ({ config }) => `metrics-server/${config.podName}`,

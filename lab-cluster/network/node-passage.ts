@@ -93,7 +93,7 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   }
   const range = podCidrOf(route.machine);
   const text = isInRange(packet.destination, range)
-    ? `${range} is the range of ${route.machine.name}: sent to ${route.machine.address}`
+    ? `${range} is the range of ${route.machine.name}: the overlay carries it there, inside a VXLAN packet from ${at.address} to ${route.machine.address}`
     : `sent to ${route.machine.name} at ${route.machine.address}`;
   notes.hop(at.name, at.name, `route to ${route.machine.name}`, text, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
   notes.name(range, `range of pods on ${route.machine.name}`, 'kube-controller-manager (node IPAM)');
@@ -110,7 +110,7 @@ function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: num
   const next = { ...packet, destination: server.address, destinationPort: server.port };
   const chosen = `${server.address}:${server.port}`;
   const share = 1 / virtual.servers.length;
-  const text = `forwards to ${chosen}, the next of ${virtual.servers.length} endpoints of Service ${virtual.service}`;
+  const text = `forwards to ${chosen}, ${virtual.scheduler === 'rr' ? 'the next' : `by the scheduler ${virtual.scheduler} one`} of ${virtual.servers.length} endpoints of Service ${virtual.service}`;
   notes.hop(at.name, at.name, 'IPVS', text, next, { rule: virtualText(virtual), assignedBy: 'CNI, published in the EndpointSlice' });
   notes.choice({
     service: virtual.service.split(':')[0] ?? '',

@@ -87,7 +87,7 @@ function lab({ mode, type, internal, external, affinity, policy }: Setting): Lab
   for (const node of nodes) {
     node.kernel.set(
       NETFILTER_SLOT,
-      rulesetFor(mode, [new ServiceBlock(service, [slice], { nodeName: node.name, clusterCidr: '10.244.0.0/16' })]),
+      rulesetFor({ mode }, [new ServiceBlock(service, [slice], { nodeName: node.name, clusterCidr: '10.244.0.0/16' })]),
     );
     setHealthChecks(node, new Map([[HEALTH_PORT, web.filter(({ nodeName }) => nodeName === node.name).length]]));
     if (chosen === undefined) continue;
@@ -125,17 +125,21 @@ function lab({ mode, type, internal, external, affinity, policy }: Setting): Lab
 type Way = 'pod on node-1' | 'pod on node-3' | 'node port of node-1' | 'node port of node-3' | 'load balancer';
 
 /** The results of many connections: the pods that answered, or how they failed. */
-function send({ network }: Lab, way: Way, connections = 24): readonly string[] {
+function send(it: Lab, way: Way): readonly string[] {
+  return [...new Set(connect(it, way, 24))].sort();
+}
+
+function connect({ network }: Lab, way: Way, connections: number): readonly string[] {
   const node = way.at(-1);
   const from: PacketSender = way.startsWith('pod') ? { kind: 'pod', pod: `default/client-${node}` } : { kind: 'internet' };
   const [to, port] = way.startsWith('pod') ? [CLUSTER_IP, 80] : way === 'load balancer' ? [BALANCER_IP, 80] : [`10.0.1.${node}`, NODE_PORT];
-  const results = new Set<string>();
+  const results: string[] = [];
   const rng = createRng(1, way);
   for (let each = 0; each < connections; each++) {
     const { outcome, hops } = walkPacket(network, { title: way, from, to, port, protocol: 'tcp' }, rng);
-    results.add(outcome === 'answered' ? (hops.find(({ place }) => place.startsWith('default/web-'))?.place.slice(8) ?? '') : outcome);
+    results.push(outcome === 'answered' ? (hops.find(({ place }) => place.startsWith('default/web-'))?.place.slice(8) ?? '') : outcome);
   }
-  return [...results].sort();
+  return results;
 }
 
 /** What Kubernetes promises, without looking at rules. */
@@ -185,5 +189,23 @@ describe.each(settings)('$mode, $type, internal $internal, external $external, p
       expect(others).toEqual([]);
       expect(promised(setting, way)).toContain(result);
     }
+  });
+});
+
+describe.each(['iptables', 'ipvs', 'nftables'] as const)('10,000 connections in the mode %s', (mode) => {
+  test.each([
+    ['pod on node-3', 'Cluster'],
+    ['node port of node-1', 'Cluster'],
+    ['load balancer', 'Cluster'],
+    ['load balancer', 'Local'],
+  ] as const)('from %s, external %s, reach both pods equally often', (way, external) => {
+    const results = connect(
+      lab({ mode, type: 'LoadBalancer', internal: 'Cluster', external, policy: 'none', affinity: 'None' }),
+      way,
+      10_000,
+    );
+    const counts = ['web-1', 'web-2'].map((pod) => results.filter((result) => result === pod).length);
+    // Three standard deviations of 10,000 fair draws are 150.
+    for (const count of counts) expect(Math.abs(count - 5000)).toBeLessThanOrEqual(150);
   });
 });

@@ -50,3 +50,41 @@ test('kube-proxy uses the mode of its configuration, and commands on a node prin
   useMode(cluster, 'nftables');
   expect(runOnNode(cluster, 'third', `${request}; nft list ruleset | grep -c 'chain endpoint-.*default/web/tcp'`)).toBe('2\n1\n');
 });
+
+test('iptables, ipvsadm and nft print the part of the rules that the user asks for', () => {
+  const cluster = bootedCluster({ seed: 7, addons: true });
+  expect(
+    runOnNode(cluster, 'first', 'iptables -t nat -nL KUBE-MARK-MASQ; iptables -tnat -L KUBE-SERVICES -n | grep kubernetes:https'),
+  ).toMatch(
+    new RegExp(
+      '^Chain KUBE-MARK-MASQ \\(\\d+ references\\)\n' +
+        'target     prot opt source               destination         \n' +
+        'MARK       all  --  0.0.0.0/0            0.0.0.0/0            MARK or 0x4000\n' +
+        'KUBE-SVC-NPX46M4PTMTKRN6Y tcp  --  0.0.0.0/0            10.96.0.1            /\\* default/kubernetes:https cluster IP \\*/ tcp dpt:443\n$',
+    ),
+  );
+  useMode(cluster, 'ipvs\nipvs: {scheduler: lc}');
+  expect(runOnNode(cluster, 'second', 'ipvsadm -Ln -t 10.96.0.1:443 | tail -n +3')).toMatch(
+    /^TCP {2}10.96.0.1:443 lc\n {2}-> 10.0.0.10:6443 .*\n$/,
+  );
+  useMode(cluster, 'nftables');
+  expect(
+    runOnNode(cluster, 'third', 'nft list tables; nft list chain ip kube-proxy mark-for-masquerade; nft list set ip kube-proxy x'),
+  ).toBe(
+    'table ip kube-proxy\ntable ip kube-proxy {\n\tchain mark-for-masquerade {\n\t\tmeta mark set meta mark | 0x00004000\n\t}\n}\n' +
+      'Error: No such file or directory\n',
+  );
+});
+
+test('kube-proxy logs its mode, and ends with an error if it does not know the mode', () => {
+  const cluster = bootedCluster({ seed: 7, addons: true });
+  const log = (): string => {
+    const name = /"name":"(kube-proxy-\w+)"/.exec(ask(cluster, 'GET', '/api/v1/namespaces/kube-system/pods'))?.[1];
+    return ask(cluster, 'GET', `/api/v1/namespaces/kube-system/pods/${name}/log`);
+  };
+  useMode(cluster, 'ipvs');
+  expect(log()).toContain('"Using ipvs Proxier"');
+  useMode(cluster, 'userspace');
+  expect(log()).toContain('Mode: Invalid value: \\"userspace\\": must be iptables, ipvs, nftables or blank');
+  expect(cluster.why('daemonsets/kube-system/kube-proxy')?.text).toContain('keeps restarting');
+});

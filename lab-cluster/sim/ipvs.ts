@@ -23,7 +23,7 @@ export function virtualServerOf(
   return own ?? (isLocal(destination) ? virtualServers.get(virtualServerKey({ protocol, address: '', port })) : undefined);
 }
 
-/** Round robin. With persistence, a client keeps its server as long as it comes back in time. */
+/** With persistence, a client keeps its server as long as it comes back in time. */
 export function chooseServer({ kernel }: Machine, virtual: VirtualServer, client: string, nowUs: number): RealServer | undefined {
   const memories = slot(kernel, 'ipvs-connections', () => new Map<string, Memory>());
   const key = virtualServerKey(virtual);
@@ -34,11 +34,23 @@ export function chooseServer({ kernel }: Machine, virtual: VirtualServer, client
   const kept = isKnown
     ? virtual.servers.find(({ address, port }) => address === known.server.address && port === known.server.port)
     : undefined;
-  const server = kept ?? virtual.servers[memory.turn++ % Math.max(1, virtual.servers.length)];
+  const server = kept ?? virtual.servers[draw(virtual, client, memory) % Math.max(1, virtual.servers.length)];
   if (server !== undefined && virtual.persistentSeconds > 0) {
     memory.clients.set(client, { server, untilUs: nowUs + virtual.persistentSeconds * 1_000_000 });
   }
   return server;
+}
+
+/** Simplified: connections end at once and all weights are 1, so the schedulers that count connections take turns, as `rr` does. */
+function draw({ scheduler, address }: VirtualServer, client: string, memory: Memory): number {
+  if (scheduler === 'sh' || scheduler === 'mh') return hashOf(client);
+  return scheduler === 'dh' || scheduler.startsWith('lblc') ? hashOf(address) : memory.turn++;
+}
+
+/** The kernel's multiplicative hash of an address, to one of 256 buckets. */
+function hashOf(address: string): number {
+  const number = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+  return Math.imul(number, 0x61c88647) >>> 24;
 }
 
 /** `address`: that of the machine. */
@@ -54,7 +66,7 @@ export function ipvsText({ virtualServers }: IpvsTable, address: string): string
   return `${lines.join('\n')}\n`;
 }
 
-export function virtualText({ protocol, address, port, persistentSeconds }: VirtualServer): string {
+export function virtualText({ protocol, address, port, scheduler, persistentSeconds }: VirtualServer): string {
   const flags = persistentSeconds > 0 ? ` persistent ${persistentSeconds}` : '';
-  return `${protocol.toUpperCase()}  ${address}:${port} rr${flags}`;
+  return `${protocol.toUpperCase()}  ${address}:${port} ${scheduler}${flags}`;
 }

@@ -25,7 +25,13 @@ interface Tables extends Pick<Ruleset, 'nat' | 'filter'> {
 }
 
 export class IpvsRuleset extends ProxyRuleset {
+  readonly #scheduler: string;
   #tables: Tables | undefined;
+
+  constructor(blocks: readonly ServiceBlock[], scheduler = 'rr') {
+    super(blocks);
+    this.#scheduler = scheduler;
+  }
 
   get ipvs(): IpvsTable {
     return this.#all.ipvs;
@@ -40,11 +46,11 @@ export class IpvsRuleset extends ProxyRuleset {
   }
 
   get #all(): Tables {
-    return (this.#tables ??= tablesOf(this.blocks));
+    return (this.#tables ??= tablesOf(this.blocks, this.#scheduler));
   }
 }
 
-function tablesOf(blocks: readonly ServiceBlock[]): Tables {
+function tablesOf(blocks: readonly ServiceBlock[], scheduler: string): Tables {
   const sets: Sets = {
     'KUBE-CLUSTER-IP': new Set(),
     'KUBE-LOAD-BALANCER': new Set(),
@@ -57,7 +63,7 @@ function tablesOf(blocks: readonly ServiceBlock[]): Tables {
   const virtualServers = new Map<string, VirtualServer>();
   for (const { service, slices, site } of blocks) {
     for (const plan of portPlans(service, slices, site)) {
-      for (const server of addPort(sets, plan)) virtualServers.set(virtualServerKey(server), server);
+      for (const server of addPort(sets, plan, scheduler)) virtualServers.set(virtualServerKey(server), server);
     }
   }
   const clusterCidr = blocks[0]?.site.clusterCidr ?? '';
@@ -72,7 +78,7 @@ function byName(chains: readonly Chain[]): ReadonlyMap<string, Chain> {
   return new Map(chains.map((chain) => [chain.name, chain]));
 }
 
-function addPort(sets: Sets, plan: PortPlan): readonly VirtualServer[] {
+function addPort(sets: Sets, plan: PortPlan, scheduler: string): readonly VirtualServer[] {
   const { name, protocol, port, clusterIp, cluster, local, nodePort } = plan;
   const member = (address: string): string => `${address},${protocol}:${port}`;
   const server = (address: string, isLocal: boolean, at = port): VirtualServer => ({
@@ -80,6 +86,7 @@ function addPort(sets: Sets, plan: PortPlan): readonly VirtualServer[] {
     address,
     port: at,
     service: name.text,
+    scheduler,
     persistentSeconds: plan.affinitySeconds,
     servers: isLocal ? local : cluster,
   });

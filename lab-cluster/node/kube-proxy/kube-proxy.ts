@@ -16,7 +16,7 @@ import { NETFILTER_SLOT } from '../../sim/netfilter.ts';
 import type { Context, Sim, Task, Timer } from '../../sim/sim.ts';
 import { HealthServer } from './health-server.ts';
 import { hasHints } from './service-endpoints.ts';
-import { modeOf, type ProxyMode, rulesetFor } from './proxy-mode.ts';
+import { type ProxySettings, rulesetFor } from './proxy-mode.ts';
 import { ProxyRuleset } from './proxy-ruleset.ts';
 import { serviceMatters, sliceMatters } from './relevance.ts';
 import { type ServiceBlock, blockOf, isProxied, isSameList } from './service-block.ts';
@@ -26,8 +26,8 @@ import { syncTexts } from './sync-texts.ts';
 export interface KubeProxyOptions {
   readonly nodeName: string;
   readonly transport: Transport;
-  /** The text of its configuration file, which it reads when it starts. */
-  readonly configuration?: string;
+  /** Default: the mode iptables. */
+  readonly settings?: ProxySettings;
   /** Range of all pods' addresses (--cluster-cidr). */
   readonly clusterCidr?: string;
 }
@@ -49,13 +49,13 @@ export function startKubeProxy(sim: Sim, options: KubeProxyOptions): void {
   const node = { kind: 'Node', metadata: { name: options.nodeName, uid: options.nodeName } };
   const recorder = createSeriesRecorder(sim, client, 'kube-proxy');
   recorder.event({ ...sim.startedBy, background: true }, node, { type: 'Normal', reason: 'Starting', action: 'StartKubeProxy', note: '' });
-  sim.spawn(firstSync(factory.waitForSync(), modeOf(options.configuration ?? ''), proxier));
+  sim.spawn(firstSync(factory.waitForSync(), proxier));
 }
 
 /** Keeps the old rules until both lists have arrived. Rules from incomplete lists would break working Services. */
-function* firstSync(synced: Task<void>, mode: ProxyMode, proxier: Proxier): Task<void> {
+function* firstSync(synced: Task<void>, proxier: Proxier): Task<void> {
   yield* synced;
-  proxier.begin(mode);
+  proxier.begin();
 }
 
 class Proxier {
@@ -64,7 +64,7 @@ class Proxier {
   readonly #factory: InformerFactory;
   readonly #health: HealthServer;
   #watchesNode = false;
-  #mode: ProxyMode = 'iptables';
+  readonly #settings: ProxySettings;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
   readonly #dirty = new Set<string>();
@@ -83,6 +83,7 @@ class Proxier {
     this.#factory = factory;
     this.#health = new HealthServer(sim, options.nodeName);
     this.#sim = sim;
+    this.#settings = options.settings ?? { mode: 'iptables' };
     this.#site = { nodeName: options.nodeName, nodeAddress: sim.machine.address, clusterCidr: options.clusterCidr ?? DEFAULT_CLUSTER_CIDR };
     this.#services = serviceInformer;
     this.#slices = sliceInformer;
@@ -123,8 +124,7 @@ class Proxier {
     this.#factory.startAll();
   }
 
-  begin(mode: ProxyMode): void {
-    this.#mode = mode;
+  begin(): void {
     this.#begun = true;
     this.#schedule();
   }
@@ -154,7 +154,7 @@ class Proxier {
     this.#pending = undefined;
     this.#syncing = true;
     this.#blocks = this.#rebuilt(keys);
-    const next = rulesetFor(this.#mode, this.#blocks);
+    const next = rulesetFor(this.#settings, this.#blocks);
     this.#nextSyncUs = clock.nowUs + MIN_SYNC_PERIOD_US;
     clock.after(RESTORE_US, span.background, () => {
       const before = rulesIn(machine.kernel.get(NETFILTER_SLOT));

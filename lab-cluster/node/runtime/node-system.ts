@@ -15,7 +15,7 @@ const RELEASE = 'PRETTY_NAME="Learning Lab Linux"\nNAME="Learning Lab Linux"\nID
 const clock = { nowS: BUILT_AT_S };
 
 /** What a node has besides the base system of Debian's images. */
-const ADDED_TOOLS = ['curl', 'free', 'ip', 'iptables-save', 'pgrep', 'pkill', 'ps', 'ss', 'top', 'uptime'];
+const ADDED_TOOLS = ['curl', 'free', 'ip', 'iptables', 'iptables-save', 'ipvsadm', 'nft', 'pgrep', 'pkill', 'ps', 'ss', 'top', 'uptime'];
 
 /** Simplified: a user of the node's shell is root already, so sudo only runs the command. */
 const SUDO = `#!/bin/sh

@@ -1,8 +1,9 @@
-// iptables-save, iptables -S, ipvsadm -Ln and nft list ruleset: print the packet rules of the kernel. They change none.
+// iptables-save, iptables, ipvsadm and nft: print the packet rules of the kernel. They change none.
 import type { RuleFormat } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { defineTool } from '../../tool.ts';
 import { optionValue } from '../../servers/option-values.ts';
+import { chainListing, listOrder } from './iptables-listing.ts';
 
 function rules({ system }: Process, format: RuleFormat): Bytes {
   return system.network.rules?.(format) ?? '';
@@ -31,32 +32,51 @@ export const iptables = defineTool({
   folder: '/usr/sbin',
   *run(process) {
     const { argv } = process;
-    const at = argv.findIndex((word) => word === '-S' || word === '--list-rules');
-    if (at < 0) {
-      yield* process.complain('iptables: kubelab lists rules only with -S\n');
+    const order = listOrder(argv.slice(1));
+    if (order === undefined) {
+      yield* process.complain('iptables: kubelab only lists rules, with -L or -S\n');
       return 2;
     }
-    const chain = argv[at + 1]?.startsWith('-') === true ? undefined : argv[at + 1];
-    const lines = tableOf(rules(process, 'iptables'), optionValue(argv, 't', 'table') ?? 'filter').split('\n');
-    const shown = lines.flatMap((line) => {
-      const [, name = '', policy = ''] = /^:(\S+) (\S+)/.exec(line) ?? [];
-      if (name !== '') return chain === undefined || chain === name ? [policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`] : [];
-      return line.startsWith(chain === undefined ? '-A ' : `-A ${chain} `) ? [line] : [];
-    });
-    if (shown.length === 0) {
+    const { chain } = order;
+    const lines = tableOf(rules(process, 'iptables'), order.table).split('\n');
+    const shown = order.flags.has('L') ? chainListing(lines, order) : specifications(lines, chain);
+    if (shown.length === 0 && chain !== undefined) {
       yield* process.complain('iptables: No chain/target/match by that name.\n');
       return 1;
     }
-    yield* process.print(`${shown.join('\n')}\n`);
+    yield* process.print(shown.map((line) => `${line}\n`).join(''));
     return 0;
   },
 });
+
+/** As `iptables -S` prints the lines of `iptables-save`. */
+function specifications(lines: readonly Bytes[], chain: Bytes | undefined): readonly Bytes[] {
+  return lines.flatMap((line) => {
+    const [, name = '', policy = ''] = /^:(\S+) (\S+)/.exec(line) ?? [];
+    if (name !== '') return chain === undefined || chain === name ? [policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`] : [];
+    return line.startsWith(chain === undefined ? '-A ' : `-A ${chain} `) ? [line] : [];
+  });
+}
 
 export const ipvsadm = defineTool({
   names: ['ipvsadm'],
   folder: '/usr/sbin',
   *run(process) {
-    yield* process.print(rules(process, 'ipvs'));
+    const words = process.argv.slice(1);
+    const at = words.findIndex((word) => /^-[Lln]*[tu]$/.test(word));
+    const other = words.find((word, index) => (at < 0 || index < at || index > at + 1) && !/^(?:-[Lln]+|--list|--numeric)$/.test(word));
+    if (other !== undefined) {
+      yield* process.complain(`ipvsadm: kubelab only lists virtual servers, with -Ln and -t or -u, and does not simulate ${other}\n`);
+      return 2;
+    }
+    const [version = '', head = '', ...servers] = rules(process, 'ipvs').split(/^(?=\S)/m);
+    const wanted = `${words[at]?.endsWith('u') === true ? 'UDP' : 'TCP'}  ${words[at + 1]} `;
+    const one = servers.find((server) => server.startsWith(wanted));
+    if (at >= 0 && one === undefined) {
+      yield* process.complain('No such service\n');
+      return 1;
+    }
+    yield* process.print(at < 0 ? version + head + servers.join('') : head + one);
     return 0;
   },
 });
@@ -65,11 +85,28 @@ export const nft = defineTool({
   names: ['nft'],
   folder: '/usr/sbin',
   *run(process) {
-    if (process.argv[1] !== 'list') {
-      yield* process.complain('nft: kubelab knows only `nft list ruleset`\n');
+    const [verb, what = '', ...names] = process.argv
+      .slice(1)
+      .filter((word) => word !== '-n')
+      .flatMap((word) => word.split(' '));
+    if (verb !== 'list' || !/^(?:ruleset|tables?|chain|set|map)$/.test(what)) {
+      yield* process.complain('nft: kubelab knows only `nft list` with ruleset, tables, table, chain, set or map\n');
       return 1;
     }
-    yield* process.print(rules(process, 'nftables'));
-    return 0;
+    const text = nftPart(rules(process, 'nftables'), what, names[0] === 'ip' ? names.slice(1) : names);
+    if (text === undefined) yield* process.complain('Error: No such file or directory\n');
+    else yield* process.print(text);
+    return text === undefined ? 1 : 0;
   },
 });
+
+/** Undefined if the rules have no such table, or the table no such part. */
+function nftPart(ruleset: Bytes, what: Bytes, [table, name]: readonly Bytes[]): Bytes | undefined {
+  if (what === 'ruleset') return ruleset;
+  const [head = ''] = ruleset.split('\n', 1);
+  if (what === 'tables') return head.replace(/ \{$/, '\n');
+  if (head !== `table ip ${table} {`) return undefined;
+  if (what === 'table') return ruleset;
+  const start = ruleset.indexOf(`\t${what} ${name} {\n`);
+  return start < 0 ? undefined : `${head}\n${ruleset.slice(start, ruleset.indexOf('\n\t}\n', start))}\n\t}\n}\n`;
+}
