@@ -167,6 +167,16 @@ describe('a state file of format 1', () => {
     expect(cluster.objectAt('deployments/default/web')?.metadata.uid).toMatch(/^[0-9a-f-]{36}$/);
   });
 
+  test('gains the add-ons, the storage classes and the zones that a new cluster has', () => {
+    const resume = readStateFile(OLD_STATE)?.state;
+    const cluster = bootedCluster({ seed: 7, workers: 1, addons: true, ...(resume && { resume }) });
+    cluster.runUntil(cluster.nowUs + 60_000_000);
+    expect(cluster.objectAt('deployments/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(cluster.objectAt('deployments/kube-system/coredns')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(cluster.objectAt('storageclasses/standard')).toMatchObject({ volumeBindingMode: 'WaitForFirstConsumer' });
+    expect(cluster.objectAt('nodes/node-1')?.metadata.labels).toMatchObject({ 'topology.kubernetes.io/zone': 'lab-1a' });
+  });
+
   test('loses only an unfinished last batch; damage before it is an error', () => {
     const old = readFileSync(OLD_STATE, 'utf8');
     const whole = namesIn(old);

@@ -8,6 +8,7 @@ import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
 import type { Server } from '../server-state.ts';
+import { registryKey } from '../storage/registry-key.ts';
 
 export interface InstalledAddon {
   readonly name: string;
@@ -26,6 +27,9 @@ const HEADERS = { 'user-agent': userAgentOf('kubeadm') };
 
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
   const { disk } = server.sim.machine;
+  // A cluster that was saved before add-ons existed has no storage classes either.
+  if (addons.length > 0 && !disk.has(RECORD))
+    for (const object of server.providerObjects) if (!exists(server, object)) yield* create(server, object, ctx);
   for (const { name, objects } of addons) {
     const record = disk.get(RECORD);
     const installed = typeof record === 'string' ? record.split(' ') : [];
@@ -51,6 +55,11 @@ function* waitForNodes({ cache, sim }: Server): Task<void> {
 /** Whether the node has no taint that comes and goes with its state. */
 function isOpen({ spec }: KubeNode): boolean {
   return (spec.taints ?? []).every(({ key }) => !key.startsWith('node.'));
+}
+
+function exists({ cache }: Server, { apiVersion, kind: name, metadata }: InstalledAddon['objects'][number]): boolean {
+  const kind = kindOf(apiVersion, name);
+  return kind !== undefined && cache.get(kind, registryKey(kind, metadata.namespace, metadata.name)) !== undefined;
 }
 
 /** An object of the user with the same name stays as it is. */
