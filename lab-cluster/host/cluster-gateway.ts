@@ -1,9 +1,10 @@
 // Applies the requests of external clients to the running cluster as logged inputs. While the cluster is paused, it answers reads from
 // the frozen state. If the cluster is saved to disk, responses and watch events wait until the state that they show is saved.
 import { type ApiRequest, type ApiResponse, type Cluster, type Output, storesObjects, type StreamFrame, type Visit } from '../index.ts';
-import type { RequestResult, Gateway, SessionLink, SessionReceiver, StreamReceiver } from './gateway.ts';
+import { type RequestResult, type Gateway, LAB_PATH, type SessionLink, type SessionReceiver, type StreamReceiver } from './gateway.ts';
 import { type CurrentCluster, GatewaySessions } from './gateway-sessions.ts';
 import type { Saver } from './saver.ts';
+import { answerMethod, type CallMethod } from './served-methods.ts';
 
 interface OpenStream {
   readonly number: number;
@@ -33,7 +34,18 @@ const EXPIRED: StreamFrame = {
   },
 };
 
+export interface GatewayOwner {
+  /** Undefined while no cluster is running. */
+  readonly current: () => CurrentCluster | undefined;
+  /** Called after each input. */
+  readonly onInput: () => void;
+  /** Called if an input threw an error. */
+  readonly onBug: (error: unknown) => void;
+  readonly callMethod: CallMethod;
+}
+
 export class ClusterGateway implements Gateway {
+  readonly #callMethod: CallMethod;
   readonly #current: () => CurrentCluster | undefined;
   readonly #onInput: () => void;
   readonly #onBug: (error: unknown) => void;
@@ -44,10 +56,10 @@ export class ClusterGateway implements Gateway {
   /** Numbers are never reused, because a rewind applies the inputs of the previous cluster to the new one. */
   #nextStream = 1;
 
-  /** `current` returns undefined while no cluster is running. `onInput` is called after each input, and `onBug` if it threw an error. */
-  constructor(current: () => CurrentCluster | undefined, onInput: () => void, onBug: (error: unknown) => void, saver: Saver = NOT_SAVED) {
+  constructor({ current, onInput, onBug, callMethod }: GatewayOwner, saver: Saver = NOT_SAVED) {
     this.#saver = saver;
     this.#onBug = onBug;
+    this.#callMethod = callMethod;
     this.#current = current;
     this.#onInput = onInput;
     this.#sessions = new GatewaySessions({ current, saver, put: (act) => this.#guard(act) });
@@ -64,6 +76,7 @@ export class ClusterGateway implements Gateway {
   send(request: ApiRequest, done: (result: RequestResult) => void): void {
     const current = this.#current();
     if (current === undefined) return done('refused');
+    if (request.path.startsWith(LAB_PATH)) return void this.#answerMethod(request, done);
     const { cluster, pace } = current;
     const { problem } = this.#saver;
     if (problem !== undefined && storesObjects(request)) return done(cluster.reject(request, refusal(problem)));
@@ -79,6 +92,11 @@ export class ClusterGateway implements Gateway {
     this.#guard(() =>
       cluster.apply({ type: 'api', request, bare: true }, (output) => output.type === 'api' && settle(output.fault ?? output.response)),
     );
+  }
+
+  async #answerMethod(request: ApiRequest, done: (result: RequestResult) => void): Promise<void> {
+    const answer = await answerMethod(request, this.#callMethod);
+    this.#saver.afterSave(() => done(answer));
   }
 
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse {

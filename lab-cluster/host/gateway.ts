@@ -5,6 +5,12 @@ import type { ApiRequest, ApiResponse, ClientMessage, NetFault, ServerMessage, S
 /** The response, or the fault of the simulated network if none arrived. */
 export type RequestResult = ApiResponse | NetFault;
 
+/** A POST to this path with the name of a method after it calls the method. No API server has the path. */
+export const LAB_PATH = '/kubelab/v1/';
+/** The lab methods that the command `kubelab` calls over HTTPS. */
+export const SERVED_METHODS = ['why', 'packet', 'setMachine'] as const;
+export type ServedMethod = (typeof SERVED_METHODS)[number];
+
 export interface StreamReceiver {
   /** Called first. If the response has a body or a code other than 200, it is not a stream, and `end` follows. */
   opened(result: RequestResult): void;

@@ -12,7 +12,7 @@ export class LabHost {
 
   constructor(post: (message: LabMessage) => void, platform: Platform, extras?: LabExtras) {
     this.#post = post;
-    this.#lab = new Lab(post, platform, extras);
+    this.#lab = new Lab(post, platform, (method, params) => this.#start(callOf({ id: 0, method, params })), extras);
   }
 
   /** For the HTTPS server. */
@@ -29,14 +29,20 @@ export class LabHost {
       return;
     }
     try {
-      const pending = call(this.#lab);
-      // Do not wait for the result first: it may need the work that the input has caused, or take long.
-      this.#lab.afterChange();
-      const result = await pending;
+      const result = await this.#start(call);
       this.#post({ id: request.id, result });
     } catch (error) {
       this.#post({ id: request.id, error: error instanceof Error ? error.message : String(error) });
     }
     this.#lab.afterChange();
+  }
+
+  /** Throws an error for an invalid request. */
+  #start(call: ReturnType<typeof callOf>): unknown {
+    if (typeof call === 'string') throw new Error(call);
+    const pending = call(this.#lab);
+    // Do not wait for the result first: it may need the work that the input has caused, or take long.
+    this.#lab.afterChange();
+    return pending;
   }
 }

@@ -8,6 +8,7 @@ import { PictureFeed } from './picture-feed.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { Saver } from './saver.ts';
+import type { CallMethod } from './served-methods.ts';
 import { ServicePorts } from './service-ports.ts';
 import { SessionFeed } from './session-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
@@ -63,13 +64,11 @@ export class Lab {
   #lastState: LabState | undefined;
   #lastStateMs = 0;
 
-  constructor(post: (message: LabMessage) => void, platform: Platform, extras: LabExtras = {}) {
+  constructor(post: (message: LabMessage) => void, platform: Platform, callMethod: CallMethod, extras: LabExtras = {}) {
     this.#extras = extras;
     this.#resume = extras.resume;
     this.#gateway = new ClusterGateway(
-      () => this.#currentCluster(),
-      () => this.#afterInput(),
-      (error) => this.#fail(error),
+      { current: () => this.#currentCluster(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
       extras.saver,
     );
     this.#post = post;

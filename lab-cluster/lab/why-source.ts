@@ -1,14 +1,16 @@
 // Gives the questions of view/why/ their data from a running cluster: stored objects, processes, containers' logs and the trace.
 import type { ContainerStatus, Pod } from '../api/core/pod/types.ts';
 import { findKind } from '../api/registry.ts';
-import type { KubeObject } from '../api/shared/object/object.ts';
+import type { Service } from '../api/core/service/types.ts';
+import { type KubeObject, keyOf } from '../api/shared/object/object.ts';
+import type { PacketEnds } from '../network/packet-spans.ts';
 import { loggedBetween } from '../node/runtime/container-output.ts';
 import { containerTable } from '../node/runtime/container-table.ts';
 import { explainDecision } from '../scheduler/explain.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
-import type { RefusedRequest, WhySource } from '../view/why/question.ts';
+import type { LostPacket, RefusedRequest, WhySource } from '../view/why/question.ts';
 import type { StoreObserver } from './observe-store.ts';
 
 export interface WhyParts {
@@ -31,12 +33,15 @@ export function createWhySource({ kernel, store, isUp }: WhyParts, timeUs?: Micr
     return known;
   };
   const recent = (): Iterable<SpanRecord> => recentSpans(kernel, timeUs);
+  let all: readonly SpanRecord[] | undefined;
+  // The requests of programs that run all the time are background work.
+  const withBackground = (): readonly SpanRecord[] =>
+    (all ??= [...recent(), ...recentSpans(kernel, timeUs, 'background')].sort((a, b) => b.startUs - a.startUs));
   return {
     list: <T extends KubeObject>(plural: string, namespace?: string) =>
       listAll(plural).filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace) as unknown as readonly T[],
     lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
-    // Processes of the simulation end only when a user stops them.
-    stopped: (process) => (isUp(process, timeUs) === false ? 'killed' : undefined),
+    isStopped: (process) => isUp(process, timeUs) === false,
     startError(process) {
       for (const span of recent()) {
         if (span.component !== process) continue;
@@ -55,14 +60,16 @@ export function createWhySource({ kernel, store, isUp }: WhyParts, timeUs?: Micr
       for (const span of recent()) if (span.kind === 'decide' && span.object === object) return explainDecision(span.end.detail);
       return undefined;
     },
-    refusal: (user) => newestRefusal(recent(), user, (span) => permissionsChangedSince(store, span.startUs)),
-    lostPacket: (service) => lostPacket(recent(), service, (span) => wasChangedSince(store, service, span.startUs)),
+    refusal: (user) => newestRefusal(withBackground(), user, (span) => permissionsChangedSince(store, span.startUs)),
+    lostRequestTo: (service) => lostPacket(withBackground(), (ends) => isFor(service, ends), store),
+    lostRequestOf: (pod) => lostPacket(withBackground(), ({ sender }) => sender === keyOf(pod), store),
+    lostRequestAt: (address) => lostPacket(withBackground(), ({ addresses }) => addresses.includes(address), store),
   };
 }
 
-function* recentSpans({ trace }: Kernel, timeUs = Number.POSITIVE_INFINITY): Iterable<SpanRecord> {
+function* recentSpans({ trace }: Kernel, timeUs = Number.POSITIVE_INFINITY, work?: 'background'): Iterable<SpanRecord> {
   let looked = 0;
-  for (const record of trace.newestFirst()) {
+  for (const record of trace.newestFirst(work === 'background')) {
     if (record.startUs > timeUs) continue;
     if (++looked > LOOK_BACK_SPANS) return;
     yield record;
@@ -115,21 +122,31 @@ function permissionsChangedSince(store: StoreObserver, timeUs: Micros): boolean 
   return PERMISSIONS.some((plural) => store.listAt(plural).some(({ metadata }) => Number(metadata.resourceVersion) > revision));
 }
 
-function lostPacket(spans: Iterable<SpanRecord>, service: string, isOutdated: (span: SpanRecord) => boolean): string | undefined {
+function lostPacket(spans: Iterable<SpanRecord>, isWanted: (ends: PacketEnds) => boolean, store: StoreObserver): LostPacket | undefined {
   for (const span of spans) {
     const { detail, decided = '' } = span.end;
-    if (span.kind !== 'packet' || typeof detail !== 'object' || detail === null || !('outcome' in detail)) continue;
-    if (!('service' in detail) || detail.service !== service) continue;
-    return detail.outcome === 'answered' || isOutdated(span) ? undefined : decided.replace(/\.$/, '');
+    if (span.kind !== 'packet' || typeof detail !== 'object' || detail === null || !('addresses' in detail)) continue;
+    const ends = detail as PacketEnds;
+    if (!isWanted(ends)) continue;
+    if (ends.outcome === 'answered' || routesChangedSince(store, ends, span.startUs)) return undefined;
+    return { sender: ends.sender, isDropped: ends.outcome === 'dropped', verdict: decided.replace(/\.$/, '') };
   }
   return undefined;
 }
 
-/** The Service or its endpoints may be different now. */
-function wasChangedSince(store: StoreObserver, service: string, timeUs: Micros): boolean {
+function isFor({ metadata, spec, status }: Service, { service, addresses }: PacketEnds): boolean {
+  const own = [spec.clusterIP, ...(spec.externalIPs ?? []), ...(status.loadBalancer.ingress ?? []).map(({ ip }) => ip)];
+  return service === keyOf({ metadata }) || addresses.some((address) => own.includes(address));
+}
+
+/** The user may have repaired a policy, the Service or its endpoints since the packet was lost. */
+function routesChangedSince(store: StoreObserver, ends: PacketEnds, timeUs: Micros): boolean {
+  const service = store.listAt<Service>('services').find((each) => isFor(each, ends));
+  const isItsSlice = ({ metadata }: KubeObject): boolean =>
+    service !== undefined && `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === keyOf(service);
   const revision = store.revisionAt(timeUs);
-  const slices = store
-    .listAt('endpointslices')
-    .filter(({ metadata }) => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === service);
-  return [store.objectAt(`services/${service}`), ...slices].some((object) => Number(object?.metadata.resourceVersion ?? 0) > revision);
+  const policies = store.listAt('networkpolicies');
+  const objects = [...(service === undefined ? [] : [service]), ...store.listAt('endpointslices').filter(isItsSlice), ...policies];
+  if (objects.some(({ metadata }) => Number(metadata.resourceVersion) > revision)) return true;
+  return store.listAtRevision('networkpolicies', revision)?.length !== policies.length;
 }

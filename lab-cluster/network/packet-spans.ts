@@ -14,6 +14,17 @@ const SERVER_MS = 1.5;
 /** Places of hops that are no part of the cluster. */
 const OUTSIDE: ReadonlySet<string> = new Set(['client', 'load balancer', 'router']);
 
+/** The detail of the span for a whole request. "Why?" finds the requests of a Service or pod by it. */
+export interface PacketEnds {
+  readonly outcome: PacketWalk['outcome'];
+  /** `namespace/name`, if a user has named the Service. */
+  readonly service: string;
+  /** `namespace/name` of a pod, or another place. */
+  readonly sender: string;
+  /** Each destination that the packet had on its way. */
+  readonly addresses: readonly string[];
+}
+
 /** Returns the walk with its span, once the reply or the refusal is back at the sender. */
 export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<PacketWalk> {
   const groups = byPlace(walk.hops);
@@ -43,9 +54,14 @@ export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<
     previous = span;
   }
   const request = walk.title.replace(/^R/, 'r').replace(/ from .*$/, '');
-  const detail = { service: walk.sent?.service ?? '', outcome: walk.outcome };
-  lane.trace.end(root, { did: `sent a ${request}`, decided: walk.verdict, detail });
+  lane.trace.end(root, { did: `sent a ${request}`, decided: walk.verdict, detail: endsOf(walk) });
   return { ...walk, span: root.span };
+}
+
+function endsOf({ sent, outcome, hops }: PacketWalk): PacketEnds {
+  const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
+  const addresses = new Set(way.map(({ destination }) => destination.split(':')[0] ?? ''));
+  return { outcome, service: sent?.service ?? '', sender: way[0]?.place ?? sent?.fromPod ?? '', addresses: [...addresses] };
 }
 
 /** What one place did with the packet, for `did` of its span. */

@@ -1,5 +1,15 @@
 // Parses the command line of `kubelab`, or returns a sentence about the error in it.
-import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
+import {
+  DEFAULT_PRESET,
+  DEFAULT_RUNTIME,
+  isRuntimeName,
+  type MachineChange,
+  presetNamed,
+  presets,
+  type RuntimeName,
+  runtimeNames,
+} from '../index.ts';
+import { OVERVIEW, USAGE } from './usage.ts';
 
 export interface RunArguments {
   readonly command: 'run';
@@ -44,13 +54,30 @@ export interface CheckArguments {
   readonly format: 'text' | 'json';
 }
 
-export interface WhyArguments {
+/** Which served cluster a command is for. */
+export interface ClusterArguments {
+  readonly kubeconfig: string | undefined;
+  readonly context: string | undefined;
+}
+
+export interface WhyArguments extends ClusterArguments {
   readonly command: 'why';
   /** `pod/web`, or `pod/shop/web`. */
   readonly object: string;
   readonly namespace: string;
-  readonly kubeconfig: string | undefined;
-  readonly context: string | undefined;
+}
+
+export interface PacketArguments extends Omit<WhyArguments, 'command'> {
+  readonly command: 'packet';
+  /** `pod/web` or `node/node-1`. Undefined: a client outside the cluster. */
+  readonly from: string | undefined;
+  readonly port: number | undefined;
+}
+
+export interface MachineArguments extends ClusterArguments {
+  readonly command: 'machine';
+  readonly node: string;
+  readonly change: MachineChange;
 }
 
 export type Arguments =
@@ -58,6 +85,8 @@ export type Arguments =
   | ServeArguments
   | CheckArguments
   | WhyArguments
+  | PacketArguments
+  | MachineArguments
   | { readonly command: 'help'; readonly usage: string }
   | { readonly command: 'version' }
   | Wrong;
@@ -69,101 +98,22 @@ interface Wrong {
   readonly see: string;
 }
 
-const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
-
-  kubelab run FILE…      applies manifests to a new cluster and prints what each component did
-  kubelab serve          runs a cluster for kubectl, helm, other clients and your browser
-  kubelab why KIND/NAME  says why an object of that cluster is not as you want it
-  kubelab check FILE…    prints the errors in manifests, without a cluster
-  kubelab --version      prints the version of kubelab`;
-
-const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
-
-const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
-  [--runtime NAME] [--images DIR] [--trace FILE]
-
-Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
-FILE is a YAML or JSON file, or - for standard input.
-
-  --until CONDITION  run until the condition holds; fail if it does not within 10 simulated minutes:
-                       deployment/web:ready            all pods of the workload are updated and ready
-                       pod/web-0:condition=Ready       a condition is True
-                       service/web:status.loadBalancer.ingress.0.ip   a field is set
-                       deployment/web:status.readyReplicas=3          a field has a value
-                       pod/web-0:deleted               the object is gone
-                       30s                             this much simulated time has passed (s, m or h; at most 24h)
-                     put a namespace other than default before the name: pod/shop/web-0:deleted
-  --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
-  --seed N           another seed gives another history; the same seed gives the same one (default 1)
-  --nodes N          number of worker nodes, 1 to 5000 (default 3)
-  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
-  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
-${PRESET_LINES}
-  --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
-  --trace FILE       write every step to FILE as JSON
-
-Exits with 0 if the cluster got that far, otherwise with 1.`;
-
-const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
-  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE]
-
-Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
-When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
-Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it prints to standard error.
-
-  --port N           port to listen on (default 0: any free port)
-  --kubeconfig FILE  add this cluster to FILE, for example ~/.kube/config, and make it the current context. The other
-                     entries stay. At the end the command removes its own entries and leaves no context current
-                     (default: a separate file, whose path is in the line of JSON)
-  --nodes N          number of worker nodes, 1 to 5000 (default 3, or as saved in the data directory)
-  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
-                     needed for 10 minutes (default: the number of nodes stays the same)
-  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
-${PRESET_LINES}
-  --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)
-  --seed N           another seed gives another history (default 1, or as saved in the data directory)
-  --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
-                     can while it has something to do, and its clock stands still in between
-  --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
-  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
-  --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
-                     grows without limit; remove it while no server uses it
-
-Like a real API server, this one keeps the last five to ten minutes of history.`;
-
-const CHECK_USAGE = `kubelab check FILE… [--format text|json]
-
-Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. Nothing is started.
-
-  FILE               a file, - for standard input, or a folder: all .yaml and .yml files in it and below, at most 10,000
-                     (node_modules and .git are left out)
-  --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
-                     json: a list of {file, line, column, severity, message, fixes}
-
-Files that are not for a cluster (Helm charts, kubeconfigs, docker-compose, …) have no findings. In a patch that a
-kustomization.yaml names, only the given fields are checked.
-
-Exits 0 without errors, 1 with errors or when a file cannot be read. Warnings do not count as errors.`;
-
-const WHY_USAGE = `kubelab why KIND/NAME [--namespace NAME] [--kubeconfig FILE] [--context NAME]
-
-Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. The cluster must run on
-this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
-
-  KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
-  --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
-  --kubeconfig FILE  the kubeconfig of the cluster (default: the first file of KUBECONFIG, or ~/.kube/config)
-  --context NAME     context in the kubeconfig (default: the current one)
-
-Exits with 0 if the object exists, otherwise with 1.`;
-
-const USAGE = { run: RUN_USAGE, serve: SERVE_USAGE, why: WHY_USAGE, check: CHECK_USAGE } as const;
+const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
+  ['off', 'switchOff'],
+  ['on', 'switchOn'],
+  ['unplug', 'unplug'],
+  ['plug-in', 'plugIn'],
+  ['fill-disk', 'fillDisk'],
+  ['free-disk', 'freeDisk'],
+  ['reset-kubelet', 'resetKubelet'],
+]);
 
 const VALUE_FLAGS = {
   run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--preset', '--runtime', '--images', '--trace']),
   check: new Set(['--format']),
   why: new Set(['--namespace', '-n', '--kubeconfig', '--context']),
+  packet: new Set(['--from', '--port', '--namespace', '-n', '--kubeconfig', '--context']),
+  machine: new Set(['--kubeconfig', '--context']),
   serve: new Set([
     '--port',
     '--kubeconfig',
@@ -181,7 +131,7 @@ const VALUE_FLAGS = {
 
 type Values = ReadonlyMap<string, string>;
 /** The parsed arguments, or a sentence about the error in them. */
-type Parsed = RunArguments | ServeArguments | CheckArguments | WhyArguments | string;
+type Parsed = RunArguments | ServeArguments | CheckArguments | WhyArguments | PacketArguments | MachineArguments | string;
 
 /** `args` are the arguments after `node` and the script. */
 export function parseArguments(args: readonly string[]): Arguments {
@@ -217,6 +167,8 @@ function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
   }
   if (command === 'check') return checkArguments(files, values);
   if (command === 'why') return whyArguments(files, values);
+  if (command === 'packet') return packetArguments(files, values);
+  if (command === 'machine') return machineArguments(files, values);
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
@@ -268,12 +220,36 @@ function checkArguments(files: readonly string[], values: Values): Parsed {
   return { command: 'check', files, format };
 }
 
-function whyArguments([object, ...others]: readonly string[], values: Values): Parsed {
+function whyArguments([object, ...others]: readonly string[], values: Values): WhyArguments | string {
   if (object === undefined) return 'name an object as KIND/NAME, for example pod/web';
   if (!object.includes('/')) return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
   const namespace = values.get('--namespace') ?? values.get('-n') ?? 'default';
-  return { command: 'why', object, namespace, kubeconfig: values.get('--kubeconfig'), context: values.get('--context') };
+  return { command: 'why', object, namespace, ...clusterArguments(values) };
+}
+
+function packetArguments(words: readonly string[], values: Values): Parsed {
+  const target = whyArguments(words, values);
+  if (typeof target === 'string') return target;
+  const text = values.get('--port');
+  const port = text === undefined ? undefined : (wholeNumber(text) ?? 0);
+  if (port !== undefined && (port < 1 || port > 65_535)) return `--port takes 1 to 65535, not "${text}"`;
+  const from = values.get('--from') ?? 'outside';
+  if (from !== 'outside' && !from.includes('/')) return `--from takes pod/NAME, node/NAME or outside, not "${from}"`;
+  return { ...target, command: 'packet', from: from === 'outside' ? undefined : from, port };
+}
+
+function machineArguments([node, action, other]: readonly string[], values: Values): Parsed {
+  const actions = [...MACHINE_ACTIONS.keys()].join(', ');
+  if (node === undefined || action === undefined) return `name a node and one of these actions: ${actions}`;
+  if (other !== undefined) return `name one node and one action, not also "${other}"`;
+  const change = MACHINE_ACTIONS.get(action);
+  if (change === undefined) return `the action after the node is one of ${actions}, not "${action}"`;
+  return { command: 'machine', node: node.replace(/^(?:no|nodes?)\//, ''), change, ...clusterArguments(values) };
+}
+
+function clusterArguments(values: Values): ClusterArguments {
+  return { kubeconfig: values.get('--kubeconfig'), context: values.get('--context') };
 }
 
 function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {

@@ -1,4 +1,4 @@
-// Sends GET requests to the cluster of a kubeconfig, as its user. It connects only to this computer, where `kubelab serve` listens.
+// Sends requests to the cluster of a kubeconfig, as its user. It connects only to this computer, where `kubelab serve` listens.
 import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import path from 'node:path';
@@ -7,7 +7,8 @@ import { errorCode } from './error-code.ts';
 
 export interface ClusterClient {
   readonly server: string;
-  get(url: string): Promise<{ readonly code: number; readonly text: string }>;
+  /** With a body, the request is a POST of its JSON. */
+  send(url: string, body?: object): Promise<{ readonly code: number; readonly text: string }>;
   close(): void;
 }
 
@@ -39,7 +40,7 @@ export function openKubeconfig(file: string, wanted?: string): ClusterClient {
   const agent = new https.Agent({ keepAlive: true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) });
   const token = textOf(user['token']);
   const headers = token === '' ? {} : { authorization: `Bearer ${token}` };
-  return { server, get: (url) => get(`${server}${url}`, { agent, headers }), close: () => agent.destroy() };
+  return { server, send: (url, body) => send(`${server}${url}`, body, { agent, headers }), close: () => agent.destroy() };
 }
 
 function readConfig(file: string): Entry {
@@ -93,9 +94,9 @@ function fileIn(entry: Entry, name: string, folder: string): Buffer | undefined 
   return file === '' ? undefined : readFileSync(path.resolve(folder, file));
 }
 
-function get(url: string, options: https.RequestOptions): ReturnType<ClusterClient['get']> {
+function send(url: string, body: object | undefined, options: https.RequestOptions): ReturnType<ClusterClient['send']> {
   return new Promise((resolve, reject) => {
-    const request = https.get(url, { ...options, timeout: TIMEOUT_MS }, (response) => {
+    const request = https.request(url, { ...options, method: body === undefined ? 'GET' : 'POST', timeout: TIMEOUT_MS }, (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part));
       response.on('end', () => resolve({ code: response.statusCode ?? 0, text: Buffer.concat(parts).toString() }));
@@ -103,5 +104,6 @@ function get(url: string, options: https.RequestOptions): ReturnType<ClusterClie
     });
     request.on('timeout', () => request.destroy(new Error(`no answer within ${TIMEOUT_MS / 1000} s`)));
     request.on('error', reject);
+    request.end(body && JSON.stringify(body));
   });
 }

@@ -2,6 +2,8 @@
 import { version } from '../../package.json';
 import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
+import { machine } from './machine.ts';
+import { packet } from './packet.ts';
 import { run } from './run.ts';
 import { serve } from './serve.ts';
 import { why } from './why.ts';
@@ -29,6 +31,10 @@ async function main(): Promise<number> {
       return check(args, output);
     case 'why':
       return why(args, output);
+    case 'packet':
+      return packet(args, output);
+    case 'machine':
+      return machine(args, output);
     case 'serve':
       return serve(args, output);
   }

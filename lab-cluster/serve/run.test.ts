@@ -61,6 +61,9 @@ describe('kubelab run', () => {
     const steps = ['switch off Node node-1', 'no heartbeat from node-1 for 50 s', 'its toleration time is over', 'running and ready'];
     expect(steps.map((step) => text.lastIndexOf(step))).toEqual(steps.map((step) => text.lastIndexOf(step)).toSorted((a, b) => a - b));
     expect(text).toContain('node-1 switched off; idle again at');
+    expect(text).toMatch(
+      / 0 s {2}the last heartbeat of node-1\n.*switched off\n +5[0-5] s {2}node-1 is NotReady\n.*unreachable:NoExecute\n +35\d s .* evicted: .*\n +35\d s .* Running: /,
+    );
     expect((await kubelab(deployment, '--fail', 'node-4')).err).toContain('--fail takes a node of the cluster, node-1 to node-3');
   });
 

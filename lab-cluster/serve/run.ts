@@ -8,6 +8,7 @@ import {
   findKind,
   type ImageDefinition,
   type KubeObject,
+  failureLines,
   outsidePorts,
   spanLines,
 } from '../index.ts';
@@ -67,12 +68,14 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
       return 1;
     }
   }
+  // The add-ons finish their start first, so that the steps below are those of the user's objects.
+  cluster.runToIdle(BOOT_LIMIT_US);
   const startUs = cluster.nowUs;
   output.out(`cluster ready at ${seconds(startUs)} virtual: 1 control-plane node, ${args.nodes} workers, seed ${args.seed}`);
   const { ok: applied, objects } = await applyAll(cluster, manifests, output);
   const reached = runToEnd(cluster, until);
   const end = outcome(cluster, until, reached);
-  if (reached && args.fail !== undefined) failNode(cluster, args.fail);
+  const failure = reached && args.fail !== undefined ? failNode(cluster, args.fail) : [];
   output.out('');
   for (const line of spanLines(cluster.spans(startUs, cluster.nowUs, Number.POSITIVE_INFINITY, false))) output.out(line);
   output.out('');
@@ -80,7 +83,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   for (const line of problemLines(cluster, objects)) output.out(line);
   for (const line of outsideLines(outsidePorts(cluster.parts))) output.out(line);
   output.out(end);
-  if (reached && args.fail !== undefined) output.out(`${args.fail} switched off; idle again at ${seconds(cluster.nowUs)} virtual`);
+  for (const line of failure) output.out(line);
   const written = args.tracePath === undefined || writeTrace(cluster, args.tracePath, output);
   output.out(`trace hash: ${cluster.traceHash}`);
   return applied && reached && written ? 0 : 1;
@@ -160,10 +163,12 @@ function runToEnd(cluster: Cluster, until: Until | undefined): boolean {
 }
 
 /** Without heartbeats, a node is not ready after 50 s. Its pods are evicted 300 s later. */
-function failNode(cluster: Cluster, machine: string): void {
+function failNode(cluster: Cluster, machine: string): readonly string[] {
+  const offMs = cluster.dateMs;
   cluster.apply({ type: 'machine', machine, change: 'switchOff' });
   cluster.runUntil(cluster.nowUs + FAILOVER_US);
   cluster.runToIdle(RUN_LIMIT_US);
+  return [`${machine} switched off; idle again at ${seconds(cluster.nowUs)} virtual`, ...failureLines(cluster, machine, offMs)];
 }
 
 function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): string {

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../testing/served-lab.ts';
 import { parseArguments } from './arguments.ts';
-import { silentProcess } from './silent-process.ts';
 import { why } from './why.ts';
 
 const lab = new ServedLab();
@@ -55,7 +54,7 @@ function kubeconfigWith(text: string): string {
 }
 
 describe('kubelab why', () => {
-  test('names the cause with data from the API, and the last words of a container', async () => {
+  test('names the cause and the last words of a container', async () => {
     expect(await kubelabWhy(['service/shop'])).toMatchObject({
       code: 0,
       out: expect.stringContaining('Service shop has no endpoints: no pod has the label app=shoop; app=shop exists.'),
@@ -107,24 +106,4 @@ users: [{name: a, user: {}}]`;
     ];
     for (const [words, text] of texts) expect((await kubelabWhy(['pod/crash'], kubeconfigWith(text))).err).toContain(words);
   });
-});
-
-test('a component is silent when its Lease has expired by the time of the newest Lease', () => {
-  const lease = (namespace: string, name: string, renewTime: string) => ({
-    apiVersion: 'coordination.k8s.io/v1',
-    kind: 'Lease',
-    metadata: { name, namespace, uid: '', resourceVersion: '', creationTimestamp: '' },
-    spec: { leaseDurationSeconds: 40, renewTime },
-  });
-  const leases = [
-    lease('kube-node-lease', 'node-1', '2026-01-01T00:10:00.000000Z'),
-    lease('kube-node-lease', 'node-2', '2026-01-01T00:09:00.000000Z'),
-    lease('kube-system', 'kube-scheduler', '2026-01-01T00:09:30.000000Z'),
-  ];
-  expect(['kubelet/node-1', 'kubelet/node-2', 'kube-scheduler', 'unknown'].map((name) => silentProcess(name, leases))).toEqual([
-    false,
-    true,
-    false,
-    false,
-  ]);
 });

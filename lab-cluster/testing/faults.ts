@@ -32,6 +32,19 @@ const busybox = (command: string): string => `containers: [{name: app, image: "b
 
 export const faults: readonly Fault[] = [
   {
+    name: 'a DaemonSet whose node selector matches no node',
+    object: 'daemonsets/default/driver',
+    manifest: deployment('driver', '', `nodeSelector: {gpu: present}, ${web}`).replace('Deployment', 'DaemonSet'),
+    says: 'DaemonSet driver has no pods: no node has the label gpu=present.',
+  },
+  {
+    name: 'a pod that must not run as root, with an image that does',
+    object: 'pods/default/rootless',
+    manifest: pod('rootless', `securityContext: {runAsNonRoot: true}, ${web}`),
+    says: 'container has runAsNonRoot and image will run as root.',
+    adds: 'Set securityContext.runAsUser',
+  },
+  {
     name: 'a pod that requests more than any node has',
     object: 'pods/default/huge',
     manifest: pod('huge', 'containers: [{name: c, image: nginx, resources: {requests: {cpu: "64"}}}]'),

@@ -52,11 +52,13 @@ const pod: KubeObject & { spec: object; status: object } = {
 const noObjects: WhySource = {
   list: () => [],
   lastWords: () => [],
-  stopped: () => undefined,
+  isStopped: () => false,
   lostMachine: () => undefined,
   decision: () => undefined,
   refusal: () => undefined,
-  lostPacket: () => undefined,
+  lostRequestTo: () => undefined,
+  lostRequestOf: () => undefined,
+  lostRequestAt: () => undefined,
   startError: () => undefined,
 };
 
@@ -204,6 +206,15 @@ test('equal steps of several nodes share a line, with the revisions of all of th
   expect(spanLines([...started(20, 'node-1'), ...started(30, 'node-2'), ...started(40, 'node-3'), other])).toEqual([
     '    0.020 s  kubelet on node-1        started web-20 on node-1 → API server → etcd, revisions 20, 30 and 40 (also on node-2 and node-3)',
     '    0.050 s  kubelet on node-1        stopped web-50',
+  ]);
+});
+
+test('steps of a controller that differ only in their counts share the line of the last one', () => {
+  const counted = (id: number, name: string, wrote: string): SpanRow =>
+    span(id, 2, { kind: 'reconcile', component: 'stranger', object: `replicasets/shop/${name}`, wrote });
+  expect(spanLines([counted(20, 'web', '1 pod ready'), counted(30, 'db', '7 pods ready'), counted(40, 'web', '2 pods ready')])).toEqual([
+    '    0.030 s  stranger                 7 pods ready',
+    '    0.040 s  stranger                 2 pods ready (the last of 2 such steps)',
   ]);
 });
 

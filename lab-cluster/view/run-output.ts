@@ -1,5 +1,6 @@
 // Formats a run for `kubelab run`, with one line for each step: time, component, and what it saw, decided and wrote. A line also shows
 // where the step's requests went: to the API server, and from there to etcd. Equal steps, for example of each node, share a line.
+// So do the steps of a controller that differ only in their counts: the line has the last of them.
 import type { SpanId } from '../sim/sim.ts';
 import type { SpanRow } from './picture-types.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
@@ -15,6 +16,8 @@ interface Line {
   readonly writes: Writes;
   /** The components that did the same afterwards. */
   readonly others: string[];
+  /** How many earlier steps with other counts this line replaces. */
+  readonly earlier: number;
 }
 
 interface Writes {
@@ -23,7 +26,8 @@ interface Writes {
 }
 
 export function spanLines(spans: Iterable<SpanRow>): readonly string[] {
-  const lines: Line[] = [];
+  const lines = new Set<Line>();
+  const counting = new Map<string, Line>();
   const newest = new Map<string, Line>();
   /** Requests by id, and the writes of the step that sent them. */
   const senders = new Map<SpanId, Writes>();
@@ -37,12 +41,21 @@ export function spanLines(spans: Iterable<SpanRow>): readonly string[] {
       senders.set(span.id, same.writes);
       continue;
     }
-    const line: Line = { span, writes: { revisions: [], isRejected: false }, others: [] };
+    const countKey = span.kind === 'reconcile' ? countKeyOf(span) : undefined;
+    const before = countKey === undefined ? undefined : counting.get(countKey);
+    const replaced = before !== undefined && span.startUs - before.span.startUs < MERGED_WITHIN_US ? before : undefined;
+    if (replaced !== undefined) {
+      lines.delete(replaced);
+      newest.delete(keyOf(replaced.span));
+    }
+    const earlier = replaced === undefined ? 0 : replaced.earlier + replaced.others.length + 1;
+    const line: Line = { span, writes: replaced?.writes ?? { revisions: [], isRejected: false }, others: [], earlier };
+    if (countKey !== undefined) counting.set(countKey, line);
     senders.set(span.id, line.writes);
     newest.set(key, line);
-    lines.push(line);
+    lines.add(line);
   }
-  return lines.map(lineText);
+  return [...lines].map(lineText);
 }
 
 /** A step sends a request, and the API server's answer has the revision that etcd gave the change. */
@@ -87,11 +100,19 @@ function keyOf(span: SpanRow): string {
   return `${role} ${span.kind} ${named.replace(/\b(?:[0-9a-f]{12}|\d+\.\d+\.\d+\.\d+)\b/g, '*')}`;
 }
 
+/** Equal for steps about the same object that differ only in their counts. */
+function countKeyOf(span: SpanRow): string {
+  return `${span.component} ${span.object} ${textOf(span)
+    .replace(/(?<![\w-])\d+(?![\w-])/g, '*')
+    .replace(/s\b/g, '')}`;
+}
+
 /** `    1.204 s  Scheduler                pod web-x2kqp has no node → node-2 scores best → bound it to node-2`. */
-function lineText({ span, writes, others }: Line): string {
+function lineText({ span, writes, others, earlier }: Line): string {
   const time = `${(span.startUs / 1_000_000).toFixed(3)} s`.padStart(11);
   const actor = actorTitle(span.component).padEnd(ACTOR_WIDTH);
-  return `${time}  ${actor} ${textOf(span)}${routeText(writes)}${othersText(span, others)}`;
+  const end = earlier === 0 ? othersText(span, others) : ` (the last of ${earlier + others.length + 1} such steps)`;
+  return `${time}  ${actor} ${textOf(span)}${routeText(writes)}${end}`;
 }
 
 function textOf(span: SpanRow): string {

@@ -20,6 +20,7 @@ import { resume } from './resume.ts';
 import { rewind } from './rewind.ts';
 import { runToIdle } from './run-to-idle.ts';
 import { serve } from './serve.ts';
+import { setMachine } from './set-machine.ts';
 import { skip } from './skip.ts';
 import { spans } from './spans.ts';
 import { speed } from './speed.ts';
@@ -53,6 +54,7 @@ export const methods = [
   kill,
   restart,
   changeMachine,
+  setMachine,
   follow,
   picture,
   episodes,

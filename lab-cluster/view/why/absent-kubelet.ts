@@ -1,7 +1,6 @@
 // Says whether the kubelet of a node is gone. Without it, nothing on the node is started, checked or stopped.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { WhySource } from './question.ts';
-import { downText } from './words.ts';
 
 export interface Absence {
   /** A clause. */
@@ -21,10 +20,15 @@ export function absentKubelet(source: WhySource, name: string): Absence | undefi
       return { because: `the machine ${name} is unplugged from the network`, repair: `Plug ${name} in` };
     default:
   }
-  const stopped = source.stopped(`kubelet/${name}`);
-  if (stopped === 'killed') return { because: downText(kubelet, stopped), repair };
+  const error = source.startError(`kubelet/${name}`);
+  if (error !== undefined)
+    return {
+      because: `${kubelet} does not start: ${error}`,
+      repair: `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
+    };
+  if (source.isStopped(`kubelet/${name}`)) return { because: `you killed ${kubelet}`, repair };
   const node = source.list<KubeNode>('nodes').find(({ metadata }) => metadata.name === name);
   if (node === undefined) return { because: `node ${name} no longer exists`, repair };
   const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
-  return stopped === 'silent' || ready?.status === 'Unknown' ? { because: downText(kubelet, 'silent'), repair } : undefined;
+  return ready?.status === 'Unknown' ? { because: `${kubelet} does not report any more`, repair } : undefined;
 }

@@ -60,6 +60,14 @@ function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: 
 }
 
 function misconfigured(pod: Pod, { name }: ContainerStatus, message: string, source: WhySource): Finding {
+  if (message.includes('runAsNonRoot')) {
+    const because = `container ${name}: ${message.replace(/ \(pod: .*$/, '')}`;
+    return {
+      state: 'cannot start',
+      because,
+      next: 'Set securityContext.runAsUser to a number other than 0, or use an image with such a user',
+    };
+  }
   const missing = missingReferences(pod, source);
   return {
     state: 'cannot start',

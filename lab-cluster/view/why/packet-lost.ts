@@ -1,16 +1,32 @@
-// Why did a packet to a Service not arrive? The trace has the end of its path.
+// Why did a request to a Service or pod, or from a pod, get no answer? The trace has the end of its path.
+import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
-import { defineQuestion } from './question.ts';
+import { defineQuestion, type Finding, type LostPacket, type WhySource } from './question.ts';
 
-export const packetLost = defineQuestion<Service>({
-  kinds: ['Service'],
-  answer({ metadata }, source) {
-    const end = source.lostPacket(`${metadata.namespace}/${metadata.name}`);
-    if (end === undefined) return undefined;
-    return {
-      state: 'did not answer the last request',
-      because: end,
-      next: 'Send another packet in the cluster view, and follow it from place to place',
-    };
+export const packetLost = defineQuestion<Service | Pod>({
+  kinds: ['Service', 'Pod'],
+  answer(object, source) {
+    if (object.kind === 'Pod') return droppedRequest(object as Pod, source);
+    const lost = source.lostRequestTo(object as Service);
+    return lost && findingOf('did not answer the last request', lost);
   },
 });
+
+/** A refused request is no problem of a pod: its program has got a clear error, and often only waits for a server. */
+function droppedRequest(pod: Pod, source: WhySource): Finding | undefined {
+  const { spec, status } = pod;
+  const sent = source.lostRequestOf(pod);
+  if (sent?.isDropped === true) return findingOf('got no answer to its last request', sent);
+  const missed = status.podIP === undefined || spec.hostNetwork === true ? undefined : source.lostRequestAt(status.podIP);
+  return missed?.isDropped === true ? findingOf('did not receive the last request', missed) : undefined;
+}
+
+function findingOf(state: string, { sender, verdict }: LostPacket): Finding {
+  const from = sender === 'client' ? 'a client outside the cluster' : sender.includes('/') ? `pod ${sender}` : sender;
+  return {
+    state,
+    because: verdict,
+    steps: sender === '' ? [] : [`The request came from ${from}`],
+    next: 'Follow a packet from place to place, in the cluster view or with "kubelab packet"',
+  };
+}

@@ -16,10 +16,12 @@ export const podNotReady = defineQuestion<Pod>({
     if (status.phase !== 'Running' || isPodReady(pod)) return undefined;
     const absent = absentKubelet(source, spec.nodeName ?? '');
     if (absent !== undefined) {
+      const isOff = source.lostMachine(spec.nodeName ?? '') === 'off';
+      const containers = isOff ? 'have ended' : 'may still run, but nothing checks them';
       return {
         state: STATE,
         because: absent.because,
-        steps: ['Its containers may still run, but nothing checks them, and Services send it no traffic'],
+        steps: [`Its containers ${containers}, and Services send it no traffic`],
         next: `${absent.repair}. Otherwise the pod is deleted after 5 minutes, and its workload creates another one elsewhere`,
       };
     }

@@ -2,9 +2,10 @@
 import { isPodTerminal, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { claimOf } from './missing-references.ts';
+import { absentComponent } from './absent-component.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { unfitNodes } from './unfit-nodes.ts';
-import { downText, inNamespace, listed } from './words.ts';
+import { inNamespace, listed } from './words.ts';
 
 const STATE = 'is pending';
 const DEFAULT_SCHEDULER = 'default-scheduler';
@@ -50,10 +51,8 @@ function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | u
     const next = 'Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s';
     return { state: STATE, because: `the scheduler cannot start: ${error}`, next };
   }
-  const stopped = schedulerName === DEFAULT_SCHEDULER ? source.stopped('kube-scheduler') : undefined;
-  if (stopped === undefined) return undefined;
-  const because = `${downText('the scheduler', stopped)}, so nothing chooses its node`;
-  return { state: STATE, because, next: 'Restart kube-scheduler' };
+  const absent = schedulerName === DEFAULT_SCHEDULER ? absentComponent(source, 'kube-scheduler') : undefined;
+  return absent && { state: STATE, because: `${absent.because}, so nothing chooses its node`, next: absent.repair };
 }
 
 /** A claim that is missing or not bound keeps the pod from every node. */

@@ -1,6 +1,7 @@
 // Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file asks one question.
-// The answers come from the stored objects, and from the trace where there is one.
+// The answers come from the stored objects and from the trace.
 import type { Pod } from '../../api/core/pod/types.ts';
+import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { SchedulerTable } from '../picture-types.ts';
 
@@ -21,18 +22,31 @@ export interface WhySource {
   list<T extends KubeObject>(plural: string, namespace?: string): readonly T[];
   /** The last lines that a container printed before it ended last. Empty if nobody knows them. */
   lastWords(pod: Pod, container: string): readonly string[];
-  /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`, and whether a user stopped it. */
-  stopped(process: string): 'killed' | 'silent' | undefined;
-  /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded, or without a trace. */
+  /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
+  isStopped(process: string): boolean;
+  /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded. */
   startError(process: string): string | undefined;
-  /** Whether the machine of a node is off or has no network. Undefined if it works, or if only the API is known. */
+  /** Whether the machine of a node is off or has no network. Undefined if it works. */
   lostMachine(node: string): 'off' | 'unplugged' | undefined;
-  /** The scheduler's newest decision about a pod. Undefined without a trace. */
+  /** The scheduler's newest decision about a pod. */
   decision(pod: Pod): SchedulerTable | undefined;
-  /** The newest request of a user that the API server rejected with 403. Undefined without a trace. */
+  /** The newest request of a user that the API server rejected with 403. */
   refusal(user: string): RefusedRequest | undefined;
-  /** How the newest packet to a Service ended, if it did not arrive. Undefined without a trace. */
-  lostPacket(service: string): string | undefined;
+  /** The newest request to a Service, if it got no answer. */
+  lostRequestTo(service: Service): LostPacket | undefined;
+  /** The newest request that a pod sent, if it got no answer. */
+  lostRequestOf(pod: Pod): LostPacket | undefined;
+  /** The newest request for an address, also through a Service, if it got no answer. */
+  lostRequestAt(address: string): LostPacket | undefined;
+}
+
+export interface LostPacket {
+  /** `namespace/name` of a pod, the name of a node, or `client`. */
+  readonly sender: string;
+  /** False if it was refused, or had no route. */
+  readonly isDropped: boolean;
+  /** Where and why its path ended. */
+  readonly verdict: string;
 }
 
 export interface RefusedRequest {

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type WhySource } from './question.ts';
-import { downText, inNamespace } from './words.ts';
+import { inNamespace } from './words.ts';
 
 export const serviceWithoutAddress = defineQuestion<Service>({
   kinds: ['Service'],
@@ -12,9 +12,8 @@ export const serviceWithoutAddress = defineQuestion<Service>({
     const { spec, status, metadata } = service;
     if (spec.type !== 'LoadBalancer' || (status.loadBalancer.ingress ?? []).length > 0) return undefined;
     const state = 'has no external address';
-    const stopped = source.stopped('cloud-controller-manager');
-    if (stopped !== undefined) {
-      const because = downText('the cloud controller manager', stopped);
+    if (source.isStopped('cloud-controller-manager')) {
+      const because = 'you killed the cloud controller manager';
       return { state, because: `${because}, so the cloud gets no request for a load balancer`, next: 'Restart cloud-controller-manager' };
     }
     const metalLb = metalLbOf(source);

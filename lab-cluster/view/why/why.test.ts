@@ -200,3 +200,21 @@ describe('why does nothing happen after the user killed a component', () => {
     expect(why('deployments/default/stuck').text).toContain('you killed the controller manager, so nothing creates or deletes its pods');
   });
 });
+
+test('names the static pod of the scheduler if its file is gone', async () => {
+  cluster = bootedCluster({ preset: 'kubeadm' });
+  await apply(`apiVersion: v1
+kind: Pod
+metadata: {name: remover}
+spec:
+  nodeName: control-plane
+  restartPolicy: Never
+  volumes: [{name: m, hostPath: {path: /etc/kubernetes/manifests}}]
+  containers: [{name: c, image: busybox, command: [rm, /m/kube-scheduler.yaml], volumeMounts: [{name: m, mountPath: /m}]}]`);
+  run(40);
+  await apply('apiVersion: v1\nkind: Pod\nmetadata: {name: late}\nspec: {containers: [{name: c, image: nginx}]}');
+  expect(why('pods/default/late')).toMatchObject({
+    text: 'Pod late is pending: the scheduler has no static pod, so nothing chooses its node.',
+    next: 'Put a valid kube-scheduler.yaml into /etc/kubernetes/manifests on control-plane',
+  });
+});

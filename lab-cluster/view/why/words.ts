@@ -27,11 +27,6 @@ export function lowerFirst(text: string): string {
   return `${text.slice(0, 1).toLowerCase()}${text.slice(1)}`;
 }
 
-/** A clause that says why a component is down, for the answer of `WhySource.stopped`. */
-export function downText(component: string, stopped: 'killed' | 'silent'): string {
-  return stopped === 'killed' ? `you killed ${component}` : `${component} does not report any more`;
-}
-
 /** ` -n shop`, or empty for the namespace `default`. */
 export function inNamespace({ namespace = '' }: { readonly namespace?: string }): string {
   return namespaceOption(namespace);

@@ -1,30 +1,48 @@
 // Why does a workload not have its pods? They fail, the API server refuses them, the rollout is paused, or its controller is gone.
+import type { DaemonSet } from '../../api/apps/daemon-set/types.ts';
 import type { HorizontalPodAutoscaler } from '../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Condition } from '../../api/shared/object/object.ts';
 import type { Workload } from '../loop-row.ts';
 import { workloadCounts } from '../workload-counts.ts';
+import { absentComponent } from './absent-component.ts';
 import { creationFailure } from './creation-failure.ts';
 import { unreadyPods } from './owned-pods.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
-import { counted, downText, inNamespace } from './words.ts';
+import { counted, inNamespace, listed } from './words.ts';
 
 export const workloadIncomplete = defineQuestion<Workload>({
   kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'],
   answer(workload, source, ask) {
     const { wanted, ready, total, updated, toUpdate } = workloadCounts(workload);
     const isObserved = workload.status.observedGeneration === workload.metadata.generation;
+    if (workload.kind === 'DaemonSet' && isObserved && wanted === 0) return withoutNodes(workload, source);
     if (isObserved && ready === wanted && total === wanted && updated >= toUpdate) return unscaled(workload, source, ask);
     const state = stateOf(workload);
-    const manager = source.stopped('kube-controller-manager');
-    if (manager !== undefined && (!isObserved || total !== wanted)) {
-      const because = `${downText('the controller manager', manager)}, so nothing creates or deletes its pods`;
-      return { state, because, next: 'Restart kube-controller-manager' };
-    }
+    const manager = !isObserved || total !== wanted ? absentComponent(source, 'kube-controller-manager') : undefined;
+    if (manager !== undefined)
+      return { state, because: `${manager.because}, so nothing creates or deletes its pods`, next: manager.repair };
     const refused = total < wanted ? refusedPods(workload, source) : undefined;
     if (refused !== undefined) return { state, ...refused };
     return failingPod(workload, state, source, ask) ?? pausedRollout(workload) ?? { state, because: waitingText(workload) };
   },
 });
+
+function withoutNodes({ spec }: DaemonSet, source: WhySource): Finding {
+  const nodes = source.list<KubeNode>('nodes');
+  const selector = Object.entries(spec.template.spec?.nodeSelector ?? {});
+  const missing = selector.filter(([key, value]) => !nodes.some(({ metadata }) => metadata.labels?.[key] === value));
+  const state = 'has no pods';
+  if (missing.length > 0) {
+    const because = `no node has the label ${listed(missing.map(([key, value]) => `${key}=${value}`))}`;
+    return { state, because, next: 'Correct nodeSelector in its template, or label a node: kubectl label node NAME KEY=VALUE' };
+  }
+  return {
+    state,
+    because: 'no node matches its nodeSelector and node affinity and has only taints that it tolerates',
+    next: 'Compare its template with the labels and taints of the nodes: kubectl describe nodes',
+  };
+}
 
 function stateOf(workload: Workload): string {
   const { wanted, ready, updated, toUpdate } = workloadCounts(workload);

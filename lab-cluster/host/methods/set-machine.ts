@@ -1,0 +1,23 @@
+// Puts the machine of a node into a state: off or on, unplugged or plugged in, with a full or a free disk. It is for callers outside the
+// editor, which reach the cluster through the port of its API server.
+import { type MachineChange, machineChanges } from '../../lab/faults.ts';
+import { check, text } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+const change = check<MachineChange>(
+  `one of ${Object.keys(machineChanges).join(', ')}`,
+  (value) => typeof value === 'string' && Object.hasOwn(machineChanges, value),
+);
+
+export const setMachine = defineMethod({
+  name: 'setMachine',
+  params: { machine: text, change },
+  run(lab, params): { readonly isChanged: boolean } {
+    const { controlPlane, workers } = lab.cluster.parts.machines;
+    if (params.machine === controlPlane.name) {
+      if (params.change === 'switchOff')
+        throw new Error(`${params.machine} stays on: without its API server, this command could not switch it on again`);
+    } else if (!workers.some(({ name }) => name === params.machine)) throw new Error(`no machine is named "${params.machine}"`);
+    return { isChanged: lab.applyFault({ type: 'machine', machine: params.machine, change: params.change }) };
+  },
+});

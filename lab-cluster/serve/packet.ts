@@ -1,0 +1,45 @@
+// `kubelab packet`: sends a packet through a served cluster, and prints its path.
+import type { PacketHop, PacketOrder, PacketWalk } from '../index.ts';
+import type { PacketArguments } from './arguments.ts';
+import type { Output } from './run.ts';
+import { callLab, keyOf, mustExist, type Target, targetOf, withCluster } from './served-cluster.ts';
+
+/** Returns the exit code: 0 if a server answered. */
+export function packet(args: PacketArguments, output: Output): Promise<0 | 1> {
+  return withCluster(args, output, async (client) => {
+    const to = targetOf(args.object, args.namespace);
+    const from = args.from === undefined ? undefined : targetOf(args.from, args.namespace);
+    const order = { ...receiver(to), ...(from && sender(from)), ...(args.port === undefined ? {} : { port: args.port }) };
+    await mustExist(client, to);
+    if (from !== undefined) await mustExist(client, from);
+    const walk = await callLab(client, 'packet', order);
+    for (const line of walkLines(walk)) output.out(line);
+    return walk.outcome === 'answered' ? 0 : 1;
+  });
+}
+
+function receiver(target: Target): PacketOrder {
+  const { kind } = target.resource;
+  if (kind !== 'Service' && kind !== 'Pod') throw new Error(`packets go to a Service or a Pod, not to the kind ${kind}`);
+  return kind === 'Service' ? { service: keyOf(target) } : { toPod: keyOf(target) };
+}
+
+function sender(target: Target): PacketOrder {
+  const { kind } = target.resource;
+  if (kind !== 'Pod' && kind !== 'Node') throw new Error(`--from takes a Pod or a Node, not the kind ${kind}`);
+  return kind === 'Pod' ? { fromPod: keyOf(target) } : { fromNode: keyOf(target) };
+}
+
+function walkLines({ title, verdict, hops, namedBy }: PacketWalk): readonly string[] {
+  const head = `${title}: ${verdict}`;
+  if (hops.length === 0) return [head];
+  const placeWidth = Math.max(...hops.map(({ place }) => place.length));
+  const addressWidth = Math.max(...namedBy.map(({ address }) => address.length));
+  const addresses = namedBy.map(({ address, what, by }) => `  ${address.padEnd(addressWidth)}  ${what}, assigned by ${by}`);
+  return [head, '', ...hops.flatMap((hop) => hopLines(hop, placeWidth)), '', 'Addresses:', ...addresses];
+}
+
+function hopLines({ direction, place, title, text, source, destination, rule }: PacketHop, width: number): readonly string[] {
+  const line = `${direction === 'out' ? '→' : '←'} ${place.padEnd(width)}  ${title}: ${text}  [${source} → ${destination}]`;
+  return rule === '' ? [line] : [line, `  ${' '.repeat(width)}    ${rule}`];
+}

@@ -1,0 +1,130 @@
+// The texts of `kubelab --help`.
+import { DEFAULT_PRESET, presets } from '../index.ts';
+
+export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
+
+  kubelab run FILE…            applies manifests to a new cluster and prints what each component did
+  kubelab serve                runs a cluster for kubectl, helm, other clients and your browser
+  kubelab why KIND/NAME        says why an object of that cluster is not as you want it
+  kubelab packet KIND/NAME     sends a packet to a Service or pod of that cluster, and prints its path
+  kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
+  kubelab check FILE…          prints the errors in manifests, without a cluster
+  kubelab --version            prints the version of kubelab`;
+
+const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
+
+const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
+  [--runtime NAME] [--images DIR] [--trace FILE]
+
+Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
+FILE is a YAML or JSON file, or - for standard input.
+
+  --until CONDITION  run until the condition holds; fail if it does not within 10 simulated minutes:
+                       deployment/web:ready            all pods of the workload are updated and ready
+                       pod/web-0:condition=Ready       a condition is True
+                       service/web:status.loadBalancer.ingress.0.ip   a field is set
+                       deployment/web:status.readyReplicas=3          a field has a value
+                       pod/web-0:deleted               the object is gone
+                       30s                             this much simulated time has passed (s, m or h; at most 24h)
+                     put a namespace other than default before the name: pod/shop/web-0:deleted
+  --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
+  --seed N           another seed gives another history; the same seed gives the same one (default 1)
+  --nodes N          number of worker nodes, 1 to 5000 (default 3)
+  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
+  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
+${PRESET_LINES}
+  --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
+  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --trace FILE       write every step to FILE as JSON
+
+Exits with 0 if the cluster got that far, otherwise with 1.`;
+
+const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
+  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE]
+
+Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
+When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
+Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it prints to standard error.
+
+  --port N           port to listen on (default 0: any free port)
+  --kubeconfig FILE  add this cluster to FILE, for example ~/.kube/config, and make it the current context. The other
+                     entries stay. At the end the command removes its own entries and leaves no context current
+                     (default: a separate file, whose path is in the line of JSON)
+  --nodes N          number of worker nodes, 1 to 5000 (default 3, or as saved in the data directory)
+  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
+                     needed for 10 minutes (default: the number of nodes stays the same)
+  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
+${PRESET_LINES}
+  --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)
+  --seed N           another seed gives another history (default 1, or as saved in the data directory)
+  --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
+                     can while it has something to do, and its clock stands still in between
+  --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
+  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
+                     grows without limit; remove it while no server uses it
+
+Like a real API server, this one keeps the last five to ten minutes of history.`;
+
+const CHECK_USAGE = `kubelab check FILE… [--format text|json]
+
+Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. Nothing is started.
+
+  FILE               a file, - for standard input, or a folder: all .yaml and .yml files in it and below, at most 10,000
+                     (node_modules and .git are left out)
+  --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
+                     json: a list of {file, line, column, severity, message, fixes}
+
+Files that are not for a cluster (Helm charts, kubeconfigs, docker-compose, …) have no findings. In a patch that a
+kustomization.yaml names, only the given fields are checked.
+
+Exits 0 without errors, 1 with errors or when a file cannot be read. Warnings do not count as errors.`;
+
+const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the first file of KUBECONFIG, or ~/.kube/config)
+  --context NAME     context in the kubeconfig (default: the current one)`;
+
+const WHY_USAGE = `kubelab why KIND/NAME [--namespace NAME] [--kubeconfig FILE] [--context NAME]
+
+Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. The cluster must run on
+this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
+
+  KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
+  --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
+${CLUSTER_FLAGS}
+
+Exits with 0 if the object exists, otherwise with 1.`;
+
+const PACKET_USAGE = `kubelab packet KIND/NAME [--from SENDER] [--port N] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
+
+Sends a packet through the cluster of "kubelab serve". Prints each place that it passes with the rule that matched, then the
+addresses and what assigned them.
+
+  KIND/NAME          a Service or a pod, for example service/web or pod/shop/web-0
+  --from SENDER      pod/NAME, pod/NAMESPACE/NAME, node/NAME or outside (default: outside)
+  --port N           port of the Service or pod (default: its first one)
+  --namespace NAME   namespace of both ends, also -n (default: default)
+${CLUSTER_FLAGS}
+
+Exits with 0 if a server answered, otherwise with 1.`;
+
+const MACHINE_USAGE = `kubelab machine NODE ACTION [--kubeconfig FILE] [--context NAME]
+
+Changes the machine of a node in the cluster of "kubelab serve". Watch what follows with: kubectl get nodes --watch
+
+  NODE               for example node-1
+  ACTION             off, on                switch it off, which ends all its containers, or on again
+                     unplug, plug-in        cut its network while its containers keep running, or connect it again
+                     fill-disk, free-disk   fill its disk, so that it evicts pods, or remove these files again
+                     reset-kubelet          restore /var/lib/kubelet/config.yaml and start the kubelet
+${CLUSTER_FLAGS}
+
+Exits with 0 if the machine is in that state afterwards, otherwise with 1.`;
+
+export const USAGE = {
+  run: RUN_USAGE,
+  serve: SERVE_USAGE,
+  why: WHY_USAGE,
+  packet: PACKET_USAGE,
+  machine: MACHINE_USAGE,
+  check: CHECK_USAGE,
+} as const;
