@@ -1,7 +1,9 @@
 // Tests Ingresses in a whole cluster: without a controller they do nothing, and ingress-nginx routes their requests.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../lab/cluster-types.ts';
+import { applySample } from '../testing/apply-sample.ts';
 import { bootedCluster } from '../testing/boot.ts';
+import { ClusterClient } from '../testing/cluster-client.ts';
 import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
 
 /** For tls.example and its subdomains, signed by itself. */
@@ -23,7 +25,7 @@ const CERTIFICATE = [
 
 const core = '/api/v1/namespaces/default';
 const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';
-const rbac = '/apis/rbac.authorization.k8s.io/v1';
+const CONTROLLER = 'ingress-nginx-controller.ingress-nginx.svc.cluster.local';
 
 function ask(cluster: Cluster, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown, seconds = 1): string {
   let answer = '';
@@ -35,30 +37,10 @@ function ask(cluster: Cluster, method: 'GET' | 'POST' | 'DELETE', path: string, 
 }
 
 function installController(cluster: Cluster): void {
-  const read = { apiGroups: ['', 'discovery.k8s.io', 'networking.k8s.io'], resources: ['*'], verbs: ['get', 'list', 'watch'] };
-  const write = { apiGroups: ['', 'networking.k8s.io'], resources: ['ingresses/status', 'events'], verbs: ['create', 'update', 'patch'] };
-  ask(cluster, 'POST', `${rbac}/clusterroles`, { metadata: { name: 'ingress' }, rules: [read, write] });
-  const subjects = [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }];
-  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'ingress' };
-  ask(cluster, 'POST', `${rbac}/clusterrolebindings`, { metadata: { name: 'ingress' }, subjects, roleRef });
-  ask(cluster, 'POST', '/apis/networking.k8s.io/v1/ingressclasses', {
-    metadata: { name: 'nginx' },
-    spec: { controller: 'k8s.io/ingress-nginx' },
-  });
-  const args = ['/nginx-ingress-controller', '--publish-service=default/ingress', '--controller-class=k8s.io/ingress-nginx'];
-  const containers = [{ name: 'c', image: 'registry.k8s.io/ingress-nginx/controller:v1.15.1', args }];
-  ask(cluster, 'POST', `${core}/pods`, { metadata: { name: 'ingress', labels: { app: 'ingress' } }, spec: { containers } });
-  const ports = [
-    { name: 'http', port: 80 },
-    { name: 'https', port: 443 },
-  ];
-  ask(
-    cluster,
-    'POST',
-    `${core}/services`,
-    { metadata: { name: 'ingress' }, spec: { type: 'LoadBalancer', selector: { app: 'ingress' }, ports } },
-    30,
-  );
+  const client = new ClusterClient(cluster);
+  applySample(client, 'ingress-nginx.yaml');
+  client.post(`${core}/services`, { metadata: { name: 'ingress' }, spec: { type: 'ExternalName', externalName: CONTROLLER } });
+  client.run(40);
 }
 
 function curl(cluster: Cluster, name: string, ...commands: readonly string[]): readonly string[] {
@@ -106,7 +88,9 @@ test('an Ingress has no address until a controller is installed, which then rout
     ),
   ).toEqual(['200', '503', '404', `308 https://${secure}/x?y=1`, '200']);
 
-  const { clusterIP } = (JSON.parse(ask(cluster, 'GET', `${core}/services/ingress`)) as { spec: { clusterIP: string } }).spec;
+  const { clusterIP } = (
+    JSON.parse(ask(cluster, 'GET', '/api/v1/namespaces/ingress-nginx/services/ingress-nginx-controller')) as { spec: { clusterIP: string } }
+  ).spec;
   const subjectOf = (name: string, host: string): string => {
     const command = `curl -svk -o /dev/null --resolve ${host}:443:${clusterIP} https://${host}/ 2>&1 | grep -E 'subject|expire|result'`;
     const containers = [{ name: 'c', image: 'curlimages/curl', command: ['sh', '-c', command] }];
