@@ -19,6 +19,7 @@ import { startRouter } from './network/router.ts';
 import { startPolicyAgent } from './network/policy/policy-agent.ts';
 import { ImageCatalogue } from './node/images/image-catalogue.ts';
 import { startKubeProxy } from './node/kube-proxy/kube-proxy.ts';
+import { copyFiles } from './node/saved-files.ts';
 import { startKubelet } from './node/kubelet/kubelet.ts';
 import { DEFAULT_RUNTIME, installRuntime, runtimeOf } from './node/runtime/products/registry.ts';
 import { runtimeAddress, startRuntime } from './node/runtime/runtime.ts';
@@ -199,6 +200,7 @@ function startProvider(sources: NetworkSources, software: Software, { workers, m
   const { kernel, machines } = sources;
   const fleet: Fleet = {
     machines: machines.workers,
+    copyFiles,
     add: (name, ctx) => {
       const machine = machines.addWorker(name);
       installRuntime(machine, runtime ?? DEFAULT_RUNTIME);

@@ -70,7 +70,7 @@ export interface GroupFacts {
 }
 
 export type DiskRequest =
-  | { readonly do: 'create-disk'; readonly name: string; readonly sizeBytes: number; readonly zone: string }
+  | { readonly do: 'create-disk'; readonly name: string; readonly sizeBytes: number; readonly zone: string; readonly source?: string }
   | { readonly do: 'delete-disk'; readonly name: string }
   | { readonly do: 'resize-disk'; readonly name: string; readonly sizeBytes: number }
   | { readonly do: 'attach-disk' | 'detach-disk'; readonly name: string; readonly machine: string };

@@ -1,12 +1,12 @@
 // The simulated cloud provider: it creates, changes and deletes load balancers, disks and machines. It uses nothing of Kubernetes.
 import { formatAddress, parseRange } from '../sim/address.ts';
-import { type Machine, slot } from '../sim/machine.ts';
+import { slot } from '../sim/machine.ts';
 import type { Exchange, Sim, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 import { cloudAddress, loadBalancersSlot } from './cloud-api.ts';
 import type { CloudAnswer, CloudRequest, DiskRequest, FleetRequest, LoadBalancer } from './cloud-api.ts';
 import { changeDisk } from './disks.ts';
-import { changeFleet, type Fleet, noFleet, resumeOrders } from './fleet.ts';
+import { changeFleet, type Fleet, resumeOrders } from './fleet.ts';
 
 /** The provider's public addresses. The range is reserved for documentation, so no real host has these addresses. */
 const publicRange = '198.51.100.0/24';
@@ -14,7 +14,7 @@ const publicRange = '198.51.100.0/24';
 const makeMs = 2000;
 const changeMs = 300;
 
-export function startCloud(sim: Sim, fleet: Fleet = noFleet, address = cloudAddress): void {
+export function startCloud(sim: Sim, fleet: Fleet, address = cloudAddress): void {
   const balancers = slot(sim.machine.kernel, loadBalancersSlot, () => new Map<string, LoadBalancer>());
   sim.net.listen(address, (exchange) => sim.spawn(serve(sim, { balancers, fleet }, exchange)));
   resumeOrders(sim, fleet);
@@ -35,7 +35,7 @@ function isAboutFleet(request: CloudRequest): request is FleetRequest {
 
 function* serve(sim: Sim, { balancers, fleet }: Property, exchange: Exchange): Task<void> {
   const request = exchange.request as CloudRequest;
-  if (isAboutDisk(request)) return yield* serveDisk(sim, fleet.machines, request, exchange);
+  if (isAboutDisk(request)) return yield* serveDisk(sim, fleet, request, exchange);
   if (isAboutFleet(request)) return yield* serveFleet(sim, fleet, request, exchange);
   const span = sim.trace.start('serve', exchange.ctx, { object: `load-balancers/${request.name}`, verb: request.do });
   const answer = yield* answerTo(sim, balancers, request);
@@ -46,9 +46,9 @@ function* serve(sim: Sim, { balancers, fleet }: Property, exchange: Exchange): T
   exchange.reply(answer, span);
 }
 
-function* serveDisk(sim: Sim, machines: readonly Machine[], request: DiskRequest, exchange: Exchange): Task<void> {
+function* serveDisk(sim: Sim, fleet: Fleet, request: DiskRequest, exchange: Exchange): Task<void> {
   const span = sim.trace.start('serve', exchange.ctx, { object: `disks/${request.name}`, verb: request.do });
-  const answer = yield* changeDisk(sim, machines, request);
+  const answer = yield* changeDisk(sim, fleet, request);
   sim.trace.end(span, answer.ok ? { code: 200 } : { code: 409, decided: answer.message });
   exchange.reply(answer, span);
 }

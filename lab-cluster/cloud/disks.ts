@@ -3,6 +3,7 @@ import { type Machine, slot } from '../sim/machine.ts';
 import type { Sim, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 import type { CloudAnswer, DiskFacts, DiskRequest } from './cloud-api.ts';
+import type { Fleet } from './fleet.ts';
 
 /** The slot on the provider's disk that holds the disks, and the slot of a machine that has those attached to it. */
 const DISKS = 'disks';
@@ -36,7 +37,7 @@ export function attachedDisks(machine: Machine): Map<string, CloudDisk> {
 }
 
 /** Every change can be repeated, because its client may not get the answer. */
-export function* changeDisk(sim: Sim, machines: readonly Machine[], request: DiskRequest): Task<CloudAnswer> {
+export function* changeDisk(sim: Sim, { machines, copyFiles }: Fleet, request: DiskRequest): Task<CloudAnswer> {
   const disks = disksOf(sim.machine);
   const { name } = request;
   if (request.do === 'create-disk' && disks.has(name)) return { ok: true, disk: factsOf(disks.get(name), machines) };
@@ -46,6 +47,11 @@ export function* changeDisk(sim: Sim, machines: readonly Machine[], request: Dis
   switch (request.do) {
     case 'create-disk': {
       const made = disk ?? { name, zone: request.zone, sizeBytes: request.sizeBytes, contents: new Map() };
+      if (disk === undefined && request.source !== undefined) {
+        const source = disks.get(request.source);
+        if (source === undefined) return { ok: false, message: `there is no disk ${request.source}` };
+        copyFiles(source.contents, made.contents, made.sizeBytes);
+      }
       disks.set(name, made);
       return { ok: true, disk: factsOf(made, machines) };
     }

@@ -11,9 +11,9 @@ export interface Fleet {
   readonly add: (name: string, ctx: Context) => void;
   /** Switches a machine off for ever. */
   readonly remove: (name: string) => void;
+  /** Fills a new disk with the files of another one. Only machines know how files are stored. */
+  readonly copyFiles: (from: ReadonlyMap<string, unknown>, to: Map<string, unknown>, sizeBytes: number) => void;
 }
-
-export const noFleet: Fleet = { machines: [], add: () => {}, remove: () => {} };
 
 /** The name of the only group of machines. */
 export const GROUP = 'workers';

@@ -52,6 +52,11 @@ export function loadFiles(disk: Map<string, unknown>, saved: SavedFiles, maxByte
   disk.set(FILES_SLOT, volume);
 }
 
+export function copyFiles(from: ReadonlyMap<string, unknown>, to: Map<string, unknown>, maxBytes: number): void {
+  const volume = from.get(FILES_SLOT);
+  if (volume instanceof DiskVolume) loadFiles(to, entriesOf(volume), maxBytes);
+}
+
 function entriesOf(volume: DiskVolume): SavedFiles {
   const files = filesOf(volume, { nowS: 0 });
   const entries: Entry[] = [];

@@ -8,13 +8,13 @@ import { persistentVolumes } from '../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
 import { fnv32 } from '../../api/shared/go/hash.ts';
 import type { Draft } from '../../api/shared/object/object.ts';
-import { milliValue } from '../../api/shared/quantities/quantity.ts';
 import { utf8Bytes } from '../../api/shared/text/utf8.ts';
 import { storageClassOf } from '../../api/storage/storage-class-name.ts';
 import { type StorageClass, storageClasses } from '../../api/storage/storage-class/kind.ts';
 import { volumeAttachments } from '../../api/storage/volume-attachment/kind.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../sim/sim.ts';
+import { dataSourceOf, needsPopulator, requestedBytes } from './data-source.ts';
 import type { DriverTools } from './driver-tools.ts';
 import { REGION_NAME, ZONE_NAMES } from '../zones.ts';
 import { DRIVER, isServed, isZonal, ZONE } from './disk-driver.ts';
@@ -40,22 +40,30 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
     yield* client.update(ctx, persistentVolumeClaims, withoutAnnotation(claim, SELECTED_NODE));
     return done({ ...report, decided: 'the chosen node is gone' });
   }
-  const unsupported = claim.spec.accessModes?.find((mode) => !MODES.has(mode));
-  const sizeBytes = sizeOf(claim);
-  const made =
-    unsupported === undefined
-      ? yield* tools.ask(ctx, { do: 'create-disk', name, sizeBytes, zone: isZonal(storageClass) ? zone : REGION_NAME })
-      : ({ ok: false, message: `access mode ${unsupported} is not supported` } as const);
-  if (!made.ok) {
-    const why = `rpc error: code = ${unsupported === undefined ? 'Internal' : 'InvalidArgument'} desc = ${made.message}`;
+  if (needsPopulator(claim)) {
+    recorder.event(ctx, claim, 'Normal', 'Provisioning', 'Assuming an external populator will provision the volume');
+    return done({ ...report, decided: 'leave it to the program that knows its data source' });
+  }
+  const why = yield* createDisk(tools, ctx, claim, isZonal(storageClass) ? zone : REGION_NAME);
+  if (why !== undefined) {
     const message = `failed to provision volume with StorageClass ${JSON.stringify(storageClass.metadata.name)}: ${why}`;
     recorder.event(ctx, claim, 'Warning', 'ProvisioningFailed', message);
-    return retry(made.message, report);
+    return retry(why, report);
   }
   const created = yield* client.create(ctx, persistentVolumes, volumeFor(claim, storageClass, zone));
   if (!created.ok && created.status.reason !== 'AlreadyExists') return retry(created.status, report);
   recorder.event(ctx, claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
   return done({ ...report, did: `created disk ${name} for claim ${claim.metadata.name}`, wrote: `persistentvolumes/${name}` });
+}
+
+/** Returns why there is no disk. */
+function* createDisk(tools: DriverTools, ctx: Context, claim: PersistentVolumeClaim, zone: string): Task<string | undefined> {
+  const data = dataSourceOf(tools, claim);
+  if ('problem' in data) return data.problem;
+  const unsupported = claim.spec.accessModes?.find((mode) => !MODES.has(mode));
+  if (unsupported !== undefined) return `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`;
+  const made = yield* tools.ask(ctx, { do: 'create-disk', name: `pvc-${claim.metadata.uid}`, sizeBytes: sizeOf(claim), zone, ...data });
+  return made.ok ? undefined : `rpc error: code = Internal desc = ${made.message}`;
 }
 
 function isWanted(claim: PersistentVolumeClaim, storageClass: StorageClass): boolean {
@@ -88,9 +96,9 @@ function turnOf(claimName: string): number {
 }
 
 /** Whole GiB, as providers sell them. */
-function sizeOf({ spec }: PersistentVolumeClaim): number {
+function sizeOf(claim: PersistentVolumeClaim): number {
   const gib = 2 ** 30;
-  return Math.max(1, Math.ceil(milliValue(spec.resources?.requests?.['storage'] ?? '0') / 1000 / gib)) * gib;
+  return Math.max(1, Math.ceil(requestedBytes(claim) / gib)) * gib;
 }
 
 function volumeFor(claim: PersistentVolumeClaim, storageClass: StorageClass, zone: string): Draft<PersistentVolume> {
