@@ -1,5 +1,7 @@
 // The kubelet's check before it starts a pod: a pod that the scheduler did not place may not fit on the node.
 // Models pkg/kubelet/lifecycle/predicate.go.
+import { collide, type HostPort, hostPortsOf } from '../../api/core/pod/host-ports.ts';
+import { mayRunOn, toleratesAny } from '../../api/core/pod/placement.ts';
 import { podRequests } from '../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
@@ -7,10 +9,32 @@ import { runtimeOf } from '../runtime/products/registry.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 import type { Refusal } from './refusals.ts';
 
-/** Simplified: checks resources and the number of pods. Only the scheduler checks node affinity and taints. */
 export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | undefined {
   const refusal = kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(kubelet, worker.pod);
-  return refusal ?? resourcesShort(kubelet, worker, worker.pod);
+  return refusal ?? otherSystem(worker.pod) ?? resourcesShort(kubelet, worker, worker.pod) ?? misplaced(kubelet, worker);
+}
+
+function otherSystem({ metadata, spec }: Pod): Refusal | undefined {
+  if ((metadata.labels?.['kubernetes.io/os'] ?? 'linux') !== 'linux') {
+    const message = "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label";
+    return { reason: 'PodOSSelectorNodeLabelDoesNotMatch', message };
+  }
+  if ((spec.os?.name ?? 'linux') === 'linux') return undefined;
+  return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
+}
+
+/** Simplified: checks only new pods that name their node themselves. Upstream also repeats the scheduler's checks, and at each restart. */
+function misplaced({ node, workers }: Kubelet, worker: PodWorker): Refusal | undefined {
+  const { pod } = worker;
+  if (node === undefined || worker.isStatic || pod.status.conditions?.some(({ type }) => type === 'PodScheduled')) return undefined;
+  const failed = (reason: string, why: string): Refusal => ({ reason, message: `Predicate ${reason} failed: node(s) ${why}` });
+  if (!mayRunOn(pod.spec, node.metadata)) return failed('NodeAffinity', "didn't match Pod's node affinity/selector");
+  const isUsedBy = (other: PodWorker, port: HostPort): boolean =>
+    other.admitted && other.stage !== 'stopped' && hostPortsOf(other.pod).some((used) => collide(port, used));
+  if (hostPortsOf(pod).some((port) => [...workers.values()].some((other) => isUsedBy(other, port))))
+    return failed('NodePorts', "didn't have free ports for the requested pod ports");
+  const evicts = node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && !toleratesAny(pod.spec.tolerations ?? [], taint));
+  return evicts === true ? failed('TaintToleration', "had taints that the pod didn't tolerate") : undefined;
 }
 
 /** Those that change nothing outside of the pod. Models pkg/kubelet/sysctl/safe_sysctls.go. */
