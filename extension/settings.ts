@@ -25,6 +25,11 @@ export const settings = {
     enumDescriptions: ['containerd with runc', 'CRI-O with crun', 'Docker Engine through cri-dockerd'],
     description: 'Container runtime of the nodes of a new cluster.',
   },
+  'kubelab.standby': {
+    type: 'boolean',
+    default: false,
+    description: 'A new cluster has a second controller manager and scheduler, which take over when you kill the first ones.',
+  },
   'kubelab.seed': {
     type: 'integer',
     default: 1,

@@ -63,3 +63,13 @@ test('the instance that stands by leads 15 s after a kill, or 3 s after the lead
   cluster.runUntil(cluster.nowUs + 30 * SECOND);
   expect(leaderOf(cluster, 'kube-controller-manager')).toBe('control-plane');
 });
+
+test('with the preset kubeadm, another scheduler gets the Lease after the first one is killed', () => {
+  const cluster = bootedCluster({ standby: true, preset: 'kubeadm' });
+  cluster.runUntil(cluster.nowUs + 20 * SECOND);
+  const holders = new Set([leaseOf(cluster, 'kube-scheduler').holderIdentity]);
+  cluster.apply({ type: 'kill', process: 'kube-scheduler' });
+  create(cluster, 'web');
+  expect(secondsUntil(cluster, () => isAvailable(cluster, 'web'))).toBeLessThan(40);
+  expect(holders.add(leaseOf(cluster, 'kube-scheduler').holderIdentity).size).toBe(2);
+});

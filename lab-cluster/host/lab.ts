@@ -114,6 +114,7 @@ export class Lab {
       ...(calendarMs === undefined ? {} : { calendarMs }),
       ...(options.workers === undefined ? {} : { workers: options.workers }),
       ...(options.maxWorkers === undefined ? {} : { maxWorkers: options.maxWorkers }),
+      ...(options.standby === undefined ? {} : { standby: options.standby }),
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),

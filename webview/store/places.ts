@@ -130,6 +130,12 @@ function computePlace(component: string): Place {
     const key = process.kind === 'client' ? 'kubectl' : component;
     return { key, kind: process.kind, node: '', title: process.title, laneKey: key, lane: shortLane(process.title) };
   }
+  // An instance that stands by shares the row of the first one.
+  const first = processes[head];
+  if (first !== undefined && tail.startsWith('control-plane')) {
+    const title = `${first.title} on ${tail}`;
+    return { key: head, kind: first.kind, node: '', title, laneKey: component, lane: title };
+  }
   if (head === 'etcd' || head.startsWith('etcd-')) {
     return { key: 'etcd', kind: 'etcd', node: '', title: 'etcd', laneKey: 'etcd', lane: 'etcd' };
   }

@@ -22,6 +22,8 @@ export const params = {
   workers: optional(workers),
   /** The autoscaler may add workers up to this number. */
   maxWorkers: optional(workers),
+  /** A second controller manager and scheduler stand by. */
+  standby: optional(flag),
   preset: optional(preset),
   /** The container runtime of the workers. */
   runtime: optional(runtime),
