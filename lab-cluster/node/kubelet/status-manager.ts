@@ -20,7 +20,7 @@ export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodSta
   worker.wantedCtx = ctx;
   if (worker.sending) return;
   worker.sending = true;
-  kubelet.sim.spawn(sendStatus(kubelet, worker, worker.reported, patch));
+  kubelet.sim.spawn(sendStatus(kubelet, worker, patch && { from: worker.reported, to: status, patch }));
 }
 
 /** Records the status that the API server has, unless a newer version is known. */
@@ -47,13 +47,20 @@ function correctReadiness(kubelet: Kubelet, worker: PodWorker, ctx: Context): vo
   });
 }
 
-/** `firstPatch` is valid only while the API server still has the status `patchedFrom`. */
-function* sendStatus(kubelet: Kubelet, worker: PodWorker, patchedFrom: PodStatus, firstPatch: object | undefined): Task<void> {
-  let ready = firstPatch;
+/** A patch that the caller has computed. */
+interface Change {
+  readonly from: PodStatus;
+  readonly to: PodStatus;
+  readonly patch: object;
+}
+
+/** A newer status can be wanted before this task begins. Then it follows `first`. */
+function* sendStatus(kubelet: Kubelet, worker: PodWorker, first: Change | undefined): Task<void> {
+  let ready = first;
   while (worker.wanted !== undefined && !worker.gone) {
-    const status = worker.wanted;
-    const patch =
-      ready !== undefined && worker.reported === patchedFrom ? ready : statusPatch(worker.mirrorUid ?? worker.uid, worker.reported, status);
+    const known = ready?.from === worker.reported ? ready : undefined;
+    const status = known?.to ?? worker.wanted;
+    const patch = known?.patch ?? statusPatch(worker.mirrorUid ?? worker.uid, worker.reported, status);
     ready = undefined;
     if (patch !== undefined) {
       const sent = yield* sendPatch(kubelet, worker, patch);

@@ -139,3 +139,13 @@ test('pods that exceed their requests come first, then those with a low priority
   const names = (resource: keyof Observations): readonly string[] => victimsOf(resource, pods).map(({ pod }) => pod.metadata.name);
   expect(names('memory')).toEqual(['much', 'some', 'important', 'modest']);
 });
+
+test('a node evicts a pod that still waits for its volume', () => {
+  const client = new ClusterClient(bootedCluster());
+  const volumes = [{ name: 'v', configMap: { name: 'missing' } }];
+  client.post(PODS, onNode1('waiting', { volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes }));
+  client.run(10);
+  client.cluster.apply({ type: 'machine', machine: 'node-1', change: 'fillDisk' });
+  client.run(30);
+  expect(client.get<Pod>(`${PODS}/waiting`).status).toMatchObject({ phase: 'Failed', reason: 'Evicted' });
+});
