@@ -37,6 +37,7 @@ const requestStages: readonly RequestStage[] = [
       if (!user.ok) return user.status;
       call.user = user.value;
       call.detail.user = user.value.name;
+      call.detail.pod = user.value.extra?.['authentication.kubernetes.io/pod-name']?.[0] ?? '';
       if (call.audit !== undefined) server.auditor.logReceived(call.audit, call);
       const acting = impersonate(call.request, user.value, server.authorizers);
       return acting === undefined ? user.value.name : actAs(call, acting);

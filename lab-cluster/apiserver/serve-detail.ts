@@ -21,6 +21,8 @@ export interface PipelineStep {
 
 export class ServeDetail {
   user = '';
+  /** The pod whose token the request has. Empty for other requests. */
+  pod = '';
   userAgent = '';
   /** The revision that the storage step wrote; 0 if it wrote nothing. */
   revision = 0;

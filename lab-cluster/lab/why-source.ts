@@ -60,7 +60,7 @@ export function createWhySource({ kernel, store, isUp }: WhyParts, timeUs?: Micr
       for (const span of recent()) if (span.kind === 'decide' && span.object === object) return explainDecision(span.end.detail);
       return undefined;
     },
-    refusal: (user) => newestRefusal(withBackground(), user, (span) => permissionsChangedSince(store, span.startUs)),
+    refusal: (user, pod) => newestRefusal(withBackground(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
     lostRequestTo: (service) => lostPacket(withBackground(), (ends) => isFor(service, ends), store),
     lostRequestOf: (pod) => lostPacket(withBackground(), ({ sender }) => sender === keyOf(pod), store),
     lostRequestAt: (address) => lostPacket(withBackground(), ({ addresses }) => addresses.includes(address), store),
@@ -94,9 +94,9 @@ function idOf(status: ContainerStatus | undefined): string | undefined {
   return (state?.terminated ?? lastState?.terminated)?.containerID ?? containerID;
 }
 
-function newestRefusal(spans: Iterable<SpanRecord>, user: string, isOutdated: (span: SpanRecord) => boolean): RefusedRequest | undefined {
+function newestRefusal(spans: Iterable<SpanRecord>, sender: Sender, isOutdated: (span: SpanRecord) => boolean): RefusedRequest | undefined {
   for (const span of spans) {
-    if (span.kind !== 'serve' || span.end.code !== 403 || userOf(span) !== user) continue;
+    if (span.kind !== 'serve' || span.end.code !== 403 || !isFrom(span, sender)) continue;
     if (isOutdated(span)) return undefined;
     // `pods/default` is a request for a list, or for a new pod.
     const [plural = '', ...names] = span.object.split('/');
@@ -109,9 +109,15 @@ function newestRefusal(spans: Iterable<SpanRecord>, user: string, isOutdated: (s
   return undefined;
 }
 
-/** The detail of a `serve` span names the user (apiserver/serve-detail.ts). */
-function userOf({ end: { detail } }: SpanRecord): unknown {
-  return typeof detail === 'object' && detail !== null && 'user' in detail ? detail.user : undefined;
+interface Sender {
+  readonly user: string;
+  readonly pod: string | undefined;
+}
+
+/** The detail of a `serve` span names the user and its pod (apiserver/serve-detail.ts). */
+function isFrom({ end }: SpanRecord, { user, pod }: Sender): boolean {
+  const detail = end.detail as Partial<Sender> | undefined;
+  return detail?.user === user && (pod === undefined || detail.pod === pod);
 }
 
 const PERMISSIONS = ['rolebindings', 'clusterrolebindings', 'roles', 'clusterroles'];
@@ -129,7 +135,7 @@ function lostPacket(spans: Iterable<SpanRecord>, isWanted: (ends: PacketEnds) =>
     const ends = detail as PacketEnds;
     if (!isWanted(ends)) continue;
     if (ends.outcome === 'answered' || routesChangedSince(store, ends, span.startUs)) return undefined;
-    return { sender: ends.sender, isDropped: ends.outcome === 'dropped', verdict: decided.replace(/\.$/, '') };
+    return { sender: ends.sender, isUnexplained: ends.outcome === 'dropped' || ends.isLookUp, verdict: decided.replace(/\.$/, '') };
   }
   return undefined;
 }

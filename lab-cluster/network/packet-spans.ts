@@ -2,6 +2,7 @@
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 import type { PacketHop, PacketWalk } from '../view/picture-types.ts';
+import { DNS_PORT } from './name-servers.ts';
 
 /** Time between two places, in ms. Simplified: it is constant and does not depend on the size of the data. */
 const INTERNET_MS = 12;
@@ -21,6 +22,8 @@ export interface PacketEnds {
   readonly service: string;
   /** `namespace/name` of a pod, or another place. */
   readonly sender: string;
+  /** Whether it is a DNS query. */
+  readonly isLookUp: boolean;
   /** Each destination that the packet had on its way. */
   readonly addresses: readonly string[];
 }
@@ -61,7 +64,13 @@ export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<
 function endsOf({ sent, outcome, hops }: PacketWalk): PacketEnds {
   const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
   const addresses = new Set(way.map(({ destination }) => destination.split(':')[0] ?? ''));
-  return { outcome, service: sent?.service ?? '', sender: way[0]?.place ?? sent?.fromPod ?? '', addresses: [...addresses] };
+  return {
+    outcome,
+    service: sent?.service ?? '',
+    sender: way[0]?.place ?? sent?.fromPod ?? '',
+    isLookUp: way[0]?.destination.endsWith(`:${DNS_PORT}`) === true,
+    addresses: [...addresses],
+  };
 }
 
 /** What one place did with the packet, for `did` of its span. */

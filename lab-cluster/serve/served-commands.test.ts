@@ -105,6 +105,7 @@ describe('kubelab why', () => {
     await loop('reader', 'curlimages/curl', `curl -sk -H "Authorization: Bearer ${token}" https://kubernetes${CORE}/secrets`);
     await skip(120);
     expect(await kubelab('why pod/reader')).toContain('ServiceAccount default may not list secrets in the namespace default');
+    expect(await kubelab('why pod/client')).toContain('has no known problem');
   });
 });
 
@@ -131,4 +132,17 @@ test('only the administrator calls lab methods over HTTPS, and only those of the
   expect((await lab.request('POST', '/kubelab/v1/unserve', { body: {} })).code).toBe(404);
   for (const wrong of ['{', '[]', { ...body, change: 'constructor' }])
     expect((await lab.request('POST', '/kubelab/v1/setMachine', { body: wrong })).code).toBe(400);
+});
+
+test('why names CoreDNS and kube-proxy if requests fail without them', async () => {
+  const system = '/apis/apps/v1/namespaces/kube-system';
+  await lab.request('DELETE', `${system}/deployments/coredns`);
+  await skip(60);
+  expect(await kubelab('why pod/client')).toMatch(/The DNS query for web\S* got no answer\. .*kube-dns/);
+  await lab.request('DELETE', `${system}/daemonsets/kube-proxy`);
+  await skip(10);
+  await create(`${CORE}/services`, { metadata: { name: 'late' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  await skip(5);
+  await kubelab('packet svc/late --from node/node-1');
+  expect(await kubelab('why svc/late')).toContain('No kube-proxy is ready on node-1, node-2 and node-3');
 });

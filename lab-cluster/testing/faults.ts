@@ -32,6 +32,13 @@ const busybox = (command: string): string => `containers: [{name: app, image: "b
 
 export const faults: readonly Fault[] = [
   {
+    name: 'a pod whose RuntimeClass names a handler that its node lacks',
+    object: 'pods/default/sandboxed',
+    manifest: `apiVersion: node.k8s.io/v1\nkind: RuntimeClass\nmetadata: {name: gvisor}\nhandler: runsc\n---\n${pod('sandboxed', `runtimeClassName: gvisor, ${web}`)}`,
+    says: 'no runtime for "runsc" is configured',
+    adds: 'Add the handler of RuntimeClass gvisor',
+  },
+  {
     name: 'a DaemonSet whose node selector matches no node',
     object: 'daemonsets/default/driver',
     manifest: deployment('driver', '', `nodeSelector: {gpu: present}, ${web}`).replace('Deployment', 'DaemonSet'),

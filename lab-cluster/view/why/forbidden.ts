@@ -11,7 +11,10 @@ export const forbidden = defineQuestion({
   answer(object, source) {
     const { namespace = '' } = object.metadata;
     const account = object.kind === 'Pod' ? ((object as Pod).spec.serviceAccountName ?? 'default') : object.metadata.name;
-    const refused = source.refusal(`system:serviceaccount:${namespace}:${account}`);
+    const refused = source.refusal(
+      `system:serviceaccount:${namespace}:${account}`,
+      object.kind === 'Pod' ? object.metadata.name : undefined,
+    );
     return refused === undefined ? undefined : refusalFinding(refused, { namespace, account }, source);
   },
 });

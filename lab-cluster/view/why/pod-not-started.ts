@@ -40,6 +40,14 @@ function lastWordsStep(source: WhySource, pod: Pod, container: string): string {
 function unmounted(pod: Pod, source: WhySource): Finding | undefined {
   const event = newestEvent(source, pod, ['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox']);
   if (event?.message === undefined) return undefined;
+  if (event.reason === 'FailedCreatePodSandBox') {
+    const { runtimeClassName, nodeName } = pod.spec;
+    const next =
+      runtimeClassName === undefined
+        ? `Look at its node: kubectl describe node ${nodeName}`
+        : `Add the handler of RuntimeClass ${runtimeClassName} to the container runtime of ${nodeName}, or remove spec.runtimeClassName`;
+    return { state: STATE, because: rootMessage(event.message), steps: [`The kubelet reports: ${event.message}`], next };
+  }
   const missing = missingReferences(pod, source);
   return {
     state: STATE,

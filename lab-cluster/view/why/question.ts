@@ -30,8 +30,8 @@ export interface WhySource {
   lostMachine(node: string): 'off' | 'unplugged' | undefined;
   /** The scheduler's newest decision about a pod. */
   decision(pod: Pod): SchedulerTable | undefined;
-  /** The newest request of a user that the API server rejected with 403. */
-  refusal(user: string): RefusedRequest | undefined;
+  /** The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this pod count. */
+  refusal(user: string, pod?: string): RefusedRequest | undefined;
   /** The newest request to a Service, if it got no answer. */
   lostRequestTo(service: Service): LostPacket | undefined;
   /** The newest request that a pod sent, if it got no answer. */
@@ -43,8 +43,8 @@ export interface WhySource {
 export interface LostPacket {
   /** `namespace/name` of a pod, the name of a node, or `client`. */
   readonly sender: string;
-  /** False if it was refused, or had no route. */
-  readonly isDropped: boolean;
+  /** Whether the sender gets no error that names the cause: the packet was dropped, or it was a DNS query. */
+  readonly isUnexplained: boolean;
   /** Where and why its path ended. */
   readonly verdict: string;
 }
