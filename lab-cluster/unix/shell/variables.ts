@@ -15,8 +15,12 @@ export interface Variable {
   readonly isReadOnly: boolean;
   readonly isInteger: boolean;
   readonly letterCase: 'upper' | 'lower' | undefined;
+  /** With `declare -n`: the name of the variable for which this one stands. */
+  readonly target?: Bytes;
 }
 
+/** Longer chains of references count as circles. */
+const MOST_REFERENCES = 8;
 const PLAIN: Variable = { value: undefined, isExported: false, isReadOnly: false, isInteger: false, letterCase: undefined };
 
 export class Variables {
@@ -26,20 +30,24 @@ export class Variables {
   /** Values that are calculated when they are read: RANDOM, LINENO. */
   readonly #calculated: ReadonlyMap<Bytes, () => Bytes>;
   #environment: ReadonlyMap<Bytes, Bytes> | undefined;
+  #hasReferences: boolean;
 
   constructor(calculated: ReadonlyMap<Bytes, () => Bytes>, copied?: Variables) {
     this.#calculated = calculated;
     this.#variables = new Map(copied === undefined ? [] : copied.#variables);
     this.#hidden = copied === undefined ? [] : copied.#hidden.map((frame) => new Map(frame));
     this.#environment = copied === undefined ? undefined : copied.#environment;
+    this.#hasReferences = copied !== undefined && copied.#hasReferences;
   }
 
-  find(name: Bytes): Variable | undefined {
+  find(given: Bytes): Variable | undefined {
+    const name = this.#resolve(given);
     return this.#variables.get(name);
   }
 
   /** The value, or the first element of an array. */
-  get(name: Bytes): Bytes | undefined {
+  get(given: Bytes): Bytes | undefined {
+    const name = this.#resolve(given);
     const variable = this.#variables.get(name);
     const value = variable?.value;
     if (typeof value === 'string') return value;
@@ -47,13 +55,15 @@ export class Variables {
     return variable === undefined ? this.#calculated.get(name)?.() : undefined;
   }
 
-  getElement(name: Bytes, index: Bytes): Bytes | undefined {
+  getElement(given: Bytes, index: Bytes): Bytes | undefined {
+    const name = this.#resolve(given);
     const value = this.#variables.get(name)?.value;
     return typeof value === 'string' ? (index === '0' ? value : undefined) : value?.elements.get(index);
   }
 
   /** The indices and values of an array, in order. A plain variable is an array with one element. */
-  entries(name: Bytes): readonly (readonly [Bytes, Bytes])[] {
+  entries(given: Bytes): readonly (readonly [Bytes, Bytes])[] {
+    const name = this.#resolve(given);
     const value = this.#variables.get(name)?.value;
     if (typeof value === 'string') return [['0', value]];
     if (value === undefined) return [];
@@ -61,14 +71,16 @@ export class Variables {
     return value.isAssociative ? entries : entries.sort(([a], [b]) => Number(a) - Number(b));
   }
 
-  set(name: Bytes, value: Bytes): void {
+  set(given: Bytes, value: Bytes): void {
+    const name = this.#resolve(given);
     const before = this.#writable(name);
     const converted = convert(before, value);
     if (typeof before.value === 'object') this.setElement(name, '0', converted);
     else this.#store(name, { ...before, value: converted });
   }
 
-  setElement(name: Bytes, index: Bytes, value: Bytes): void {
+  setElement(given: Bytes, index: Bytes, value: Bytes): void {
+    const name = this.#resolve(given);
     const before = this.#writable(name);
     const array = asArray(before.value);
     // Elements are added in place: a loop that fills an array must not copy it each time.
@@ -76,21 +88,25 @@ export class Variables {
     if (array !== before.value) this.#store(name, { ...before, value: array });
   }
 
-  setArray(name: Bytes, value: ArrayValue): void {
+  setArray(given: Bytes, value: ArrayValue): void {
+    const name = this.#resolve(given);
     this.#store(name, { ...this.#writable(name), value });
   }
 
-  change(name: Bytes, attributes: Partial<Omit<Variable, 'value'>>): void {
+  change(given: Bytes, attributes: Partial<Omit<Variable, 'value'>>): void {
+    const name = this.#resolve(given);
     this.#store(name, { ...(this.#variables.get(name) ?? PLAIN), ...attributes });
   }
 
-  unset(name: Bytes): void {
+  unset(given: Bytes): void {
+    const name = this.#resolve(given);
     this.#writable(name);
     this.#variables.delete(name);
     this.#environment = undefined;
   }
 
-  unsetElement(name: Bytes, index: Bytes): void {
+  unsetElement(given: Bytes, index: Bytes): void {
+    const name = this.#resolve(given);
     const { value } = this.#writable(name);
     if (typeof value === 'object') (value.elements as Map<Bytes, Bytes>).delete(index);
     else if (index === '0') this.unset(name);
@@ -134,6 +150,19 @@ export class Variables {
     const before = this.#variables.get(name);
     frame.set(name, before);
     this.#store(name, { ...PLAIN, isExported: before?.isExported === true });
+  }
+
+  makeReference(name: Bytes, target: Bytes): void {
+    this.#hasReferences = true;
+    this.#store(name, { ...PLAIN, target });
+  }
+
+  /** The name at the end of a chain of references. */
+  #resolve(name: Bytes): Bytes {
+    if (!this.#hasReferences) return name;
+    let last = name;
+    for (let count = 0; count < MOST_REFERENCES; count++) last = this.#variables.get(last)?.target ?? last;
+    return last;
   }
 
   #writable(name: Bytes): Variable {

@@ -117,3 +117,5 @@ f() { cat <<-EOT
 a=(b A c B); for x in "${a[@]}"; do [[ $x > B ]] && echo $x; done
 ### a script from standard input whose commands read its lines
 printf 'read x\nthis line\necho "got $x"\ncat\nrest\n' | $BASH; echo $?
+### references to variables and arrays
+f() { local -n out=$1; out=5; }; f z; echo "$z"; g() { local -n list=$1; list+=(c); echo "${#list[@]} ${list[0]}"; }; a=(a b); g a; echo "${a[@]}"; declare -A m; h() { declare -n map=$1; map[k]=v; f map; }; h m; echo "${m[k]} ${m[0]}"; declare -n r=z; ((r++)); echo $z; unset r; echo "[$z] [$out]"

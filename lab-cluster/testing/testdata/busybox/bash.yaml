@@ -346,3 +346,11 @@ a script from standard input whose commands read its lines:
     got this line
     rest
     0
+references to variables and arrays:
+  out: |
+    5
+    3 a
+    a b c
+    v 5
+    6
+    [] []

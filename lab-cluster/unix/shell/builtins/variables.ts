@@ -105,6 +105,10 @@ function* declare(shell: Shell, argv: readonly Bytes[], isLocal: boolean): Task<
   for (const word of words) {
     const { name, value, isAppending } = parseName(word);
     if (isLocal && !letters.includes('g')) variables.makeLocal(name);
+    if (letters.includes('n') && value !== undefined) {
+      variables.makeReference(name, parseName(value).name);
+      continue;
+    }
     const isArray = /[aA]/.test(letters) && typeof variables.find(name)?.value !== 'object';
     if (isArray) variables.setArray(name, { isAssociative: letters.includes('A'), elements: new Map() });
     variables.change(name, attributesOf(letters, removed));
