@@ -41,6 +41,7 @@ export const dd = defineTool({
       const flags = new Set(['conv', 'iflag', 'oflag'].flatMap((name) => settings.get(name)?.split(',') ?? []));
       const blockBytes = Math.min(MAX_BLOCK, number('bs', number('ibs', 512)));
       if (blockBytes === 0) throw new ToolFailure('number 0 is not in 1..9223372036854775807 range');
+      yield* io.process.useMemory(number('bs', number('ibs', 512)));
       const inBytes = flags.has('count_bytes');
       const count = number('count', Number.POSITIVE_INFINITY);
       const input = openInput(io, settings.get('if'));

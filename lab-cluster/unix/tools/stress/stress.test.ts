@@ -8,6 +8,11 @@ function run(command: string, memoryLimitBytes = 1024 * MEGABYTE, cpus = 4): Run
   return runCommand(command.split(' '), { system: { memoryLimitBytes, cpus } });
 }
 
+test('the block of dd counts as its memory', () => {
+  expect(run('dd if=/dev/zero of=/dev/null bs=40M count=1', 50 * MEGABYTE).exitCode).toBe(0);
+  expect(run('dd if=/dev/zero of=/dev/null bs=100M count=1', 50 * MEGABYTE).exitCode).toBe(137);
+});
+
 describe('stress', () => {
   test('uses one CPU for each worker until its time is over', () => {
     const { stdout, exitCode, durationMs, system } = run('stress --cpu 2 --timeout 10s');
