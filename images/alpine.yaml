@@ -5,7 +5,7 @@ tags:
   words: [edge]
 sizeMB: 3.8
 command: [sh]
-tools: [apk]
+tools: [apk, getent]
 contents: busybox
 args: command
 files:

@@ -57,7 +57,7 @@ writes:
     ownerError: 'nginx: [emerg] chown("{path}", 101) failed (1: Operation not permitted)'
   - { path: /run/nginx.pid, error: 'nginx: [emerg] open() "{path}" failed ({code}: {reason})' }
 executables: [nginx, nginx-debug, /docker-entrypoint.sh]
-tools: [curl]
+tools: [curl, envsubst]
 accounts: ["nginx:101"]
 processes:
   - "nginx: master process nginx -g daemon off;"

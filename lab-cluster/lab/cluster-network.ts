@@ -2,7 +2,7 @@
 import type { ClusterNetwork } from '../network/walk-types.ts';
 import { answerOf } from '../node/runtime/port-answer.ts';
 import type { Kernel } from '../sim/kernel.ts';
-import { isListeningAt } from '../unix/sockets/machine-sockets.ts';
+import { isListeningAt, isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
 import type { PacketWalk } from '../view/picture-types.ts';
 import type { Machines } from './machines.ts';
 
@@ -32,7 +32,8 @@ export function clusterNetwork({ kernel, machines }: NetworkSources): ClusterNet
     answers: (machine, question) => {
       const isServer = machine === controlPlane && question.ip === machine.address && question.port === API_SERVER_PORT;
       if (isServer) return { kind: isUp('kube-apiserver') ? 'open' : 'closed' };
-      if (isListeningAt(machine, question.ip, question.port)) return { kind: 'open' };
+      if (isLoopbackOnlyAt(machine, question.ip, question.port, question.protocol)) return { kind: 'closed' };
+      if (isListeningAt(machine, question.ip, question.port, question.protocol)) return { kind: 'open' };
       return answerOf(machine, question, kernel.nowUs);
     },
   };

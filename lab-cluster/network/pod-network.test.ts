@@ -183,3 +183,54 @@ test('the image of curl takes the arguments of curl', () => {
   cluster.runUntil(cluster.nowUs + 20_000_000);
   expect(String(ask(cluster, 'GET', `${pods}/client/log`))).toContain('Welcome to nginx!');
 });
+
+test('datagrams reach a pod through a Service for UDP, and a network policy for TCP drops them', () => {
+  const cluster = bootedCluster({ seed: 7, addons: true });
+  createPod(cluster, 'echo', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['netexec'] });
+  const spec = { selector: { app: 'echo' }, ports: [{ port: 90, targetPort: 8081, protocol: 'UDP' }] };
+  ask(cluster, 'POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'echo' }, spec });
+  createService(cluster, 'web', 8080);
+  createPod(cluster, 'web', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['netexec'] });
+  cluster.runUntil(cluster.nowUs + 30_000_000);
+  const dial = "wget -qO- 'web:8080/dial?host=echo&port=90&protocol=udp&request=hostname&tries=2'";
+  const askName = 'echo "[$(echo hostname | nc -u -w1 echo 90)]"';
+  expect(runInPod(cluster, `${dial}; ${askName}; sleep 30; ${askName}`)).toBe('{"responses":["echo","echo"]}[echo]\n');
+  ask(cluster, 'POST', '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies', {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'only-tcp' },
+    spec: { podSelector: {}, ingress: [{ ports: [{ port: 8081 }] }] },
+  });
+  cluster.runUntil(cluster.nowUs + 30_000_000);
+  expect(ask(cluster, 'GET', `${pods}/client/log`)).toMatch(/\[echo\]\n\[\]\n$/);
+});
+
+test('an HTTP hook names its sender, unless the pod gives another name', () => {
+  const cluster = bootedCluster({ seed: 7 });
+  const stopped = (name: string, httpHeaders: readonly object[]): unknown => {
+    createPod(cluster, name, { image: 'nginx', lifecycle: { preStop: { httpGet: { port: 80, httpHeaders } } } });
+    cluster.runUntil(cluster.nowUs + 20_000_000);
+    const pod = ask(cluster, 'GET', `${pods}/${name}`) as { spec: { containers: object[] } };
+    const containers = pod.spec.containers.map((container) => ({ ...container, image: 'nginx:1.27' }));
+    ask(cluster, 'PUT', `${pods}/${name}`, { ...pod, spec: { ...pod.spec, containers } });
+    return ask(cluster, 'GET', `${pods}/${name}/log`);
+  };
+  expect(stopped('plain', [])).toContain('"kube-lifecycle/1.34"');
+  expect(stopped('named', [{ name: 'User-Agent', value: 'mine' }])).toContain('"mine"');
+});
+
+test('clients and probes do not reach 127.0.0.1 of a pod, and the trace says why', () => {
+  const cluster = bootedCluster({ seed: 7, addons: true });
+  const local = { image: 'python', command: ['python', '-m', 'http.server', '80', '-b', '127.0.0.1'] };
+  createPod(cluster, 'web', local);
+  createService(cluster, 'web', 80);
+  createPod(cluster, 'probed', { ...local, readinessProbe: { tcpSocket: { port: 80 } } });
+  createPod(cluster, 'wrong-host', { image: 'nginx', readinessProbe: { httpGet: { host: '127.0.0.1', port: 80 } } });
+  cluster.runUntil(cluster.nowUs + 60_000_000);
+  const startUs = cluster.nowUs;
+  expect(runInPod(cluster, 'wget -qO- web')).toContain('Connection refused');
+  expect(JSON.stringify(cluster.spans(startUs, cluster.nowUs, 10_000, false))).toContain('listens on port 80 only at 127.0.0.1');
+  const events = JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/events'));
+  expect(events).toMatch(/Readiness probe failed: dial tcp 10\.244\.[\d.]+:80: connect: connection refused/);
+  expect(events).toContain('dial tcp 127.0.0.1:80: connect: connection refused');
+});

@@ -4,7 +4,7 @@ import { isInRange } from '../sim/address.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 import { toBytes } from '../unix/bytes.ts';
-import type { Connection, DnsReply, Listener, Network, RuleFormat, SocketFacts } from '../unix/network.ts';
+import type { Connection, DnsReply, Listener, Network, Protocol, RuleFormat, SocketFacts } from '../unix/network.ts';
 import type { Attempt, Bytes, Errno } from '../unix/open-file.ts';
 import { awaken, socketsAt } from '../unix/sockets/machine-sockets.ts';
 import type { NetworkNamespace } from '../unix/sockets/network-namespace.ts';
@@ -69,6 +69,10 @@ export class PodNetwork implements Network {
     return this.#own.listen(ports);
   }
 
+  listenUdp(port: number): Attempt<Listener> {
+    return this.#own.udp.listen([port]);
+  }
+
   *lookUp(name: Bytes, type: Bytes, server: Bytes): Task<DnsReply> {
     const { sim } = this.#options;
     const cause = this.#cause;
@@ -89,7 +93,8 @@ export class PodNetwork implements Network {
     return reply.value;
   }
 
-  *connect(address: Bytes, port: number): Task<Attempt<Connection>> {
+  *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
+    if (protocol === 'udp') return yield* this.#sendDatagrams(address, port);
     const { sim, client, pod, onClientPacket } = this.#options;
     const from = this.#sender;
     const isClients = client?.() !== undefined;
@@ -122,6 +127,33 @@ export class PodNetwork implements Network {
     const { machine, packet } = delivery;
     const server = yield* awaken(machine, packet.destination, packet.destinationPort);
     return server.open(packet.destinationPort, { from: `${packet.source}:${packet.sourcePort}`, to, namespace: own });
+  }
+
+  /** The first datagram decides the way of all others, as connection tracking does. Simplified: DNS servers answer only `lookUp`. */
+  *#sendDatagrams(address: Bytes, port: number): Task<Attempt<Connection>> {
+    const { sim, client, pod, onClientPacket } = this.#options;
+    const own = this.#own.udp;
+    const to = `${address}:${port}`;
+    if (address.startsWith('127.') || address === own.address)
+      return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+    const isClients = client?.() !== undefined;
+    const title = `Datagram to ${this.#describe(address, port)} from pod ${pod}`;
+    const { walk, delivery } = routePacket(
+      this.#options.cluster(),
+      { title, from: this.#sender, to: address, port, protocol: 'udp' },
+      sim.rng,
+    );
+    const sent = yield* sendRecorded(sim, this.#cause, walk);
+    if (isClients) onClientPacket?.(sent);
+    if (walk.outcome === 'refused') return { ok: false, error: 'ECONNREFUSED' };
+    if (delivery === undefined) return { ok: false, error: 'ETIMEDOUT' };
+    const { destination, destinationPort, source, sourcePort } = delivery.packet;
+    const opened = socketsAt(delivery.machine, destination).udp.open(destinationPort, {
+      from: `${source}:${sourcePort}`,
+      to,
+      namespace: own,
+    });
+    return opened.ok || destinationPort !== DNS_PORT ? opened : { ok: false, error: 'ETIMEDOUT' };
   }
 
   /** Simplified: like the addresses of Services, load balancers answer no ICMP. */

@@ -27,6 +27,7 @@ export type PortAnswer =
 export interface PortQuestion {
   readonly ip: string;
   readonly port: number;
+  readonly protocol: string;
   readonly path: string;
   /** Source address of the request, as the server sees it. */
   readonly client: string;

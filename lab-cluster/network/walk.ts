@@ -13,6 +13,7 @@ import type { Machine } from '../sim/machine.ts';
 import { NETFILTER_SLOT } from '../sim/netfilter.ts';
 import type { Packet } from '../sim/netfilter-walk.ts';
 import type { Rng } from '../sim/sim.ts';
+import { isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
 import type { PacketWalk } from '../view/picture-types.ts';
 
 export const INTERNET_CLIENT = '203.0.113.7';
@@ -253,7 +254,8 @@ class Walk {
     const title = key === undefined ? `process on ${machine.name}` : podName(key);
     const assignedBy = key === undefined ? 'the machines’ network' : `CNI on ${machine.name}`;
     if (key !== undefined) notes.name(packet.destination, `pod ${key}`, `CNI on ${machine.name}, from ${podCidrOf(machine)}`);
-    const question = { ip: packet.destination, port: packet.destinationPort, path: this.#request.path ?? '/', client: packet.source };
+    const { destination: ip, destinationPort: port, protocol } = packet;
+    const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
     const answer = this.#network.answers(machine, question);
     if (answer.kind === 'open') {
       this.delivery = { machine, packet };
@@ -356,7 +358,9 @@ function quoted(page: string | undefined): string {
   return line === '' ? '' : `: “${line.slice(0, 60)}”`;
 }
 
-function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort }: Packet): string {
+function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort, protocol }: Packet): string {
+  if (pod !== undefined && isLoopbackOnlyAt(machine, destination, destinationPort, protocol))
+    return `Pod ${pod} listens on port ${destinationPort} only at 127.0.0.1: make its program listen at 0.0.0.0.`;
   if (pod !== undefined) return `Nothing in pod ${pod} listens on port ${destinationPort}: check targetPort against the container.`;
   const proxied = machine.kernel.has(NETFILTER_SLOT) ? '' : '; kube-proxy has written no rules there';
   return `No rule on ${machine.name} forwards ${destination}:${destinationPort}, and no process there listens on it${proxied}.`;

@@ -2,6 +2,8 @@
 import type { Task } from '../sim/sim.ts';
 import type { Attempt, Bytes, OpenFile } from './open-file.ts';
 
+export type Protocol = 'tcp' | 'udp';
+
 export interface Network {
   /** The pod's addresses. */
   readonly addresses: readonly Bytes[];
@@ -10,10 +12,14 @@ export interface Network {
    * programs do it, with /etc/hosts and the search list.
    */
   lookUp(name: Bytes, type: Bytes, server: Bytes): Task<DnsReply>;
-  /** Opens a TCP connection through the simulated network, with kube-proxy's rules. Waits as long as Linux does if nothing answers. */
-  connect(address: Bytes, port: number): Task<Attempt<Connection>>;
+  /**
+   * Opens a TCP connection through the simulated network, with kube-proxy's rules. Waits as long as Linux does if nothing answers.
+   * Simplified: the datagrams of a UDP client are a connection, too. If they get lost, the result is ETIMEDOUT at once.
+   */
+  connect(address: Bytes, port: number, protocol?: Protocol): Task<Attempt<Connection>>;
   /** Accepts connections on ports of the pod. */
   listen(...ports: number[]): Attempt<Listener>;
+  listenUdp(port: number): Attempt<Listener>;
   /** The machines that a packet passes, with the address itself as the last one. `silent`: it gets lost on the way. */
   route(address: Bytes): readonly Bytes[] | 'silent' | 'unreachable';
   readonly sockets: readonly SocketFacts[];
@@ -39,6 +45,8 @@ export interface Connection extends OpenFile {
 
 /** A listening socket. It is an open file, too: the ports close when no process has a descriptor for it. */
 export interface Listener extends OpenFile {
+  /** The ports that accept only connections to 127.0.0.1. */
+  loopbackPorts: readonly number[];
   /** Undefined: `interrupt` or `close` was called. */
   accept(): Task<Connection | undefined>;
   /** Ends a call of `accept` that waits, as a signal does it. */
@@ -62,7 +70,8 @@ export interface DnsRecord {
 }
 
 export interface SocketFacts {
-  readonly state: 'LISTEN' | 'ESTABLISHED';
+  /** `UNCONN`: a UDP port. */
+  readonly state: 'LISTEN' | 'ESTABLISHED' | 'UNCONN';
   readonly local: Bytes;
   readonly remote: Bytes;
   readonly pid: number;

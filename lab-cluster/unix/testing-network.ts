@@ -30,16 +30,17 @@ export function createTestNetwork({ names = {}, records = [], unreachable = {}, 
       const ofName = known.filter((record) => record.name === name);
       return { code: ofName.length === 0 ? 'NXDOMAIN' : 'NOERROR', records: ofName.filter((record) => record.type === type) };
     },
-    *connect(address, port): Task<Attempt<Connection>> {
+    *connect(address, port, protocol): Task<Attempt<Connection>> {
       const error = unreachable[address];
       if (error !== undefined) return { ok: false, error };
-      return own.open(port, {
+      return (protocol === 'udp' ? own.udp : own).open(port, {
         from: `${address.startsWith('127.') ? address : OWN_ADDRESS}:${own.nextPort()}`,
         to: `${address}:${port}`,
-        namespace: own,
+        namespace: protocol === 'udp' ? own.udp : own,
       });
     },
     listen: (...ports) => own.listen(ports),
+    listenUdp: (port) => own.udp.listen([port]),
     route(address) {
       const error = unreachable[address];
       return error === undefined ? ['10.244.1.1', address] : error === 'ETIMEDOUT' ? 'silent' : 'unreachable';

@@ -56,3 +56,14 @@ test('bash connects with /dev/tcp', () => {
   const script = "exec 3<>/dev/tcp/localhost/80; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -n 1 <&3";
   expect(exec('nginx', 'bash', '-c', script)).toContain('HTTP/1.1 200 OK');
 });
+
+test('commands that shells have built in also run without a shell', () => {
+  for (const pod of ['busybox', 'nginx']) expect(exec(pod, 'pwd')).toMatch(/^\/\n.*"Success"/);
+});
+
+test('the image of nginx fills in templates with envsubst, and installs stress and GNU Wget', () => {
+  const fill = `echo '$A \${A}b $uri' | A=1 envsubst '$A'; echo '$uri.' | envsubst`;
+  expect(exec('nginx', 'sh', '-c', fill)).toMatch(/^1 1b \$uri\n\.\n/);
+  const install = 'apt-get install -y stress wget > /dev/null; which stress; wget -q localhost/none; echo $?';
+  expect(exec('nginx', 'sh', '-c', install)).toMatch(/\/bin\/stress\n8\n/);
+});

@@ -13,6 +13,7 @@ export function isolatedNetwork(address: Bytes): Network {
       return { ok: false, error: 'ENETUNREACH' };
     },
     route: () => 'unreachable',
+    listenUdp: () => ({ ok: false, error: 'EADDRINUSE' }),
     listen: () => ({ ok: false, error: 'EADDRINUSE' }),
   };
 }

@@ -3,7 +3,7 @@ import type { Sim, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
 import type { Connection } from '../../unix/network.ts';
 import type { Attempt } from '../../unix/open-file.ts';
-import { awaken, isListeningAt, type StartServer } from '../../unix/sockets/machine-sockets.ts';
+import { awaken, isListeningAt, isLoopbackOnlyAt, type StartServer } from '../../unix/sockets/machine-sockets.ts';
 import { podGateway } from '../../unix/sockets/pod-addresses.ts';
 import type { ByteReader, ByteWriter } from './container-processes.ts';
 import { openSystem } from './container-systems.ts';
@@ -29,6 +29,12 @@ export function startIdleServers(daemon: Daemon): StartServer {
 export function* connectFromNode({ machine }: Sim, address: string, port: number): Task<Attempt<Connection>> {
   const pod = yield* awaken(machine, address, port);
   return pod.open(port, { from: `${podGateway(address)}:${pod.nextPort()}`, to: `${address}:${port}` });
+}
+
+/** Connects to 127.0.0.1 of the node itself, where only pods with the host's network listen. */
+export function* connectOnNode({ machine }: Sim, port: number): Task<Attempt<Connection>> {
+  const node = yield* awaken(machine, machine.address, port);
+  return node.open(port, { from: `127.0.0.1:${node.nextPort()}`, to: `127.0.0.1:${port}` });
 }
 
 /** Connects inside the pod's network, and copies the data of both directions. False: nothing listens on the port. */
@@ -60,5 +66,6 @@ export function* joinStreams(sim: Sim, connection: Connection, client: ByteReade
 export function isPortOpen({ machine, clock }: Sim, address: string, port: number): boolean {
   const table = containerTable(machine);
   const containers = containersOf(table, table.byAddress.get(address) ?? '');
+  if (isLoopbackOnlyAt(machine, address, port)) return false;
   return isListeningAt(machine, address, port) || containers.some((each) => isListening(each, port, clock.nowUs));
 }

@@ -3,10 +3,11 @@
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { probeHttp, probeTcp } from '../../unix/http/probe.ts';
 import { withDeadline } from '../../unix/sockets/deadline.ts';
+import { isLoopback } from '../../unix/sockets/loopback.ts';
 import { type ContainerRecord, containersOf, containerTable, isListening } from './container-table.ts';
 import type { ProbeAction, ProbeResult } from './cri.ts';
 import { probeGrpc } from './grpc-probe.ts';
-import { connectFromNode, isPortOpen } from './pod-ports.ts';
+import { connectFromNode, connectOnNode, isPortOpen } from './pod-ports.ts';
 
 interface ProbeTarget {
   readonly container: ContainerRecord;
@@ -21,9 +22,13 @@ export function* probeContainer(sim: Sim, target: ProbeTarget, action: ProbeActi
   if (action.kind === 'grpc') {
     return isUnknownServer(sim, container, port) ? { success: true, output: 'service healthy' } : yield* probeGrpc(sim, ip, action, ctx);
   }
-  const connect = (toPort: number): ReturnType<typeof connectFromNode> => connectFromNode(sim, ip, toPort);
+  // Simplified: every other `host` stands for the pod.
+  const isForNode = action.kind === 'http' && isLoopback(action.host);
+  const connect = (toPort: number): ReturnType<typeof connectFromNode> =>
+    isForNode ? connectOnNode(sim, toPort) : connectFromNode(sim, ip, toPort);
   if (action.kind === 'tcp') return isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, ip, port);
-  if (!container.isProcess && isListening(container, port, sim.clock.nowUs) && container.definition.server === undefined) {
+  const reachesPod = !isForNode || ip === sim.machine.address;
+  if (reachesPod && !container.isProcess && isListening(container, port, sim.clock.nowUs) && container.definition.server === undefined) {
     return computedAnswer(container, ip, action);
   }
   const { scheme, path, host = ip, headers = [], timeoutSeconds = 1 } = action;

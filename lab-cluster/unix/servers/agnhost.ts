@@ -7,6 +7,7 @@ import type { Bytes, Process } from '../program.ts';
 import { openConnection } from '../sockets/descriptors.ts';
 import { resolveHost } from '../sockets/resolver.ts';
 import { defineServer } from '../tool.ts';
+import { dial, serveUdpCommands } from './agnhost-dial.ts';
 import { outputOf } from './command-output.ts';
 import { runHealthChecking } from './grpc-health-checking.ts';
 import { runHttpServer } from './http-program.ts';
@@ -23,7 +24,9 @@ export const agnhost = defineServer({
       case 'netexec': {
         const port = portNumber(optionValue(process.argv, 'http-port'), 8080);
         yield* report(process, `Started HTTP server on port ${port}`);
-        yield* report(process, `Started UDP server on port  ${portNumber(optionValue(process.argv, 'udp-port'), 8081)}`);
+        const udpPort = portNumber(optionValue(process.argv, 'udp-port'), 8081);
+        yield* report(process, `Started UDP server on port  ${udpPort}`);
+        serveUdpCommands(process, udpPort);
         return yield* runHttpServer(process, { ports: [port], handle: netexec });
       }
       case 'serve-hostname': {
@@ -72,6 +75,8 @@ function* netexec(request: HttpRequest, worker: Process): Task<HttpResponse> {
       );
     case 'clientip':
       return textResponse(request.client);
+    case 'dial':
+      return yield* dial(worker, query);
     case 'echo':
       return textResponse(query.get('msg') ?? '', Number(query.get('code') ?? 200));
     case 'header':

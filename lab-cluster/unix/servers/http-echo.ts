@@ -29,6 +29,7 @@ export const httpEcho = defineServer({
         ],
       };
     };
-    return yield* runHttpServer(process, { ports: [portNumber(optionValue(process.argv, 'listen'), 5678)], handle });
+    const address = optionValue(process.argv, 'listen');
+    return yield* runHttpServer(process, { ports: [portNumber(address, 5678)], address, handle });
   },
 });

@@ -4,11 +4,14 @@ import { type HealthCheck, serveHealth } from '../http/grpc-health.ts';
 import type { Headers } from '../http/message.ts';
 import { type HttpHandler, serveHttp } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';
+import { isLoopback } from '../sockets/loopback.ts';
 import type { CertificateOf } from '../sockets/tls.ts';
 import { serveConnections } from '../sockets/serve-connections.ts';
 
 export interface HttpProgram {
   readonly ports: readonly number[];
+  /** The address at which it listens, with or without a port. All addresses without it. */
+  readonly address?: Bytes | undefined;
   readonly handle: HttpHandler;
   /** A further port, on which the program is a gRPC server that tells its health. */
   readonly health?: { readonly port: number; readonly check: HealthCheck };
@@ -29,6 +32,7 @@ export function* runHttpServer(process: Process, program: HttpProgram): Task<num
   const { ports, health, inUse, exitCode } = program;
   return yield* serveConnections(process, {
     ports: health === undefined ? ports : [...ports, health.port],
+    loopbackPorts: isLoopback(program.address) ? ports : [],
     serve: (worker, connection) =>
       health !== undefined && connection.local.endsWith(`:${health.port}`)
         ? serveHealth(connection, health.check)

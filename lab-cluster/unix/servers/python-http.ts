@@ -24,9 +24,11 @@ export const python = defineServer({
     const operands = words.slice(2);
     const port = Number(operands.find((word, index) => /^\d+$/.test(word) && !operands[index - 1]?.startsWith('-')) ?? DEFAULT_PORT);
     const folder = optionValue(operands, 'directory', 'd') ?? process.folder;
-    yield* process.print(`Serving HTTP on ${EVERY_ADDRESS} port ${port} (http://${EVERY_ADDRESS}:${port}/) ...\n`);
+    const address = optionValue(operands, 'bind', 'b') ?? EVERY_ADDRESS;
+    yield* process.print(`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...\n`);
     return yield* runHttpServer(process, {
       ports: [port],
+      address,
       handle: (request, worker) => answer(request, worker, folder),
       version: '1.0',
       headers: [['Server', `SimpleHTTP/0.6 Python/${process.environment.get('PYTHON_VERSION') ?? '3.14.0'}`]],

@@ -1,6 +1,6 @@
 // Gives a socket to a process: it gets the lowest free descriptor, and closes when the process ends.
 import type { Task } from '../../sim/sim.ts';
-import type { Connection, Listener } from '../network.ts';
+import type { Connection, Listener, Protocol } from '../network.ts';
 import type { Attempt, Bytes } from '../open-file.ts';
 import type { Process } from '../program.ts';
 
@@ -18,8 +18,8 @@ export interface OpenConnection {
   close(): void;
 }
 
-export function* openConnection(process: Process, address: Bytes, port: number): Task<Attempt<OpenConnection>> {
-  const opened = yield* process.system.network.connect(address, port);
+export function* openConnection(process: Process, address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<OpenConnection>> {
+  const opened = yield* process.system.network.connect(address, port, protocol);
   if (!opened.ok) return opened;
   const number = keepSocket(process, opened.value);
   return { ok: true, value: { connection: opened.value, close: () => void process.descriptors.delete(number) } };

@@ -11,6 +11,7 @@ const MOST_WAITING = 4096;
 export class ListeningSocket implements Listener {
   readonly isTerminal = false;
   readonly ports: readonly number[];
+  loopbackPorts: readonly number[] = [];
   pid = 0;
   isClosed = false;
   readonly #onClose: (socket: ListeningSocket) => void;

@@ -25,8 +25,18 @@ export function socketsAt(machine: Machine, address: Bytes): NetworkNamespace {
   return namespace;
 }
 
-export function isListeningAt(machine: Machine, address: Bytes, port: number): boolean {
-  return socketsOf(machine).namespaces.get(address)?.isListening(port) === true;
+export function isListeningAt(machine: Machine, address: Bytes, port: number, protocol = 'tcp'): boolean {
+  return portsAt(machine, address, protocol)?.isListening(port) === true;
+}
+
+/** Whether a server listens on the port, but only for its own pod. */
+export function isLoopbackOnlyAt(machine: Machine, address: Bytes, port: number, protocol = 'tcp'): boolean {
+  return portsAt(machine, address, protocol)?.isLoopbackOnly(port) === true;
+}
+
+function portsAt(machine: Machine, address: Bytes, protocol: string): NetworkNamespace | undefined {
+  const namespace = socketsOf(machine).namespaces.get(address);
+  return protocol === 'udp' ? namespace?.udp : namespace;
 }
 
 /** Ends the connections of a pod that is gone. */

@@ -3,6 +3,7 @@ import type { SocketFacts } from '../network.ts';
 import type { Attempt, Bytes } from '../open-file.ts';
 import { type ConnectionEnd, connectEnds } from './connection.ts';
 import { ListeningSocket } from './listening-socket.ts';
+import { isLoopback } from './loopback.ts';
 
 const FIRST_EPHEMERAL_PORT = 32768;
 const EPHEMERAL_PORTS = 28232;
@@ -12,13 +13,23 @@ export class NetworkNamespace {
   readonly #listeners = new Map<number, ListeningSocket>();
   readonly connections = new Set<ConnectionEnd>();
   #lastPort = 0;
+  #udp: NetworkNamespace | undefined;
 
   constructor(address: Bytes) {
     this.address = address;
   }
 
+  /** The UDP ports, which are independent of those of TCP. */
+  get udp(): NetworkNamespace {
+    return (this.#udp ??= new NetworkNamespace(this.address));
+  }
+
   isListening(port: number): boolean {
     return this.#listeners.has(port);
+  }
+
+  isLoopbackOnly(port: number): boolean {
+    return this.#listeners.get(port)?.loopbackPorts.includes(port) === true;
   }
 
   listen(ports: readonly number[]): Attempt<ListeningSocket> {
@@ -45,7 +56,7 @@ export class NetworkNamespace {
     client: { readonly from: Bytes; readonly to: Bytes; readonly namespace?: NetworkNamespace | undefined },
   ): Attempt<ConnectionEnd> {
     const socket = this.#listeners.get(port);
-    if (socket === undefined) return { ok: false, error: 'ECONNREFUSED' };
+    if (socket === undefined || (this.isLoopbackOnly(port) && !isLoopback(client.to))) return { ok: false, error: 'ECONNREFUSED' };
     const [near, far] = connectEnds(client.from, `${this.address}:${port}`, (end) => {
       this.connections.delete(end);
       client.namespace?.connections.delete(end);
@@ -61,16 +72,18 @@ export class NetworkNamespace {
   get sockets(): readonly SocketFacts[] {
     const listening = [...this.#listeners].map(([port, { pid }]) => ({
       state: 'LISTEN' as const,
-      local: `0.0.0.0:${port}`,
+      local: `${this.isLoopbackOnly(port) ? '127.0.0.1' : '0.0.0.0'}:${port}`,
       remote: '0.0.0.0:*',
       pid,
     }));
     const open = [...this.connections].map(({ local, remote, pid }) => ({ state: 'ESTABLISHED' as const, local, remote, pid }));
-    return [...listening, ...open];
+    const udp = this.#udp?.sockets.filter(({ state }) => state === 'LISTEN') ?? [];
+    return [...listening, ...open, ...udp.map((socket) => ({ ...socket, state: 'UNCONN' as const }))];
   }
 
   /** Ends all connections, when the pod or machine is gone. */
   close(): void {
+    this.#udp?.close();
     for (const socket of [...this.#listeners.values()]) socket.close();
     for (const connection of [...this.connections]) connection.close();
   }

@@ -7,6 +7,8 @@ import { keepSocket } from './descriptors.ts';
 
 export interface ServerLoop {
   readonly ports: readonly number[];
+  /** Those of the ports that only the pod itself reaches. */
+  readonly loopbackPorts?: readonly number[];
   /** Talks with one client. The connection closes when it returns. */
   serve(worker: Process, connection: Connection): Task<void>;
   /** Printed when a port is in use. */
@@ -16,7 +18,7 @@ export interface ServerLoop {
 }
 
 /** Returns the exit code of the server, after a signal has ended it. */
-export function* serveConnections(process: Process, { ports, serve, inUse, exitCode = 0 }: ServerLoop): Task<number> {
+export function* serveConnections(process: Process, { ports, loopbackPorts = [], serve, inUse, exitCode = 0 }: ServerLoop): Task<number> {
   const { network } = process.system;
   const listening = network.listen(...ports);
   if (!listening.ok) {
@@ -26,6 +28,7 @@ export function* serveConnections(process: Process, { ports, serve, inUse, exitC
     return 1;
   }
   const listener = listening.value;
+  listener.loopbackPorts = loopbackPorts;
   const number = keepSocket(process, listener);
   for (const signal of ['TERM', 'INT', 'QUIT'] as const) process.onSignal(signal, () => listener.close());
   process.onSignal('CHLD', () => listener.interrupt());

@@ -1,5 +1,7 @@
-// mount and umount: print the mounts. A container may not change them.
+// mount, umount and mountpoint: print the mounts. A container may not change them.
+import { errorText } from '../files/error-text.ts';
 import { mountOptions } from '../files/mounts.ts';
+import { ToolFailure, UsageFailure } from '../text/tool-failure.ts';
 import { textTool } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';
 
@@ -21,6 +23,24 @@ export const mount = defineTool({
         if (wanted === undefined || wanted === type) io.print(`${source} on ${path} type ${type} (${mountOptions(mounted)})\n`);
       }
       return 0;
+    },
+  }),
+});
+
+export const mountpoint = defineTool({
+  names: ['mountpoint'],
+  run: textTool({
+    options: { letters: 'q', long: { quiet: 'q' } },
+    usage: '[-q] DIR',
+    *run(io, options) {
+      const [path] = options.operands;
+      if (path === undefined) throw new UsageFailure('');
+      const { files } = io.process;
+      const found = files.resolve(path);
+      if (!found.ok) throw new ToolFailure(options.has('q') ? '' : `${path}: ${errorText(found.error)}`);
+      const isMounted = files.mounts().some((mounted) => mounted.path === found.value);
+      if (!options.has('q')) io.print(`${path} is ${isMounted ? '' : 'not '}a mountpoint\n`);
+      return isMounted ? 0 : io.isGnu ? 32 : 1;
     },
   }),
 });

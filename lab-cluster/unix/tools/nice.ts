@@ -1,4 +1,4 @@
-// nice, ionice and nohup: run a command in another way.
+// nice, ionice, nohup, setsid and stdbuf: run a command in another way.
 import { UsageFailure } from '../text/tool-failure.ts';
 import { textTool } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';
@@ -29,6 +29,19 @@ export const nohup = defineTool({
     *run(io, { operands }) {
       if (operands.length === 0) throw new UsageFailure('');
       io.process.onSignal('HUP', 'ignore');
+      return yield* become(io, operands);
+    },
+  }),
+});
+
+/** Simplified: processes have no sessions, and tools do not hold their output back. */
+export const setsid = defineTool({
+  names: ['setsid', 'stdbuf'],
+  run: textTool({
+    options: { letters: 'cfwi:o:e:', long: { wait: 'w', input: 'i', output: 'o', error: 'e' }, stopsAtOperand: true },
+    usage: '[OPTIONS] PROG ARGS',
+    *run(io, { operands }) {
+      if (operands.length === 0) throw new UsageFailure('');
       return yield* become(io, operands);
     },
   }),

@@ -58,7 +58,13 @@ import { lscpu } from './lscpu.ts';
 import { addGroup, addUser, changeUser, removeAccount } from './manage-accounts.ts';
 import { mktemp } from './mktemp.ts';
 import { mongosh } from './network/mongosh.ts';
-import { mount } from './mount.ts';
+import { envsubst } from './envsubst.ts';
+import { fallocate } from './fallocate.ts';
+import { link, unlink } from './link.ts';
+import { ab } from './network/load/ab.ts';
+import { hey } from './network/load/hey.ts';
+import { pwd } from './pwd.ts';
+import { mount, mountpoint } from './mount.ts';
 import { mv } from './mv.ts';
 import { amqpTools } from './network/amqp-tools.ts';
 import { curl } from './network/curl/curl.ts';
@@ -76,7 +82,7 @@ import { ping, traceroute } from './network/ping.ts';
 import { ss, netstat } from './network/socket-list.ts';
 import { telnet } from './network/telnet.ts';
 import { wget } from './network/wget.ts';
-import { nice, nohup } from './nice.ts';
+import { nice, nohup, setsid } from './nice.ts';
 import { nl } from './nl.ts';
 import { nproc } from './nproc.ts';
 import { od } from './od.ts';
@@ -96,7 +102,7 @@ import { sed } from './sed/sed.ts';
 import { seq } from './seq.ts';
 import { sh, bash } from './sh.ts';
 import { shuf } from './shuf.ts';
-import { sleep } from './sleep.ts';
+import { sleep, usleep } from './sleep.ts';
 import { sort } from './sort/sort.ts';
 import { split } from './split.ts';
 import { stat } from './stat.ts';
@@ -140,6 +146,7 @@ export const tools: readonly Tool[] = [
   removeAccount,
   sessions,
   su,
+  ab,
   amqpTools,
   arch,
   arp,
@@ -174,9 +181,11 @@ export const tools: readonly Tool[] = [
   du,
   echo,
   env,
+  envsubst,
   expand,
   expr,
   factor,
+  fallocate,
   falseTool,
   find,
   fold,
@@ -187,6 +196,7 @@ export const tools: readonly Tool[] = [
   gzip,
   head,
   hexdump,
+  hey,
   host,
   hostname,
   id,
@@ -198,12 +208,14 @@ export const tools: readonly Tool[] = [
   jq,
   kill,
   less,
+  link,
   ln,
   ls,
   mkdir,
   mktemp,
   mongosh,
   mount,
+  mountpoint,
   mv,
   mysqlAdmin,
   mysqlClient,
@@ -231,6 +243,7 @@ export const tools: readonly Tool[] = [
   printf,
   ps,
   psql,
+  pwd,
   readlink,
   realpath,
   pgDump,
@@ -241,6 +254,7 @@ export const tools: readonly Tool[] = [
   route,
   sed,
   seq,
+  setsid,
   sh,
   shuf,
   sleep,
@@ -272,7 +286,9 @@ export const tools: readonly Tool[] = [
   uname,
   unexpand,
   uniq,
+  unlink,
   uptime,
+  usleep,
   vi,
   watch,
   wc,

@@ -1,4 +1,5 @@
 // sleep: waits for the sum of its arguments.
+import { parseCount } from '../text/numbers.ts';
 import { ToolFailure, UsageFailure } from '../text/tool-failure.ts';
 import { textTool } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';
@@ -18,6 +19,19 @@ export const sleep = defineTool({
         sum += seconds;
       }
       yield* sleepSeconds(io.process, sum);
+      return 0;
+    },
+  }),
+});
+
+export const usleep = defineTool({
+  names: ['usleep'],
+  run: textTool({
+    options: { letters: '' },
+    usage: 'N',
+    *run(io, { operands: [micros] }) {
+      if (micros === undefined) throw new UsageFailure('');
+      yield* sleepSeconds(io.process, parseCount(micros) / 1_000_000);
       return 0;
     },
   }),

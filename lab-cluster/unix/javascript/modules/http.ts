@@ -10,6 +10,7 @@ import { hostWithPort, parseUrl } from '../../http/url.ts';
 import { keepSocket, openConnection } from '../../sockets/descriptors.ts';
 import type { Child, Process } from '../../program.ts';
 import type { Listener } from '../../network.ts';
+import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { parseJson } from '../builtins/json.ts';
 import { toText } from '../operators.ts';
@@ -68,7 +69,8 @@ function createServer(realm: Realm, handler: Value): JsObject {
       listen(self, given) {
         const [first] = given;
         port = Number(first instanceof JsObject ? getProperty(realm, first, 'port') : first) || 3000;
-        stop = listen(realm, server, port);
+        const host = first instanceof JsObject ? getProperty(realm, first, 'host') : given[1];
+        stop = listen(realm, server, port, typeof host === 'string' ? host : undefined);
         const callback = given.find((value) => value instanceof JsFunction);
         realm.post(function* () {
           if (callback !== undefined) yield* realm.call(callback, self, []);
@@ -82,7 +84,7 @@ function createServer(realm: Realm, handler: Value): JsObject {
 }
 
 /** Accepts connections in a thread. The requests become events of the program. Returns a function that ends it. */
-function listen(realm: Realm, server: JsObject, port: number): () => void {
+function listen(realm: Realm, server: JsObject, port: number, host: string | undefined): () => void {
   const { process } = realm;
   const listening = process.system.network.listen(port);
   if (!listening.ok) {
@@ -94,6 +96,7 @@ function listen(realm: Realm, server: JsObject, port: number): () => void {
     return () => {};
   }
   const listener = listening.value;
+  if (isLoopback(host)) listener.loopbackPorts = [port];
   // The port closes with the program, also if a signal ends it.
   const number = keepSocket(process, listener);
   const handle = function* (request: HttpRequest): Task<HttpResponse | undefined> {

@@ -6,6 +6,7 @@ import { hostWithPort, parseUrl } from '../../http/url.ts';
 import type { Connection, Listener } from '../../network.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
 import { keepSocket, openConnection } from '../../sockets/descriptors.ts';
+import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { askForCertificate } from '../../sockets/tls.ts';
 import { createException, exceptions, PyError, raise } from '../errors.ts';
@@ -21,6 +22,7 @@ const nameError = new PyClass('gaierror', systemErrorClass === undefined ? [] : 
 class Socket extends Instance {
   connection: Connection | undefined;
   listener: Listener | undefined;
+  host = '';
   port = 0;
   timeoutMs: number | undefined;
   descriptor = -1;
@@ -87,7 +89,7 @@ const methods: Methods = {
     return new Tuple([made, pair(connection.remote)]);
   },
   bind({ given }, self) {
-    [, socketOf(self).port] = hostAndPort(given[0] ?? null);
+    [socketOf(self).host, socketOf(self).port] = hostAndPort(given[0] ?? null);
     return null;
   },
   close({ run }, self) {
@@ -118,6 +120,7 @@ const methods: Methods = {
   listen({ run }, self) {
     const socket = socketOf(self);
     socket.listener = checked(run.process.system.network.listen(socket.port));
+    if (isLoopback(socket.host)) socket.listener.loopbackPorts = [socket.port];
     keepSocket(run.process, socket.listener);
     return null;
   },

@@ -2,6 +2,7 @@
 import type { Task } from '../../../sim/sim.ts';
 import { parseUrl } from '../../http/url.ts';
 import type { Bytes, Process } from '../../program.ts';
+import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { checkFormats } from './access-log.ts';
 import { ConfigurationError, type Directive, readConfiguration } from './configuration.ts';
@@ -21,6 +22,7 @@ export interface VirtualServer {
 
 export interface WebConfiguration {
   readonly ports: readonly number[];
+  readonly loopbackPorts: readonly number[];
   readonly tlsPorts: readonly number[];
   readonly warnings: readonly string[];
   serverFor(port: number, host: Bytes): VirtualServer;
@@ -46,6 +48,7 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
   return {
     warnings,
     ports: [...new Set(servers.flatMap(({ ports }) => ports))],
+    loopbackPorts: servers.flatMap(({ ports }) => ports).filter((port) => !servers.some((server) => isPublic(server, port))),
     tlsPorts: servers.filter(({ isTls }) => isTls).flatMap(({ scope }) => scope.own('listen').filter(isTlsPort).map(portOf)),
     maps: readMaps(http.own('map')),
     limits: new RequestLimits(http.own('limit_req_zone')),
@@ -90,6 +93,11 @@ function portOf({ values, at }: Directive): number {
   const port = Number(/(?:^|:)(\d+)$/.exec(value)?.[1] ?? 80);
   if (port < 1 || port > 65_535) throw new ConfigurationError(`invalid port in "${value}" of the "listen" directive in ${at}`);
   return port;
+}
+
+function isPublic({ scope, ports }: VirtualServer, port: number): boolean {
+  const listens = scope.own('listen');
+  return listens.length === 0 ? ports.includes(port) : listens.some((listen) => portOf(listen) === port && !isLoopback(listen.values[0]));
 }
 
 function isTlsPort({ values }: Directive): boolean {

@@ -29,6 +29,18 @@ test('names errors in the words of nginx', () => {
   expect(answer).toContain('<title>503 Service Temporarily Unavailable</title>');
 });
 
+test('closes the connection for the code 444', () => {
+  expect(serve('server { return 444; }', 'curl -sS localhost 2>&1')).toBe('curl: (52) Empty reply from server\n');
+});
+
+test('as the first process, fills its templates with the variables of the environment only', () => {
+  const files = { '/etc/nginx/templates/default.conf.template': 'server { listen $PORT; return 200 "$WORD $uri"; }' };
+  const script = '(sleep 1; curl -s localhost:81/a >&2; kill 1) & exec nginx';
+  const { stdout, stderr } = sh(script, { files, environment: { PORT: '81', WORD: 'hi' }, isInit: true });
+  expect(stdout).toContain('Running envsubst on /etc/nginx/templates/default.conf.template to /etc/nginx/conf.d/default.conf\n');
+  expect(stderr).toBe('hi /a');
+});
+
 describe('the configuration', () => {
   test('chooses locations: exact, longest prefix, regular expression', () => {
     const configuration = `server {

@@ -12,6 +12,7 @@ import { RequestHandler } from './handler.ts';
 import { loadConfiguration, type WebConfiguration } from './load.ts';
 import { nginxFiles } from './pages.ts';
 import { nginxReasons } from './reasons.ts';
+import { fillTemplates } from './templates.ts';
 import { nginxVersion } from './variables.ts';
 
 const HEADER_ORDER = [
@@ -25,6 +26,8 @@ const HEADER_ORDER = [
   'etag',
   'accept-ranges',
 ];
+/** With this code, nginx closes the connection without an answer. */
+const CLOSE_STATUS = 444;
 const DEFAULT_PATH = '/etc/nginx/nginx.conf';
 
 export const nginx = defineServer({
@@ -40,6 +43,8 @@ export const nginx = defineServer({
     const path = options.value('c') ?? DEFAULT_PATH;
     const signal = options.value('s');
     if (signal !== undefined) return yield* signalMaster(process, signal);
+    // Simplified: also if the pod's command replaces the entry point.
+    if (process.pid === 1) yield* fillTemplates(process);
     const configuration = yield* load(process, path, options.has('t') || options.has('T'));
     if (configuration === undefined) return 1;
     if (options.has('t') || options.has('T')) return 0;
@@ -82,6 +87,7 @@ function* serve(process: Process, first: WebConfiguration, path: Bytes): Task<nu
   process.onSignal('HUP', () => (isOld = true));
   return yield* serveConnections(process, {
     ports: first.ports,
+    loopbackPorts: first.loopbackPorts,
     inUse: (port) => `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)\n`,
     *serve(worker, connection) {
       // Simplified: after a reload, the ports stay those of the first configuration.
@@ -99,10 +105,10 @@ function* serve(process: Process, first: WebConfiguration, path: Bytes): Task<nu
     },
   });
 
-  function* handle(request: HttpRequest, worker: Process): Task<HttpResponse> {
+  function* handle(request: HttpRequest, worker: Process): Task<HttpResponse | undefined> {
     const startUs = worker.system.clock.nowUs;
     const answered = yield* new RequestHandler(configuration, request, worker).run();
     yield* logAccess({ ...answered, startUs });
-    return answered.response;
+    return answered.response.status === CLOSE_STATUS ? undefined : answered.response;
   }
 }

@@ -30,6 +30,7 @@ export const redis = defineServer({
     yield* server.saved.load();
     const code = yield* serveConnections(process, {
       ports: [settings.port],
+      loopbackPorts: settings.isLoopbackOnly ? [settings.port] : [],
       serve: (worker, connection) => server.serve(worker, connection),
       inUse: (port) => `# Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use\n`,
     });

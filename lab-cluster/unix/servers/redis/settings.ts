@@ -1,5 +1,6 @@
 // The configuration of a Redis server: its defaults, its file, its options, and `CONFIG`.
 import type { Bytes, Process } from '../../program.ts';
+import { isLoopback } from '../../sockets/loopback.ts';
 import type { Reply } from './protocol.ts';
 import { matches } from './store.ts';
 
@@ -55,6 +56,13 @@ export class RedisSettings {
 
   get port(): number {
     return Number(this.get('port')) || Number(DEFAULTS['port']);
+  }
+
+  /** In `bind`, a dash marks an address that may be absent. */
+  get isLoopbackOnly(): boolean {
+    return this.get('bind')
+      .split(/\s+/)
+      .every((address) => isLoopback(address.replace(/^-/, '')));
   }
 
   /** Host and port of the leader. */

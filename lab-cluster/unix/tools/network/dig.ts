@@ -39,7 +39,7 @@ export const dig = defineTool({
     if (reply.code === 'timeout') {
       const tried = `;; communications error to ${reply.server}#53: timed out\n`;
       yield* process.print(
-        `${flags.has('short') ? '' : `\n; <<>> DiG 9.18.28 <<>> ${process.argv.slice(1).join(' ')}\n`}${tried.repeat(3)};; no servers could be reached\n`,
+        `${flags.has('short') ? '' : `\n; <<>> DiG 9.18.28 <<>> ${process.argv.slice(1).join(' ')}\n`}${tried.repeat(triesOf(flags))};; no servers could be reached\n`,
       );
       return 9;
     }
@@ -50,6 +50,11 @@ export const dig = defineTool({
     return 0;
   },
 });
+
+function triesOf(flags: ReadonlySet<Bytes>): number {
+  const [, name, count = '3'] = /\b(tries|retry)=(\d{1,2})\b/.exec([...flags].join(' ')) ?? [];
+  return Math.max(1, Number(count) + Number(name === 'retry'));
+}
 
 function parseDig(words: readonly Bytes[]): DigRequest {
   let name = '.';

@@ -26,6 +26,7 @@ export const busyboxHttpd = defineTool({
       const serve = (server: Process): Task<number> =>
         runHttpServer(server, {
           ports: [portNumber(options.value('p'), DEFAULT_PORT)],
+          address: options.value('p'),
           handle: (request, worker) => answer(request, worker, { folder, isVerbose: options.has('v') }),
           inUse: () => `${name}: bind: Address already in use\n`,
           exitCode: 143,

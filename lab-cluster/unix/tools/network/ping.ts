@@ -1,4 +1,4 @@
-// ping and traceroute of busybox.
+// ping of busybox and of iputils, and traceroute of busybox.
 import type { Task } from '../../../sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
@@ -6,9 +6,11 @@ import { parseCount, parseDecimal } from '../../text/numbers.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
+import { hasFullVersion } from './full-version.ts';
 
 const FULL_LIFE = 64;
 const HEADER_BYTES = 8;
+const IP_HEADER_BYTES = 20;
 
 const run = textTool({
   options: { letters: '46c:s:i:At:I:W:w:qp:n' },
@@ -20,11 +22,16 @@ const run = textTool({
     const isAllowed = pingers === 'everyone' || (pingers === 'root' && io.process.uid === 0);
     if (!isAllowed) throw new ToolFailure('permission denied (are you root?)');
     const found = yield* resolveHost(io.process, host);
-    if (!found.ok) throw new ToolFailure(`bad address '${host}'`);
+    const isIputils = hasFullVersion(io.process, 'ping');
+    if (!found.ok && !isIputils) throw new ToolFailure(`bad address '${host}'`);
+    if (!found.ok) {
+      const why = found.why === 'unknown' ? 'Name or service not known' : 'Temporary failure in name resolution';
+      throw new ToolFailure(`${host}: ${why}`, 2);
+    }
     const sizeBytes = parseCount(options.value('s') ?? '56');
     const seconds = (letter: string, unset: number): number => {
       const value = options.value(letter);
-      return value === undefined ? unset : letter === 'i' ? parseDecimal(value) : parseCount(value);
+      return value === undefined ? unset : letter === 'i' || isIputils ? parseDecimal(value) : parseCount(value);
     };
     const limits = {
       count: seconds('c', Number.POSITIVE_INFINITY),
@@ -32,8 +39,10 @@ const run = textTool({
       endMs: seconds('w', Number.POSITIVE_INFINITY) * 1000,
       waitMs: seconds('W', 10) * 1000,
     };
-    yield* io.process.print(`PING ${host} (${found.address}): ${sizeBytes} data bytes\n`);
-    return yield* new Pinger(io, found.address, sizeBytes, options.has('q')).run(host, limits);
+    const name = isIputils ? found.name : host;
+    const size = isIputils ? ` ${sizeBytes}(${sizeBytes + IP_HEADER_BYTES + HEADER_BYTES}) bytes of data.` : `: ${sizeBytes} data bytes`;
+    yield* io.process.print(`PING ${name} (${found.address})${size}\n`);
+    return yield* new Pinger(io, found.address, sizeBytes, { isQuiet: options.has('q'), isIputils }).run(name, limits);
   },
 });
 
@@ -51,14 +60,21 @@ class Pinger {
   readonly #address: Bytes;
   readonly #sizeBytes: number;
   readonly #isQuiet: boolean;
+  readonly #isIputils: boolean;
   readonly #times: number[] = [];
   #isOver = false;
 
-  constructor(io: ToolIo, address: Bytes, sizeBytes: number, isQuiet: boolean) {
+  constructor(
+    io: ToolIo,
+    address: Bytes,
+    sizeBytes: number,
+    { isQuiet, isIputils }: { readonly isQuiet: boolean; readonly isIputils: boolean },
+  ) {
     this.#io = io;
     this.#address = address;
     this.#sizeBytes = sizeBytes;
     this.#isQuiet = isQuiet;
+    this.#isIputils = isIputils;
   }
 
   *run(host: Bytes, { count, intervalMs, endMs, waitMs }: Limits): Task<number> {
@@ -73,14 +89,18 @@ class Pinger {
       if (sent >= count || elapsedMs + intervalMs > endMs) break;
       yield* process.sleep(intervalMs);
     }
+    const sendingMs = Math.floor((process.system.clock.nowUs - startUs) / 1000);
     if (this.#times.length === 0 && !this.#isOver) yield* process.sleep(Math.min(waitMs, endMs));
     const received = this.#times.length;
     const loss = Math.floor((100 * (sent - received)) / sent);
-    this.#io.print(`\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${loss}% packet loss\n`);
+    const counts = this.#isIputils ? `received, ${loss}% packet loss, time ${sendingMs}ms` : `packets received, ${loss}% packet loss`;
+    this.#io.print(`\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} ${counts}\n`);
     if (received > 0) {
       const average = this.#times.reduce((sum, ms) => sum + ms, 0) / received;
       const times = [Math.min(...this.#times), average, Math.max(...this.#times)].map((ms) => ms.toFixed(3));
-      this.#io.print(`round-trip min/avg/max = ${times.join('/')} ms\n`);
+      const deviation = Math.sqrt(this.#times.reduce((sum, ms) => sum + (ms - average) ** 2, 0) / received);
+      if (this.#isIputils) this.#io.print(`rtt min/avg/max/mdev = ${times.join('/')}/${deviation.toFixed(3)} ms\n`);
+      else this.#io.print(`round-trip min/avg/max = ${times.join('/')} ms\n`);
     }
     return Number(received === 0);
   }
@@ -94,7 +114,8 @@ class Pinger {
     yield* process.sleep(ms);
     this.#times.push(ms);
     const life = FULL_LIFE + 1 - route.length;
-    const line = `${this.#sizeBytes + HEADER_BYTES} bytes from ${this.#address}: seq=${sequence} ttl=${life} time=${ms.toFixed(3)} ms\n`;
+    const number = this.#isIputils ? `icmp_seq=${sequence + 1}` : `seq=${sequence}`;
+    const line = `${this.#sizeBytes + HEADER_BYTES} bytes from ${this.#address}: ${number} ttl=${life} time=${ms.toFixed(3)} ms\n`;
     if (!this.#isQuiet) yield* process.print(line);
   }
 }

@@ -9,7 +9,7 @@ interface Shown {
   readonly showsPrograms: boolean;
 }
 
-/** `-tlnp`: TCP, listening, numbers, programs. Simplified: there are no other sockets than those of TCP. */
+/** `-tlnp`: TCP, listening, numbers, programs. Simplified: the other sockets are only UDP ports that wait for clients. */
 function chosen({ argv, system }: Process): Shown {
   const letters = argv
     .slice(1)
@@ -17,8 +17,12 @@ function chosen({ argv, system }: Process): Shown {
     .join('');
   const isAll = letters.includes('a') || argv.includes('--all');
   const wanted = letters.includes('l') || argv.includes('--listening') ? 'LISTEN' : 'ESTABLISHED';
-  const isOther = /[ux]/.test(letters) && !letters.includes('t');
-  const sockets = isOther ? [] : system.network.sockets.filter(({ state }) => isAll || state === wanted);
+  const isShown = ({ state }: SocketFacts): boolean => {
+    const isUdp = state === 'UNCONN';
+    const hasProtocol = !/[tux]/.test(letters) || letters.includes(isUdp ? 'u' : 't');
+    return hasProtocol && (isAll || (isUdp ? 'LISTEN' : state) === wanted);
+  };
+  const sockets = system.network.sockets.filter(isShown);
   return { sockets, showsPrograms: letters.includes('p') };
 }
 
@@ -39,7 +43,7 @@ export const ss = defineTool({
     const lines = sockets.map(({ state, local, remote, pid }) => {
       const program = showsPrograms ? programOf(process, pid) : undefined;
       const user = program === undefined ? '' : `users:(("${program}",pid=${pid},fd=3))`;
-      const shown = state === 'LISTEN' ? 'LISTEN' : 'ESTAB';
+      const shown = state === 'ESTABLISHED' ? 'ESTAB' : state;
       return `${shown.padEnd(6)} 0      ${state === 'LISTEN' ? '511' : '0  '}    ${local.padStart(22)} ${remote.padStart(22)} ${user}`.trimEnd();
     });
     const head = `State  Recv-Q Send-Q ${'Local Address:Port'.padStart(22)} ${'Peer Address:Port'.padStart(22)}${showsPrograms ? ' Process' : ''}`;
@@ -62,7 +66,8 @@ export const netstat = defineTool({
     const lines = sockets.map(({ state, local, remote, pid }) => {
       const program = programOf(process, pid);
       const owner = showsPrograms ? (program === undefined ? '-' : `${pid}/${program}`) : '';
-      return `tcp        0      0 ${local.padEnd(23)} ${remote.padEnd(23)} ${state.padEnd(11)} ${owner}`.trimEnd();
+      const [protocol, shown] = state === 'UNCONN' ? ['udp', ''] : ['tcp', state];
+      return `${protocol}        0      0 ${local.padEnd(23)} ${remote.padEnd(23)} ${shown.padEnd(11)} ${owner}`.trimEnd();
     });
     const title = `Active Internet connections (${kind})\n`;
     const head = `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${showsPrograms ? 'PID/Program name    ' : ''}`;
@@ -71,13 +76,14 @@ export const netstat = defineTool({
   },
 });
 
-/** `ss -s`. Simplified: there are no other sockets than those of TCP over IPv4. */
+/** `ss -s`. Simplified: there are no other sockets than those of TCP and UDP over IPv4. */
 function summary(sockets: readonly SocketFacts[]): Bytes {
-  const count = sockets.length;
+  const udp = sockets.filter(({ state }) => state === 'UNCONN').length;
+  const count = sockets.length - udp;
   const open = sockets.filter(({ state }) => state === 'ESTABLISHED').length;
   const row = (name: string, total: number): string => `${name.padEnd(10)}${String(total).padEnd(10)}${String(total).padEnd(10)}0\n`;
   return (
-    `Total: ${count}\nTCP:   ${count} (estab ${open}, closed 0, orphaned 0, timewait 0)\n\n` +
-    `Transport Total     IP        IPv6\n${['RAW', 'UDP'].map((name) => row(name, 0)).join('')}${row('TCP', count)}${row('INET', count)}${row('FRAG', 0)}\n`
+    `Total: ${count + udp}\nTCP:   ${count} (estab ${open}, closed 0, orphaned 0, timewait 0)\n\n` +
+    `Transport Total     IP        IPv6\n${row('RAW', 0)}${row('UDP', udp)}${row('TCP', count)}${row('INET', count + udp)}${row('FRAG', 0)}\n`
   );
 }

@@ -20,7 +20,7 @@ const run = textTool({
     if (!opened.ok) throw new ToolFailure(`can't connect to remote host (${found.address}): ${errorText(opened.error)}`);
     yield* io.process.print(`Connected to ${host}\n`);
     let hasEnded = false;
-    yield* relay(io.process, opened.value.connection, () => (hasEnded = true));
+    yield* relay(io.process, opened.value.connection, { onInputEnd: () => (hasEnded = true) });
     opened.value.close();
     if (hasEnded) return 0;
     yield* io.process.print('Connection closed by foreign host\n');

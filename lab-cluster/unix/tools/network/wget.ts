@@ -2,7 +2,7 @@
 import type { Task } from '../../../sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
-import { headerOf, type Headers } from '../../http/message.ts';
+import { headerOf } from '../../http/message.ts';
 import { parseUrl, resolveLocation, type Url } from '../../http/url.ts';
 import type { Bytes } from '../../program.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
@@ -13,7 +13,9 @@ import type { Options } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
-import { base64Of } from './base64-text.ts';
+import { hasFullVersion } from './full-version.ts';
+import { runGnuWget } from './gnu-wget.ts';
+import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
 const MOST_REDIRECTS = 5;
 const DEFAULT_TIMEOUT_S = 900;
@@ -21,22 +23,7 @@ const DEFAULT_TIMEOUT_S = 900;
 const run = textTool({
   options: {
     letters: 'cqSO:o:P:T:t:U:Y:H:kd:s',
-    long: {
-      continue: 'c',
-      header: 'H',
-      'no-check-certificate': 'k',
-      'output-document': 'O',
-      'output-file': 'o',
-      'post-data': 'd',
-      'directory-prefix': 'P',
-      proxy: 'Y',
-      quiet: 'q',
-      'server-response': 'S',
-      spider: 's',
-      timeout: 'T',
-      tries: 't',
-      'user-agent': 'U',
-    },
+    long: WGET_OPTIONS,
   },
   usage: '[-cqS] [--spider] [-O FILE] [-o LOGFILE] [--header STR] [--post-data STR] [-T SEC] URL...',
   *run(io, options) {
@@ -46,7 +33,11 @@ const run = textTool({
   },
 });
 
-export const wget = defineTool({ names: ['wget'], folder: '/usr/bin', run });
+export const wget = defineTool({
+  names: ['wget'],
+  folder: '/usr/bin',
+  run: (process) => (hasFullVersion(process, 'wget') ? runGnuWget(process) : run(process)),
+});
 
 class Download {
   readonly #io: ToolIo;
@@ -95,11 +86,7 @@ class Download {
     if (!opened.ok) throw new ToolFailure(`can't connect to remote host (${address}): ${errorText(opened.error)}`);
     const { connection, close } = opened.value;
     if (url.scheme === 'https' && !(yield* startTls(connection))) throw new ToolFailure('error getting response: Connection reset by peer');
-    const data = this.#options.value('d');
-    const headers = this.#headers(url, data);
-    const method = data !== undefined ? 'POST' : this.#options.has('s') ? 'HEAD' : 'GET';
-    const body = data === undefined ? {} : { body: data };
-    const request = { method, target: url.target, headers, ...body };
+    const request = wgetRequest(url, this.#options, 'Wget');
     const reply = yield* withDeadline(process.system, timeoutMs, exchange(connection, request));
     close();
     if (reply === undefined) throw new ToolFailure('download timed out');
@@ -109,31 +96,10 @@ class Download {
     return reply.response;
   }
 
-  #headers(url: Url, data: Bytes | undefined): Headers {
-    const given = this.#options.values('H').map((line): readonly [Bytes, Bytes] => {
-      const colon = line.indexOf(':');
-      return [line.slice(0, colon), line.slice(colon + 1).trim()];
-    });
-    const has = (name: string): boolean => headerOf(given, name) !== undefined;
-    return [
-      ...(has('host') ? [] : [['Host', url.authority] as const]),
-      ...(has('user-agent') ? [] : [['User-Agent', this.#options.value('U') ?? 'Wget'] as const]),
-      ['Connection', 'close'],
-      ...(url.user === '' ? [] : [['Authorization', `Basic ${base64Of(url.user)}`] as const]),
-      ...given,
-      ...(data === undefined
-        ? []
-        : ([
-            ...(has('content-type') ? [] : [['Content-Type', 'application/x-www-form-urlencoded'] as const]),
-            ['Content-Length', String(data.length)],
-          ] as const)),
-    ];
-  }
-
   *#save(url: Url, { body, isComplete }: ClientResponse): Task<void> {
     const { files } = this.#io.process;
     if (this.#options.has('s')) return yield* this.#note('remote file exists\n');
-    const named = url.target.replace(/\?.*/s, '').replace(/^.*\//s, '') || 'index.html';
+    const named = fileNameOf(url);
     const folder = this.#options.value('P');
     const path = this.#options.value('O') ?? (folder === undefined ? named : `${folder}/${named}`);
     const shown = path === '-' ? 'writing to stdout' : `saving to '${path}'`;

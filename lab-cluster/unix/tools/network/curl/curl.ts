@@ -8,9 +8,11 @@ import { ToolFailure } from '../../../text/tool-failure.ts';
 import { defineTool } from '../../../tool.ts';
 import { CURL_VERSION, CurlOptions } from './options.ts';
 import { Transfer, type Transferred } from './transfer.ts';
+import { expandUrl } from './url-patterns.ts';
 import { progressTable, type Summary, writeOut } from './write-out.ts';
 
 const MOST_REDIRECTS = 50;
+const URL_STEPS = 100;
 const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information\n";
 
@@ -37,7 +39,12 @@ export const curl = defineTool({
       return 2;
     }
     let exitCode = 0;
-    for (const [index, url] of options.urls.entries()) exitCode = yield* new Download(process, options, index).run(url);
+    for (const [index, pattern] of options.urls.entries()) {
+      for (const url of options.has('g') ? [pattern] : expandUrl(pattern)) {
+        yield* process.work(URL_STEPS);
+        exitCode = yield* new Download(process, options, index).run(url);
+      }
+    }
     return exitCode;
   },
 });

@@ -28,6 +28,7 @@ const LONG: Readonly<Record<string, string>> = {
   'create-dirs': 'ν',
   form: 'F',
   get: 'G',
+  globoff: 'g',
   http2: '2',
   key: 'λ',
   'max-redirs': 'κ',

@@ -1,0 +1,7 @@
+// Recognises the addresses at which only the pod itself reaches a server.
+import type { Bytes } from '../open-file.ts';
+
+/** `localhost`, `127.0.0.1` or `::1`, with or without a port. */
+export function isLoopback(address: Bytes | undefined): boolean {
+  return address !== undefined && /^(?:(?:localhost|127\.[\d.]+|\[::1\])(?::\d+)?|::1)$/.test(address);
+}
