@@ -81,6 +81,8 @@ export interface StartOptions {
   readonly folder?: Bytes;
   /** The child is a thread, which begins sooner than a process. */
   readonly isThread?: boolean;
+  /** The parent never waits for the child, so it leaves no zombie. */
+  readonly isDetached?: boolean;
   /** The child becomes the first process of a new group. */
   readonly newGroup?: boolean;
   /** The child belongs to another user. Only root may do that. */

@@ -10,6 +10,10 @@ for (const [name, container] of Object.entries({
   alpine: { image: 'nginx:alpine' },
   busybox: { image: 'busybox', command: ['sleep', '1000'], securityContext: restricted },
   nginx: { image: 'nginx' },
+  configured: { image: 'nginx:alpine', args: ['nginx', '-g', 'daemon off;'] },
+  stress: { image: 'progrium/stress', args: ['--cpu', '1', '--timeout', '1'] },
+  'stress-ng': { image: 'alexeiled/stress-ng', args: ['--cpu', '1', '--timeout', '1'] },
+  hey: { image: 'williamyeh/hey', args: ['-n', '3', '-c', '1', 'http://127.0.0.1'] },
 })) {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name: 'c', ...container }] } };
   cluster.apply({ type: 'api', request: { method: 'POST', path: pods, user, body } });
@@ -66,4 +70,23 @@ test('the image of nginx fills in templates with envsubst, and installs stress a
   expect(exec('nginx', 'sh', '-c', fill)).toMatch(/^1 1b \$uri\n\.\n/);
   const install = 'apt-get install -y stress wget > /dev/null; which stress; wget -q localhost/none; echo $?';
   expect(exec('nginx', 'sh', '-c', install)).toMatch(/\/bin\/stress\n8\n/);
+});
+
+test.each([
+  ['stress', 'dispatching hogs: 1 cpu'],
+  ['stress-ng', 'dispatching hogs: 1 cpu'],
+  ['hey', '[3]\tGet "http://127.0.0.1"'],
+])('the image of %s runs that tool with the arguments of the pod', (pod, line) => {
+  let log: string | undefined;
+  cluster.apply({ type: 'api', request: { method: 'GET', path: `${pods}/${pod}/log`, user } }, (answer) => {
+    if (answer.type === 'api') log = answer.response.raw?.text;
+  });
+  cluster.runUntil(cluster.nowUs + 1_000_000);
+  expect(log).toContain(line);
+});
+
+test('the start of a configured server leaves no zombie', () => {
+  const listed = exec('configured', 'ps', '-o', 'stat,args');
+  expect(listed).toContain('nginx');
+  expect(listed).not.toMatch(/^Z/m);
 });

@@ -90,8 +90,10 @@ function putAccount(volume: Volume, account: string): void {
 /** The program of a simulated server, with its configuration and pages. */
 function putServer(volume: Volume, { server, executables }: ImageDefinition): void {
   if (server !== undefined) putProgram(volume, SERVER_ENTRY, OWN_PROGRAM);
-  const found = loadPrograms().servers.find(({ names }) => names.includes(server?.[0] ?? ''));
-  if (found === undefined) return;
+  const [program = ''] = server ?? [];
+  const found = loadPrograms().servers.find(({ names }) => names.includes(program));
+  // The program may also be a tool, such as stress.
+  if (found === undefined) return expectPrograms(volume, commonPrograms().has(program) ? [program] : [], program, '/');
   const own = executables.filter((path) => found.names.includes(path.replace(/^.*\//, '')));
   const folder = found.folder ?? OWN_FOLDER;
   for (const name of found.names) putProgram(volume, `${folder}/${name}`, found.names[0] ?? '');

@@ -62,7 +62,7 @@ function* runComputed(process: Process, { image, computed: program }: ProgramHos
 }
 
 function* startServer(process: Process, { image, podName }: ProgramHost, program: DescribedProgram): Task<number> {
-  process.fork((child) => printStart(child, podName, program));
+  process.fork((child) => printStart(child, podName, program), { isDetached: true });
   yield* process.sleep(image.startMs);
   // Now the kernel compares the server's memory with the limit.
   yield* process.useMemory(0);

@@ -4,7 +4,7 @@ import { errorText } from '../files/error-text.ts';
 import { exchange } from '../http/client.ts';
 import { type HttpResponse, textResponse } from '../http/server.ts';
 import type { Connection } from '../network.ts';
-import type { Bytes, Child, Process } from '../program.ts';
+import type { Bytes, Process } from '../program.ts';
 import { withDeadline } from '../sockets/deadline.ts';
 import { keepSocket, openConnection } from '../sockets/descriptors.ts';
 import { resolveHost } from '../sockets/resolver.ts';
@@ -18,12 +18,10 @@ export function serveUdpCommands(process: Process, port: number): void {
     const listening = thread.system.network.listenUdp(port);
     if (!listening.ok) return 1;
     keepSocket(thread, listening.value);
-    const workers = new Set<Child>();
     while (!listening.value.isClosed) {
       const client = yield* listening.value.accept();
-      for (const worker of workers) if (!worker.isRunning && workers.delete(worker)) yield* worker.wait();
       if (client === undefined) continue;
-      workers.add(thread.fork((worker) => answerCommands(worker, client), { isThread: true, descriptors: new Map([[3, client]]) }));
+      thread.fork((worker) => answerCommands(worker, client), { isThread: true, isDetached: true, descriptors: new Map([[3, client]]) });
     }
     return 0;
   };

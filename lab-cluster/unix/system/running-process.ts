@@ -44,6 +44,7 @@ export interface Beginnings {
   readonly programPath: Bytes;
   readonly toolkit: Toolkit;
   readonly isThread: boolean;
+  readonly isDetached?: boolean;
 }
 
 /** What a small program uses before it says otherwise. */
@@ -102,6 +103,7 @@ export class RunningProcess implements Process, ShownProcess {
   readonly #news = new Wakeup();
   #isStopped = false;
   #isAdopted = false;
+  readonly #isDetached: boolean;
   /** Number of children that it waits for. */
   #waits = 0;
   #isWaiting = false;
@@ -116,6 +118,7 @@ export class RunningProcess implements Process, ShownProcess {
 
   constructor(host: ProcessHost, start: Beginnings) {
     this.#host = host;
+    this.#isDetached = start.isDetached === true;
     this.#owedUs = start.isThread ? THREAD_US : host.cpu.startUs();
     this.pid = start.pid;
     this.parent = start.parent;
@@ -336,7 +339,7 @@ export class RunningProcess implements Process, ShownProcess {
 
   /** Tells the process that a child has ended. While it waits for one, it also removes those that it adopted. */
   childEnded(child: RunningProcess): void {
-    if (child.#isAdopted && this.#isReaping) this.#host.remove(child);
+    if (child.#isDetached || (child.#isAdopted && this.#isReaping)) this.#host.remove(child);
     this.signal('CHLD');
     this.#news.wake();
   }
@@ -428,6 +431,7 @@ export class RunningProcess implements Process, ShownProcess {
       programPath: path,
       toolkit,
       isThread: options.isThread === true,
+      isDetached: options.isDetached === true,
     });
     this.children.add(child);
     this.#host.add(child);
