@@ -15,7 +15,7 @@ const usage = `npm run bench -- [--only PART,…] [--quick] [--before FILE]
 Measures this version of kubelab, and prints a table.
 
   --only PART,…   measure only these parts:
-                  scale       clusters with 1,000 to 10,000 pods: CPU time and memory until all run
+                  scale       clusters with 1,000 to 30,000 pods: CPU time and memory until all run
                   scheduling  5,000 pods on 1,000 nodes: decisions per second of CPU time
                   containers  1,000 running pods: CPU time of a virtual minute
                   webernetes  the same pods in webernetes, another simulator
@@ -28,7 +28,8 @@ Measures this version of kubelab, and prints a table.
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version in the part data: its dist/serve/kubelab.cjs`;
+  --before FILE   also measure another version, in the parts scale, containers, idle, data and sizes.
+                  FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
   console.log(usage);
@@ -38,19 +39,20 @@ if (process.argv.includes('--help') || process.argv.includes('-h')) {
 const quick = process.argv.includes('--quick');
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1].split(',') : [];
 const before = process.argv.includes('--before') ? process.argv[process.argv.indexOf('--before') + 1] : undefined;
+const other = before === undefined ? undefined : path.resolve(before, '../../..');
 const say = (line) => console.error(line);
 
 const parts = {
-  scale: () => measureScale({ quick, say }),
+  scale: () => measureScale({ quick, say, other }),
   scheduling: () => measureScheduling({ quick, say }),
-  containers: () => measureContainers({ quick, say }),
+  containers: () => measureContainers({ quick, say, other }),
   webernetes: () => measureWebernetes({ quick, say }),
-  idle: () => measureIdle({ quick, say }),
+  idle: () => measureIdle({ quick, say, other }),
   growth: () => measureGrowth({ say }),
   https: () => measureHttps({ quick, say }),
   forward: () => measurePortForward({ quick, say }),
   data: () => measureSavedWrites({ quick, say, before }),
-  sizes: () => measureSizes(),
+  sizes: () => measureSizes({ other }),
   // These need a browser and VS Code, so they are loaded only when they run.
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),

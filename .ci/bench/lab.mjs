@@ -2,46 +2,58 @@
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
-import { dist } from '../lib/paths.mjs';
+import { root } from '../lib/paths.mjs';
 import { ensureWebernetes } from './webernetes.mjs';
 
 /** Numbers of pods and nodes. Both grow together, as in real clusters. */
 const sizes = [
   { pods: 1000, nodes: 20 },
-  { pods: 3000, nodes: 60 },
   { pods: 10_000, nodes: 200 },
+  { pods: 30_000, nodes: 600 },
 ];
+const quickSizes = [sizes[0], { pods: 3000, nodes: 60 }];
 
-export async function measureScale({ quick, say }) {
-  const results = [];
-  for (const size of quick ? sizes.slice(0, 2) : sizes) results.push(await measurePods(size, say));
+/** `other` is the checkout of another version, to measure too. */
+export async function measureScale({ quick, say, other }) {
   const rows = [];
-  for (const [index, { pods, nodes, ready, cpuS, bytesPerPod, writes, virtualS }] of results.entries()) {
-    const name = `${pods} pods on ${nodes} nodes`;
-    const aim = index === 0 ? { aim: '≤ 1 s', met: cpuS <= 1 } : {};
+  let smaller;
+  for (const size of quick ? quickSizes : sizes) {
+    const ours = await measurePods(size, say);
+    const theirs = other && (await measurePods(size, say, other));
+    const name = `${size.pods} pods on ${size.nodes} nodes`;
     rows.push({
-      what: `${name}, from the start until ${ready} are Ready`,
-      measured: `${cpuS.toFixed(2)} s CPU`,
-      against: `${virtualS.toFixed(0)} s virtual, ${writes} writes`,
-      ...aim,
+      what: `${name}, from the start until ${ours.ready} are Ready after ${ours.virtualS.toFixed(0)} virtual seconds, CPU`,
+      ...compared(ours.cpuS, theirs?.cpuS, seconds),
+      ...(smaller === undefined ? { aim: '≤ 1 s', met: ours.cpuS <= 1 } : {}),
     });
     rows.push({
       what: `${name}, memory`,
-      measured: `${(bytesPerPod / 1024).toFixed(1)} KB/pod`,
+      ...compared(ours.bytesPerPod, theirs?.bytesPerPod, (bytes) => `${(bytes / 1024).toFixed(1)} KB/pod`),
       aim: '≤ 15 KB',
-      met: bytesPerPod <= 15 * 1024,
+      met: ours.bytesPerPod <= 15 * 1024,
     });
+    if (smaller !== undefined) {
+      const exponent = growth(smaller.ours, ours);
+      rows.push({
+        what: `growth of CPU, ${smaller.ours.pods} → ${size.pods} pods`,
+        ...compared(exponent, theirs && growth(smaller.theirs, theirs), (value) => `n^${value.toFixed(2)}`),
+        aim: '≤ n^1.1',
+        met: exponent <= 1.1,
+      });
+    }
+    smaller = { ours, theirs };
   }
-  const first = results[0];
-  const last = results.at(-1);
-  const exponent = Math.log(last.cpuS / first.cpuS) / Math.log(last.pods / first.pods);
-  rows.push({
-    what: `growth of CPU, ${first.pods} → ${last.pods} pods`,
-    measured: `n^${exponent.toFixed(2)}`,
-    aim: '≤ n^1.1',
-    met: exponent <= 1.1,
-  });
   return rows;
+}
+
+const growth = (from, to) => Math.log(to.cpuS / from.cpuS) / Math.log(to.pods / from.pods);
+
+/** The cells for a figure, and for that of the other version if there is one. */
+function compared(ours, theirs, text) {
+  const measured = text(ours);
+  return theirs === undefined
+    ? { measured }
+    : { measured, against: `the other version: ${text(theirs)}`, ratio: (ours / theirs).toFixed(2) };
 }
 
 /** How many pods the scheduler places in a large cluster. A real one places 800 to 900 a second. */
@@ -55,16 +67,18 @@ export async function measureScheduling({ quick, say }) {
 }
 
 /** The CPU time of running containers: servers without requests, and scripts that wake up every five seconds. */
-export async function measureContainers({ quick, say }) {
+export async function measureContainers({ quick, say, other }) {
   const pods = 1000;
   say(`${pods} pods that run …`);
-  const program = await bundleForNode('lab-cluster/bench/containers.ts');
-  const { emptyS, nginxS, loopsS } = await measureJson([program, String(pods), '20', quick ? '2' : '5']);
-  const against = `without pods: ${seconds(emptyS)}`;
+  const measure = async (checkout) =>
+    measureJson([await bundleForNode('lab-cluster/bench/containers.ts', checkout), String(pods), '20', quick ? '2' : '5']);
+  const ours = await measure();
+  const theirs = other && (await measure(other));
   return [
-    { what: `${pods} pods of nginx, CPU for a virtual minute`, measured: seconds(nginxS), against },
-    { what: `${pods} pods that loop with sleep 5, CPU for a virtual minute`, measured: seconds(loopsS), against },
-  ];
+    ['emptyS', 'no pods'],
+    ['nginxS', `${pods} pods of nginx`],
+    ['loopsS', `${pods} pods that loop with sleep 5`],
+  ].map(([key, what]) => ({ what: `20 nodes with ${what}, CPU for a virtual minute`, ...compared(ours[key], theirs?.[key], seconds) }));
 }
 
 export async function measureWebernetes({ quick, say }) {
@@ -102,15 +116,22 @@ export async function measureWebernetes({ quick, say }) {
   return rows;
 }
 
-export async function measureIdle({ quick }) {
-  const program = await bundleForNode('lab-cluster/bench/idle.ts');
-  const { runningPercent, pausedPercent, pausedMessages } = await measureJson([
-    program,
-    path.join(dist, 'host/node.cjs'),
-    quick ? '15' : '60',
-  ]);
+export async function measureIdle({ quick, other }) {
+  const measure = async (checkout) =>
+    measureJson([
+      await bundleForNode('lab-cluster/bench/idle.ts', checkout),
+      path.join(checkout, 'dist/host/node.cjs'),
+      quick ? '15' : '60',
+    ]);
+  const { runningPercent, pausedPercent, pausedMessages } = await measure(root);
+  const theirs = other && (await measure(other));
   return [
-    { what: 'idle at ×1, three nodes', measured: `${runningPercent.toFixed(2)} % of a core`, aim: '≤ 0.5 %', met: runningPercent <= 0.5 },
+    {
+      what: 'idle at ×1, three nodes and kube-system',
+      ...compared(runningPercent, theirs?.runningPercent, (percent) => `${percent.toFixed(2)} % of a core`),
+      aim: '≤ 0.5 %',
+      met: runningPercent <= 0.5,
+    },
     {
       what: `paused (${pausedMessages} messages sent)`,
       measured: `${pausedPercent.toFixed(2)} % of a core`,
@@ -136,9 +157,9 @@ export async function measureGrowth({ say }) {
   return [row('from 10 to 30 idle hours', idleMb), row('from 20,000 to 50,000 writes', writingMb)];
 }
 
-async function measurePods({ pods, nodes }, say) {
+async function measurePods({ pods, nodes }, say, checkout) {
   say(`${pods} pods on ${nodes} nodes …`);
-  const program = await bundleForNode('lab-cluster/bench/pods.ts');
+  const program = await bundleForNode('lab-cluster/bench/pods.ts', checkout);
   return measureJson(['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]);
 }
 

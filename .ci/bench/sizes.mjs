@@ -3,11 +3,16 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { out, vsixFile } from '../lib/paths.mjs';
 
-export function measureSizes() {
-  const built = JSON.parse(readFileSync(path.join(out, 'sizes.json'), 'utf8'));
-  const rows = built
+/** `other` is the checkout of another version, to compare with. */
+export function measureSizes({ other }) {
+  const sizesIn = (folder) => JSON.parse(readFileSync(path.join(folder, 'sizes.json'), 'utf8'));
+  const before = other === undefined ? [] : sizesIn(path.join(other, 'out'));
+  const rows = sizesIn(out)
     .filter(({ file }) => !file.startsWith('test/'))
-    .map(({ file, bytes, gzipped }) => ({ what: `size of ${file}`, measured: kilobytes(bytes), against: `${kilobytes(gzipped)} gzipped` }));
+    .map(({ file, bytes, gzipped }) => {
+      const earlier = before.filter((each) => each.file === file).map((each) => `the other version: ${kilobytes(each.bytes)}`);
+      return { what: `size of ${file}`, measured: kilobytes(bytes), against: [`${kilobytes(gzipped)} gzipped`, ...earlier].join(' · ') };
+    });
   if (existsSync(vsixFile)) rows.push({ what: 'size of the .vsix', measured: kilobytes(statSync(vsixFile).size) });
   return rows;
 }

@@ -1,14 +1,20 @@
 // Bundles TypeScript programs into single files for Node 20.
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { dist, root } from './paths.mjs';
 
-/** Bundles `entry` into dist/ under the same path, and returns the path of the bundle. */
-export async function bundleForNode(entry) {
-  const outfile = path.join(dist, entry.replace(/\.ts$/, '.mjs'));
+/**
+ * Bundles `entry` into dist/ under the same path, and returns the path of the bundle. With another `checkout`, the file of this one
+ * imports the code of the other, and the bundle is written there.
+ */
+export async function bundleForNode(entry, checkout = root) {
+  const outfile = path.join(checkout, 'dist', entry.replace(/\.ts$/, '.mjs'));
+  const contents = await readFile(path.join(root, entry), 'utf8');
+  const resolveDir = path.dirname(path.join(checkout, entry));
   await build({
-    absWorkingDir: root,
-    entryPoints: [entry],
+    absWorkingDir: checkout,
+    stdin: { contents, resolveDir, sourcefile: path.basename(entry), loader: 'ts' },
     outfile,
     bundle: true,
     platform: 'node',
