@@ -1,19 +1,28 @@
-// Saves V8's compiled code of a program that has started to serve: keep-compiled.mjs PROGRAM FILE. `lab-cluster/serve/kubelab.ts` loads it.
+// Saves V8's compiled code of a program that has run a sample and started to serve: keep-compiled.mjs PROGRAM FILE.
+// `lab-cluster/serve/kubelab.ts` loads it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
+import { root } from './lib/paths.mjs';
 
 const [program, file] = process.argv.slice(2);
 const script = new Script(Module.wrap(readFileSync(program, 'utf8')), { filename: program });
-const write = process.stdout.write.bind(process.stdout);
-// The first output of the program says that it is ready. Then all code for the start has run and is compiled.
-process.stdout.write = (...args) => {
-  process.stdout.write = write;
-  writeFileSync(file, script.createCachedData());
-  process.kill(process.pid, 'SIGTERM');
-  return write(...args);
-};
-process.argv = [process.execPath, program, 'serve', '--port', '0'];
-const exported = { exports: {} };
-script.runInThisContext()(exported.exports, Module.createRequire(program), exported, program, path.dirname(program));
+
+await runUntil('trace hash', ['run', path.join(root, 'walkthroughs/samples/my-app.yaml'), '--fail', 'node-1']);
+await runUntil('"ready":true', ['serve', '--port', '0']);
+writeFileSync(file, script.createCachedData());
+process.kill(process.pid, 'SIGTERM');
+
+/** Runs the program until it prints a text. Then all code for these steps has run and is compiled. */
+function runUntil(text, args) {
+  return new Promise((resolve) => {
+    process.stdout.write = (chunk) => {
+      if (chunk.includes(text)) resolve();
+      return true;
+    };
+    process.argv = [process.execPath, program, ...args];
+    const exported = { exports: {} };
+    script.runInThisContext()(exported.exports, Module.createRequire(program), exported, program, path.dirname(program));
+  });
+}
