@@ -6,19 +6,13 @@ import type { Print, Program } from './program.ts';
 
 /** `options` are the arguments that the pod passes to the program. */
 export function imageProgram(image: ImageDefinition, config: ContainerConfig, options: readonly string[]): Program {
-  const fill = (text: string): string => text.replaceAll('{image}', config.image).replaceAll('{version}', versionOf(image, config.image));
   const { requiredEnv } = image;
   if (requiredEnv !== undefined && !config.env.some(({ name }) => requiredEnv.anyOf.includes(name)))
     return exitingProgram(requiredEnv.exit, []);
-  const logs = isConfigured(image, config, options)
-    ? image.logs
-    : image.logs.filter(({ when }) => when === undefined || when.is === ownState(config));
-  const prints = logs.map(({ afterMs, everyMs, line, when }) => ({
-    atMs: afterMs,
-    text: fill(line),
-    ...(everyMs === undefined ? {} : { everyMs }),
-    ...(when === undefined ? {} : { when }),
-  }));
+  const texts = textsOf(image, config.image);
+  const prints = isConfigured(image, config, options)
+    ? texts.prints
+    : texts.prints.filter(({ when }) => when === undefined || when.is === ownState(config));
   if (config.memoryLimitBytes !== undefined && image.memoryBytes > config.memoryLimitBytes)
     return { ...exitingProgram({ afterMs: image.startMs, code: 137 }, prints), exitReason: 'OOMKilled' };
   const message = writeError(image, config);
@@ -33,11 +27,41 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
     prints,
     ...(plainPorts.length === 0 ? {} : { plainPorts }),
     ...(image.tlsPorts.length === 0 ? {} : { tlsPorts: image.tlsPorts }),
-    ...(image.protocol === 'tcp' ? {} : { page: fill(image.page ?? '') }),
-    ...(image.stop === 'ignored'
-      ? {}
-      : { onTerm: { afterMs: image.stop.afterMs, exitCode: image.stop.code, prints: image.stop.logs?.map(fill) ?? [] } }),
+    ...(image.protocol === 'tcp' ? {} : { page: texts.page }),
+    ...(image.stop === 'ignored' ? {} : { onTerm: { afterMs: image.stop.afterMs, exitCode: image.stop.code, prints: texts.lastLines } }),
   };
+}
+
+/** What a program prints and serves, with the name and version of its image filled in. */
+interface ImageTexts {
+  readonly name: string;
+  readonly prints: readonly Print[];
+  readonly page: string;
+  readonly lastLines: readonly string[];
+}
+
+/** The texts for the last name of each image. Thousands of replicas share them. */
+const lastTexts = new WeakMap<ImageDefinition, ImageTexts>();
+
+function textsOf(image: ImageDefinition, name: string): ImageTexts {
+  const known = lastTexts.get(image);
+  if (known?.name === name) return known;
+  const version = versionOf(image, name);
+  const fill = (text: string): string => text.replaceAll('{image}', name).replaceAll('{version}', version);
+  const prints = image.logs.map(({ afterMs, everyMs, line, when }) => ({
+    atMs: afterMs,
+    text: fill(line),
+    ...(everyMs === undefined ? {} : { everyMs }),
+    ...(when === undefined ? {} : { when }),
+  }));
+  const texts = {
+    name,
+    prints,
+    page: fill(image.page ?? ''),
+    lastLines: image.stop === 'ignored' ? [] : (image.stop.logs?.map(fill) ?? []),
+  };
+  lastTexts.set(image, texts);
+  return texts;
 }
 
 /** The state of the files that come with the image. */
