@@ -8,6 +8,7 @@ import type { Task } from '../sim/sim.ts';
 import { conditionOf, withCondition, withoutCondition } from './conditions.ts';
 import { availableReplicas, hasProgressDeadline, maxUnavailable, replicasOf, wantedReplicas } from './deployment-math.ts';
 import { allOf, deploymentCondition, writeDeploymentStatus, type DeploymentPass, type Rollout } from './deployment-pass.ts';
+import { counted } from './trace-texts.ts';
 
 /** Whether all wanted pods have the new template and are available, and no other pods exist. */
 export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
@@ -49,7 +50,7 @@ function* writeIfNew(pass: DeploymentPass, status: DeploymentStatus): Task<Statu
   pass.deployment = { ...pass.deployment, status };
   return yield* writeDeploymentStatus(
     pass,
-    `${status.replicas ?? 0} pods, ${status.updatedReplicas ?? 0} of the new template, ${status.availableReplicas ?? 0} available`,
+    `${counted(status.replicas ?? 0, 'pod')}, ${status.updatedReplicas ?? 0} of the new template, ${status.availableReplicas ?? 0} available`,
   );
 }
 
