@@ -67,15 +67,15 @@ export const apiServer: readonly Step[] = [
     name: 'a CodeLens says what the cluster does not implement of a kind, and a click on it opens the table of all kinds',
     async act(context) {
       const { page } = context;
-      writeFileSync(path.join(context.folder, 'runtime-class.yaml'), runtimeClass);
-      await openFile(page, 'runtime-class.yaml');
-      await codeLens(page, 'In this cluster all handlers run containers in the same way').first().waitFor();
+      writeFileSync(path.join(context.folder, 'priority-level.yaml'), priorityLevel);
+      await openFile(page, 'priority-level.yaml');
+      await codeLens(page, 'In this cluster requests are not queued').first().waitFor();
       await page.screenshot({ path: path.join(context.screenshots, '15-simplified-dark.png') });
-      await clickLens(page, 'In this cluster all handlers', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
+      await clickLens(page, 'In this cluster requests', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
       await webview(page, 'h1:has-text("What kubelab implements")');
       await takeScreenshots(context, '16-coverage');
       await closeTab(page, 'coverage');
-      await closeTab(page, 'runtime-class.yaml');
+      await closeTab(page, 'priority-level.yaml');
     },
   },
   {
@@ -118,11 +118,15 @@ export const pendingWrites: readonly Step[] = [
   },
 ];
 
-const runtimeClass = `apiVersion: node.k8s.io/v1
-kind: RuntimeClass
+const priorityLevel = `apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: PriorityLevelConfiguration
 metadata:
-  name: sandboxed
-handler: runsc
+  name: batch
+spec:
+  type: Limited
+  limited:
+    limitResponse:
+      type: Reject
 `;
 
 /** Finds the kubeconfig in the profile of VS Code, which is in the same parent folder as the workspace. */

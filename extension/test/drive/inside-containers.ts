@@ -63,6 +63,10 @@ export const insideContainers: readonly Step[] = [
       await treeRow(page, /shop.*here :\d+/).waitFor();
       await runCommand(page, 'Send a Packet to a Service');
       await pick(page, 'shop');
+      await frame.getByRole('button', { name: 'Send again' }).waitFor();
+      // Above a terminal, the view has no room to open the explanation by itself.
+      const closed = frame.locator('.why-button[aria-expanded="false"]');
+      if (await closed.isVisible()) await closed.click();
       await frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ }).waitFor();
       await takeAll(context, 'service-address');
       await runCommand(page, 'Explain in the Cluster View');
