@@ -3,7 +3,14 @@ import type { Cluster, Input } from '../index.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Rng } from '../sim/sim.ts';
 
-export const FAULT_KINDS = ['killed processes', 'machines switched off', 'machines unplugged', 'cut links', 'slow links'] as const;
+export const FAULT_KINDS = [
+  'killed processes',
+  'machines switched off',
+  'machines unplugged',
+  'full disks',
+  'cut links',
+  'slow links',
+] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface Fault {
@@ -37,6 +44,8 @@ export function randomFault(cluster: Cluster, rng: Rng): Fault {
       return { kind, begin: { type: 'machine', machine, change: 'switchOff' }, end: { type: 'machine', machine, change: 'switchOn' } };
     case 'machines unplugged':
       return { kind, begin: { type: 'machine', machine, change: 'unplug' }, end: { type: 'machine', machine, change: 'plugIn' } };
+    case 'full disks':
+      return { kind, begin: { type: 'machine', machine, change: 'fillDisk' }, end: { type: 'machine', machine, change: 'freeDisk' } };
     case 'cut links':
       return {
         kind,

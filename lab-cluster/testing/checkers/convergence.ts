@@ -1,7 +1,7 @@
 // Checks that a cluster has the desired state (replicas, owners, endpoints) once it is idle after all killed processes were restarted.
 import type { Deployment } from '../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
-import { isPodReady } from '../../api/core/pod/readiness.ts';
+import { isPodReady, isPodTerminal } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
@@ -39,7 +39,7 @@ function others(world: World): string[] {
 }
 
 function replicaSets(world: World): string[] {
-  const pods = objectsOf<Pod>(world, 'pods');
+  const pods = objectsOf<Pod>(world, 'pods').filter((pod) => !isPodTerminal(pod));
   return objectsOf<ReplicaSet>(world, 'replicasets')
     .map((set) => ({ set, owned: pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid).length }))
     .filter(({ set, owned }) => owned !== (set.spec.replicas ?? 1))

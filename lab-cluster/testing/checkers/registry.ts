@@ -7,6 +7,7 @@ import { convergence } from './convergence.ts';
 import { identity } from './identity.ts';
 import { idle } from './idle.ts';
 import { jobCounts } from './job-counts.ts';
+import { machines } from './machines.ts';
 import { owners } from './owners.ts';
 import { quotas } from './quotas.ts';
 import { readyEndpoints } from './ready-endpoints.ts';
@@ -25,5 +26,6 @@ export const checkers: readonly CheckerFactory[] = [
   workloadPods,
   jobCounts,
   convergence,
+  machines,
   idle,
 ];
