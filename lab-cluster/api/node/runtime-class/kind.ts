@@ -35,8 +35,7 @@ export const runtimeClasses: Kind<RuntimeClass> = defineKind<RuntimeClass>({
   namespaced: false,
   createOnUpdate: true,
   unconditionalUpdate: false,
-  simplified:
-    'Overhead and scheduling are merged into pods. The containers of handlers such as runsc differ only in the kernel that they see.',
+  simplified: 'Overhead and scheduling are merged into pods; handlers such as runsc change only the kernel that containers see.',
   subresources: [],
   validate: validateRuntimeClass,
   warnings: warningsOfRuntimeClass,

@@ -26,7 +26,7 @@ export const volumeAttributesClasses: Kind<VolumeAttributesClass> = defineKind<V
   shortNames: ['vac'],
   categories: [],
   namespaced: false,
-  simplified: 'Volumes get the class that their claim names, but its parameters change nothing that a pod can measure.',
+  simplified: 'Volumes get the class that their claim names; its parameters change nothing that a pod can measure.',
   showsDeleted: true,
   subresources: [],
   validate: validateAttributesClass,
