@@ -17,8 +17,15 @@ const POD_QUOTA = { least: 8, most: 30 };
 
 type Plural = 'deployments' | 'statefulsets' | 'daemonsets' | 'replicasets';
 
+export interface WorkloadOptions {
+  /** Whether claims get volumes. */
+  readonly hasDisks: boolean;
+  /** Whether DaemonSets may have `maxSurge`. */
+  readonly maySurge: boolean;
+}
+
 /** The kinds of workloads, with the random part of their spec. */
-const WORKLOADS: Readonly<Record<Plural, { readonly kind: string; readonly spec: (rng: Rng) => object }>> = {
+const WORKLOADS: Readonly<Record<Plural, { readonly kind: string; readonly spec: (rng: Rng, options: WorkloadOptions) => object }>> = {
   deployments: {
     kind: 'Deployment',
     spec: (rng) => ({
@@ -36,7 +43,9 @@ const WORKLOADS: Readonly<Record<Plural, { readonly kind: string; readonly spec:
   },
   daemonsets: {
     kind: 'DaemonSet',
-    spec: (rng) => ({ updateStrategy: pick(rng, [{}, { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }]) }),
+    spec: (rng, { maySurge }) => ({
+      updateStrategy: maySurge && rng.below(2) === 0 ? { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } : {},
+    }),
   },
   replicasets: { kind: 'ReplicaSet', spec: (rng) => ({ replicas: 1 + rng.below(3) }) },
 };
@@ -44,15 +53,15 @@ const WORKLOADS: Readonly<Record<Plural, { readonly kind: string; readonly spec:
 export class ChaosWorkloads {
   readonly #cluster: Cluster;
   readonly #rng: Rng;
-  readonly #hasDisks: boolean;
+  readonly #options: WorkloadOptions;
   /** The kind of the workload with each name. */
   readonly #plurals = new Map<string, Plural>();
   readonly #withClaims = new Set<string>();
 
-  constructor(cluster: Cluster, rng: Rng, { hasDisks }: { readonly hasDisks: boolean }) {
+  constructor(cluster: Cluster, rng: Rng, options: WorkloadOptions) {
     this.#cluster = cluster;
     this.#rng = rng;
-    this.#hasDisks = hasDisks;
+    this.#options = options;
   }
 
   /** Call this a moment before `createWorkloads`: a quota has no effect until its controller has written its status. */
@@ -66,7 +75,7 @@ export class ChaosWorkloads {
     for (const name of NAMES) {
       const plural = pick(rng, Object.keys(WORKLOADS) as Plural[]);
       this.#plurals.set(name, plural);
-      if (plural === 'statefulsets' && this.#hasDisks && rng.below(4) > 0) this.#withClaims.add(name);
+      if (plural === 'statefulsets' && this.#options.hasDisks && rng.below(4) > 0) this.#withClaims.add(name);
       this.#create(name);
       this.#post(`${CORE}/services`, serviceManifest(name, pick(rng, ['ClusterIP', 'NodePort', 'LoadBalancer'])));
       // Budgets cannot count the pods that a DaemonSet wants.
@@ -104,7 +113,7 @@ export class ChaosWorkloads {
     const { kind, spec } = WORKLOADS[plural];
     const common = { selector: { matchLabels: { app: name } }, template: this.#template(name) };
     const storage = this.#withClaims.has(name) ? claims(this.#rng) : {};
-    const body = { apiVersion: 'apps/v1', kind, metadata: { name }, spec: { ...common, ...spec(this.#rng), ...storage } };
+    const body = { apiVersion: 'apps/v1', kind, metadata: { name }, spec: { ...common, ...spec(this.#rng, this.#options), ...storage } };
     this.#post(`${APPS}/${plural}`, body);
   }
 

@@ -32,7 +32,9 @@ export function runChaos(seed: number): ChaosResult {
   const cluster = createCluster({ ...options, seed });
   const run = new WatchedRun(cluster);
   while (!isBooted(cluster)) run.runUntil(cluster.nowUs + 100_000);
-  const workloads = new ChaosWorkloads(cluster, rng, { hasDisks: options.preset === 'managed' });
+  // As upstream, a DaemonSet with surge replaces rejected pods without a back-off. A full disk would give it thousands of failed pods.
+  const maySurge = rng.below(2) === 0;
+  const workloads = new ChaosWorkloads(cluster, rng, { hasDisks: options.preset === 'managed', maySurge });
   workloads.createQuota();
   run.runUntil(cluster.nowUs + SECOND_US);
   workloads.createWorkloads();
@@ -48,7 +50,7 @@ export function runChaos(seed: number): ChaosResult {
       continue;
     }
     const { kind, begin, end } = randomFault(cluster, rng);
-    if (!takesEffect(cluster, begin)) continue;
+    if ((maySurge && kind === 'full disks') || !takesEffect(cluster, begin)) continue;
     faults.push(kind);
     repairs.push({ input: end, atUs: cluster.nowUs + rng.below(pick(rng, FAULT_DURATIONS_S) * SECOND_US) });
   }
