@@ -256,6 +256,10 @@ function startNode(
       nodeName,
       transport: createNetTransport(sim),
       network,
+      reach: (host) =>
+        sources.machines.nodes.find(
+          (other) => [other.name, other.address].includes(host) && sources.kernel.isOn(other) && sources.kernel.connects(machine, other),
+        ),
       runtimeAddress: runtimeAddress(nodeName),
       ...rented,
       ...own,

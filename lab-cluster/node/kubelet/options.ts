@@ -1,5 +1,6 @@
 // The start options of a kubelet, like its command-line flags.
 import type { Transport } from '../../client/client.ts';
+import type { Machine } from '../../sim/machine.ts';
 import type { Context } from '../../sim/sim.ts';
 import type { Network } from '../../unix/network.ts';
 import type { NodeDriver } from '../storage-driver.ts';
@@ -13,6 +14,8 @@ export interface KubeletOptions {
   readonly capacity?: { readonly cpu: string };
   /** The network of the node, for requests of the kubelet itself. */
   readonly network?: (cause: Context) => Network;
+  /** The machine of the node with this name or address, if this machine reaches it. */
+  readonly reach?: (host: string) => Machine | undefined;
   /** Labels besides those of every node (`--node-labels`): zone, role. */
   readonly labels?: Readonly<Record<string, string>>;
   /** `--register-with-taints`. */

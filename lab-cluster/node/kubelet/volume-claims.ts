@@ -14,6 +14,7 @@ import { filesOf } from '../../unix/files/volume-files.ts';
 import { diskFiles, giveToGroup, hostFiles, type PodVolume, podVolumes } from '../pod-volumes.ts';
 import type { AttachedDisk } from '../storage-driver.ts';
 import { preparePath } from './host-path.ts';
+import { type NfsSource, openShare } from './nfs-share.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { growFileSystem } from './volume-growth.ts';
 import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
@@ -36,10 +37,11 @@ export function* mountClaim(
   const mounted = yield* openVolume(ctx, readers, persistentVolume, volume, key);
   if ('event' in mounted) return mounted;
   const { accessModes = [], csi } = persistentVolume.spec;
-  const isReadOnly = volume.persistentVolumeClaim?.readOnly === true || accessModes.every((mode) => mode === 'ReadOnlyMany');
+  const isReadOnly =
+    mounted.isReadOnly || volume.persistentVolumeClaim?.readOnly === true || accessModes.every((mode) => mode === 'ReadOnlyMany');
   const { sim } = readers;
   const group = pod.spec.securityContext?.fsGroup;
-  if (group !== undefined && persistentVolume.spec.hostPath === undefined && !isReadOnly) {
+  if (group !== undefined && persistentVolume.spec.hostPath === undefined && mounted.type !== 'nfs4' && !isReadOnly) {
     giveToGroup(mounted.volume, mounted.path, group, sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   }
   awaitedVolumes(sim.machine).delete(key);
@@ -91,7 +93,12 @@ function* openVolume(
     if (isThere) return { ...own, path: toBytes(local.path) };
     return failed(volume, 'MountVolume.NewMounter initialization failed', name, `path ${JSON.stringify(local.path)} does not exist`);
   }
-  // Simplified: the lab has no file servers, such as NFS, so their volumes cannot be mounted.
+  const nfs = spec['nfs'] as NfsSource | undefined;
+  if (nfs !== undefined) {
+    const shared = openShare(readers.options, nfs);
+    return typeof shared === 'string' ? failed(volume, 'MountVolume.SetUp failed', name, shared) : shared;
+  }
+  // Simplified: there are no other file servers, such as those for iSCSI, so their volumes cannot be mounted.
   if (spec.csi === undefined) return failed(volume, 'MountVolume.SetUp failed', name, 'mount failed: exit status 32');
   return yield* openDisk(ctx, readers, name, spec.csi, volume, key);
 }

@@ -18,7 +18,7 @@ export const persistentVolumes: Kind<PersistentVolume> = defineKind<PersistentVo
   shortNames: ['pv'],
   categories: [],
   namespaced: false,
-  simplified: 'Volumes on file servers, such as NFS, cannot be mounted. Containers do not see raw block devices.',
+  simplified: 'Only nodes are NFS servers, and volumes on other file servers cannot be mounted. Containers do not see raw block devices.',
   showsDeleted: true,
   subresources: ['status'],
   setDefaults: (volume) => {
