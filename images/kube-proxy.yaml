@@ -9,3 +9,9 @@ memory: 14Mi
 contents: debian
 executables: [/usr/local/bin/kube-proxy]
 tools: [iptables, iptables-save, nft]
+routes:
+  - path: /proxyMode
+    type: text/plain
+    script: |
+      mode=$(sed -n 's/^mode: *["'\'']\{0,1\}\([a-z]*\).*/\1/p' /var/lib/kube-proxy/config.conf)
+      printf %s "${mode:-iptables}"

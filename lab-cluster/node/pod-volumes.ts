@@ -6,6 +6,7 @@ import { filesOf } from '../unix/files/volume-files.ts';
 import { Volume } from '../unix/files/volume.ts';
 import type { Bytes } from '../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
+import { machineIdentity } from './kubelet/machine-identity.ts';
 import type { AttachedDisk } from './storage-driver.ts';
 
 export interface PodVolume {
@@ -63,12 +64,16 @@ export function hasHostFiles(machine: Machine): boolean {
   return machine.disk.has('files');
 }
 
+/** As the node's status names it. */
+const RELEASE = 'PRETTY_NAME="Learning Lab Linux"\nNAME="Learning Lab Linux"\nID=debian\n';
+
 /** The files of the machine itself, which `hostPath` volumes show. Simplified: it has none of the files of its components. */
 export function hostFiles(machine: Machine): Volume {
   return slot(machine.disk, FILES_SLOT, () => {
     const volume = new DiskVolume();
     const files = filesOf(volume, { nowS: 0 });
     for (const path of [
+      '/dev',
       '/etc',
       '/etc/kubernetes',
       STATIC_POD_PATH,
@@ -85,12 +90,20 @@ export function hostFiles(machine: Machine): Volume {
       '/var',
       '/var/lib',
       '/var/lib/kubelet',
+      '/var/lib/kubelet/plugins',
+      '/var/lib/kubelet/plugins_registry',
+      '/var/lib/kubelet/pods',
       '/var/log',
+      '/var/log/containers',
+      '/var/log/pods',
       '/var/run',
     ])
       files.makeFolder(path, 0o755);
     files.makeFolder('/tmp', 0o1777);
     files.writeFile('/etc/hostname', `${machine.name}\n`);
+    files.writeFile('/etc/machine-id', `${machineIdentity(machine).machineId}\n`);
+    files.writeFile('/etc/localtime', 'TZif2\nUTC0\n');
+    files.writeFile('/etc/os-release', RELEASE);
     files.writeFile(CONFIGURATION_FILE, CONFIGURATION);
     // kube-proxy and iptables lock it.
     files.writeFile('/run/xtables.lock', '');

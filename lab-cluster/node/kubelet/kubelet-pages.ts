@@ -1,6 +1,7 @@
 // The pages of a kubelet's own HTTP server. Models InstallDefaultHandlers of pkg/kubelet/server/server.go.
 import type { KubeletPage, KubeletPageRequest } from '../../api/core/node/kubelet-page.ts';
 import type { KubeletLogAnswer, KubeletLogRequest } from '../../api/core/pod/kubelet-log.ts';
+import { featureMetric } from '../../api/shared/requests/feature-gates.ts';
 import type { TextFrame } from '../../api/shared/requests/request.ts';
 import type { Exchange, Task } from '../../sim/sim.ts';
 import { answerLogs } from './container-logs.ts';
@@ -30,6 +31,8 @@ function pageAt(kubelet: Kubelet, path: string): KubeletPage {
   if (path === '/pods' || path === '/pods/') return { code: 200, contentType: 'application/json', text: podList(kubelet) };
   // Simplified: the page has only the settings that have an effect.
   if (path === '/configz') return { code: 200, contentType: 'application/json', text: JSON.stringify({ kubeletconfig: kubelet.settings }) };
+  // Simplified: the page has only this metric.
+  if (path === '/metrics') return { code: 200, contentType: METRICS, text: featureMetric() };
   if (NOT_SIMULATED.test(path)) return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };
   return { code: 404, contentType: PLAIN, text: '404 page not found\n' };
 }

@@ -23,6 +23,7 @@ export function sandboxConfig(
 ): SandboxConfig {
   const { name, namespace = '', uid } = metadata;
   const hostNetwork = spec.hostNetwork === true;
+  const sysctls = spec.securityContext?.sysctls?.map((each) => [each.name.replaceAll('/', '.'), each.value.replaceAll(' ', '\t')] as const);
   const { hostname = '', subdomain = '', hostAliases } = spec;
   // Models GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go.
   const own = (hostname === '' ? name : hostname).slice(0, MAX_HOSTNAME).replace(/[-.]+$/, '');
@@ -38,6 +39,7 @@ export function sandboxConfig(
     ...(handler === '' ? {} : { handler }),
     ...(spec.hostPID === true ? { hostPid: true } : {}),
     ...(spec.hostIPC === true ? { hostIpc: true } : {}),
+    ...(sysctls === undefined ? {} : { sysctls: Object.fromEntries(sysctls) }),
     ...(spec.hostUsers === false ? { hasOwnUsers: true } : {}),
     ...(spec.shareProcessNamespace === true ? { sharesProcesses: true } : {}),
     ...(subdomain === '' ? {} : { domain: `${subdomain}.${namespace}.svc.${settings.clusterDomain}` }),

@@ -10,12 +10,26 @@ import { baseFiles } from './image-files.ts';
 
 const FOLDERS = ['/bin', '/sbin', '/usr/bin', '/usr/sbin'];
 const FILES = ['/etc/passwd', '/etc/group'];
-/** As the node's status names it. */
-const RELEASE = 'PRETTY_NAME="Learning Lab Linux"\nNAME="Learning Lab Linux"\nID=debian\n';
 const clock = { nowS: BUILT_AT_S };
 
 /** What a node has besides the base system of Debian's images. */
-const ADDED_TOOLS = ['curl', 'free', 'ip', 'iptables', 'iptables-save', 'ipvsadm', 'nft', 'pgrep', 'pkill', 'ps', 'ss', 'top', 'uptime'];
+const ADDED_TOOLS = [
+  'curl',
+  'free',
+  'ip',
+  'iptables',
+  'iptables-save',
+  'ipvsadm',
+  'jq',
+  'nft',
+  'pgrep',
+  'pkill',
+  'ps',
+  'ss',
+  'sysctl',
+  'top',
+  'uptime',
+];
 
 /** Simplified: a user of the node's shell is root already, so sudo only runs the command. */
 const SUDO = `#!/bin/sh
@@ -48,7 +62,6 @@ export function installNodeSystem(volume: Volume, runtime: RuntimeProduct): void
     files.writeFile(path, content.value);
     files.changeMode(path, FILES.includes(path) ? 0o644 : 0o755);
   }
-  if (!files.facts('/etc/os-release').ok) files.writeFile('/etc/os-release', RELEASE);
   const added = [...commandsOf(runtime), ...ADDED_TOOLS].map((name) => [name, programFile(name, 'gnu')] as const);
   for (const [name, content] of [...added, ['sudo', SUDO] as const]) {
     files.writeFile(`/usr/bin/${name}`, content);

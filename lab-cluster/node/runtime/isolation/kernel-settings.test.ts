@@ -26,3 +26,8 @@ test('sysctl rejects a container without privileges, an unknown key and a wrong 
   expect(lab.shell('admin', 'sysctl vm.nope')).toBe("sysctl: error: 'vm.nope' is an unknown key\n");
   expect(lab.shell('admin', 'sysctl -w vm.swappiness=low')).toBe("sysctl: error setting key 'vm.swappiness': Invalid argument\n");
 });
+
+test('a pod has the settings of its security context', () => {
+  lab.startPod('tuned', busybox, { securityContext: { sysctls: [{ name: 'net.ipv4.tcp_syncookies', value: '0' }] } });
+  expect(lab.shell('tuned', 'sysctl -n net.ipv4.tcp_syncookies')).toBe('0\n');
+});
