@@ -1,7 +1,7 @@
 // Decides how programs on this computer begin the URL of a Service's port: from what its servers speak, else from its names and numbers.
 import type { Service, ServicePort } from '../api/core/service/types.ts';
 import type { EndpointSlice } from '../api/discovery/endpoint-slice/types.ts';
-import { containersOf, containerTable } from '../node/runtime/container-table.ts';
+import { containersAt } from '../node/runtime/container-table.ts';
 import type { ClusterParts } from './cluster-types.ts';
 import type { Visit } from './visits.ts';
 
@@ -39,10 +39,7 @@ function spokenScheme(
     for (const { addresses, nodeName } of endpoints) {
       const machine = machines.workers.find((each) => each.name === nodeName);
       if (machine === undefined) continue;
-      const table = containerTable(machine);
-      const program = containersOf(table, table.byAddress.get(addresses[0] ?? '') ?? '').find((each) =>
-        each.program.ports.includes(port),
-      )?.program;
+      const program = containersAt(machine, addresses[0] ?? '').find((each) => each.program.ports.includes(port))?.program;
       if (program?.tlsPorts?.includes(port) === true) return 'https';
       if (program?.plainPorts?.includes(port) === true) return program.page === undefined ? 'other' : 'http';
     }

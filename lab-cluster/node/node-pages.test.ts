@@ -23,3 +23,10 @@ test('kube-proxy tells its mode on the node', () => {
 test.each(['/metrics', '/api/v1/nodes/node-1/proxy/metrics'])('%s shows that sidecars are enabled', (path) => {
   expect(lab.ask('GET', path)).toContain('kubernetes_feature_enabled{name="SidecarContainers",stage=""} 1\n');
 });
+
+test("an idle server with the node's network answers at the node's address and through a Service", () => {
+  lab.create('services', { kind: 'Service', metadata: { name: 'agent' }, spec: { selector: { app: 'agent' }, ports: [{ port: 9100 }] } });
+  lab.startPod('agent', { image: 'acme/agent', ports: [{ containerPort: 9100 }] }, { hostNetwork: true, nodeName: 'node-1' });
+  lab.startPod('scraper', { command: ['sh', '-c', 'wget -qO- 10.0.1.1:9100/a; wget -qO- agent:9100/a'] }, { nodeName: 'node-2' });
+  expect(lab.logOf('scraper').match(/acme\/agent in pod/g)).toHaveLength(2);
+});

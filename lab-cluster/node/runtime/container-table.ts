@@ -66,6 +66,13 @@ export function containersOf(table: ContainerTable, sandboxId: string): readonly
   return ids.flatMap((id) => table.containers.get(id) ?? []);
 }
 
+/** The containers of the pod with an address. That of the machine belongs to all pods with `hostNetwork`. */
+export function containersAt(machine: Machine, address: string): readonly ContainerRecord[] {
+  const table = containerTable(machine);
+  if (address !== machine.address) return containersOf(table, table.byAddress.get(address) ?? '');
+  return [...table.sandboxes.values()].flatMap(({ id, config }) => (config.hostNetwork ? containersOf(table, id) : []));
+}
+
 /** The log of a container's processes. It is made when the first one prints. */
 export function logOf({ table }: { readonly table: ContainerTable }, id: string): ContainerLog {
   const log = table.logs.get(id) ?? new ContainerLog();

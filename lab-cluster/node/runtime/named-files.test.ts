@@ -63,6 +63,21 @@ test('a database reads its password from the file that a variable names', () => 
   expect(lab.shell('db', 'mysql -uroot -e "select 7"')).toContain('Access denied');
 });
 
+test('bash reads a file whose name is in a variable', () => {
+  expect(output(`echo secret > /a; bash -c 'f=/a; echo "[$(< "$f")]"'`)).toBe('[secret]\n');
+});
+
+test("Bitnami's PostgreSQL accepts the user postgres besides the owner of the database", () => {
+  const variables = { POSTGRES_USER: 'shop', POSTGRES_PASSWORD: 'a', POSTGRES_POSTGRES_PASSWORD: 'b' };
+  lab.startPod('postgres', { image: 'bitnami/postgresql', env: Object.entries(variables).map(([name, value]) => ({ name, value })) });
+  expect(lab.shell('postgres', 'PGPASSWORD=b psql -h $(hostname -i) -U postgres -Atc "select 7"')).toBe('7\n');
+});
+
+test("etcdctl of Bitnami's image keeps keys", () => {
+  lab.startPod('etcd', { image: 'bitnami/etcd' });
+  expect(lab.shell('etcd', 'etcdctl put /a "b c"; etcdctl get /a; etcdctl del /a; etcdctl get /a')).toBe('OK\n/a\nb c\n1\n');
+});
+
 test('a described server prints a line for each request', () => {
   lab.startPod('bootcamp', { image: 'gcr.io/google-samples/kubernetes-bootcamp:v1' });
   lab.shell('bootcamp', 'curl -s localhost:8080; curl -s localhost:8080');

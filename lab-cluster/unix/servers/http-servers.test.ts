@@ -95,6 +95,12 @@ test('podinfo ignores the variable that a Service of its name sets', () => {
   expect(ask('podinfo', 'curl -s localhost:9898/healthz', { PODINFO_PORT: 'tcp://10.96.0.9:80' })).toContain('OK');
 });
 
+test('podinfo accepts only its own tokens', () => {
+  const validate = 'curl -sH "Authorization: Bearer $token" localhost:9898/token/validate';
+  expect(ask('podinfo', `token=$(curl -sd ann localhost:9898/token | jq -r .token); ${validate}`)).toContain('"token_name": "ann"');
+  expect(ask('podinfo', `token=ann.1; ${validate}`)).toContain('invalid token');
+});
+
 test('podinfo can be made unready', () => {
   const status = 'curl -s -o /dev/null -w "%{http_code} " localhost:9898/readyz; ';
   expect(ask('podinfo', `${status} curl -s -X POST localhost:9898/readyz/disable > /dev/null; ${status}`)).toBe('200 503 ');

@@ -1,8 +1,10 @@
 // podinfo: a small web application with probes, whose readiness can be changed by requests.
+import { sha256 } from '../../sim/sha256.ts';
 import type { Task } from '../../sim/sim.ts';
 import { healthyServices } from '../http/grpc-health.ts';
+import { headerOf } from '../http/message.ts';
 import { type HttpRequest, type HttpResponse, jsonResponse, textResponse } from '../http/server.ts';
-import type { Process } from '../program.ts';
+import type { Bytes, Process } from '../program.ts';
 import { defineServer } from '../tool.ts';
 import { runHttpServer } from './http-program.ts';
 import { optionValue, portNumber } from './option-values.ts';
@@ -54,6 +56,10 @@ export const podinfo = defineServer({
         case 'delay':
           yield* worker.sleep(Math.min(Number(value) || 0, 300) * 1000);
           return jsonResponse({ delay: Number(value) });
+        case 'token':
+          return value === 'validate'
+            ? validate(headerOf(headers, 'authorization') ?? '')
+            : jsonResponse({ token: tokenOf(body || 'anonymous') });
         case 'version':
           return jsonResponse({ version: VERSION });
         case 'metrics':
@@ -68,3 +74,14 @@ export const podinfo = defineServer({
     return yield* runHttpServer(process, { ports: [...new Set([port, metricsPort])], handle, health: { port: grpcPort, check } });
   },
 });
+
+/** Simplified: a token is the name with a checksum. It is no JWT, and does not expire. */
+function tokenOf(name: Bytes): Bytes {
+  return `${name}.${sha256(name).slice(0, 8).join('')}`;
+}
+
+function validate(header: Bytes): HttpResponse {
+  const token = header.replace(/^bearer /i, '');
+  const name = token.replace(/\.\d*$/, '');
+  return token === tokenOf(name) ? jsonResponse({ token_name: name }) : jsonResponse({ code: 401, message: 'invalid token' }, 401);
+}

@@ -17,6 +17,12 @@ function shell(
   return { stdout, stderr };
 }
 
+test('a probe fails only if its condition is false', () => {
+  const probe = (condition: string): string => `if (!(${condition})) { throw new Error("Not ready") }`;
+  expect(shell([probe('db.hello().secondary || db.isMaster().ismaster')])).toEqual({ stdout: '', stderr: '' });
+  expect(shell([probe('db.hello().secondary')]).stderr).toBe('Error: Not ready\n');
+});
+
 test('keeps documents, and finds and changes them', () => {
   const { stdout, stderr } = shell([
     'use shop',

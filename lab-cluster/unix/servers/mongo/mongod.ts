@@ -19,7 +19,7 @@ export const mongod = defineServer({
   names: ['mongod'],
   folder: '/usr/bin',
   *run(process) {
-    if (process.argv.includes('--version')) {
+    if (process.argv.some((word) => /^--?version$/.test(word))) {
       yield* process.print(`db version v${versionOf(process)}\n`);
       return 0;
     }
@@ -66,9 +66,14 @@ interface Request {
   readonly isKnown: boolean;
 }
 
+/** The usual form of probes: `if (!(A || B)) { throw new Error('not ready') }`. */
+const ASSERTION = /^if \(!(.{1,500})\) \{ throw new Error\(["'](.{0,500})["']\);? \}$/;
+
 /** The output of all statements. */
 function run(request: Request, text: Bytes): Reply {
   try {
+    const [, condition, message] = ASSERTION.exec(text) ?? [];
+    if (condition !== undefined) return holds(request, condition) ? '' : { error: `Error: ${message}` };
     return parseShell(text)
       .map((steps) => runSteps(request, steps))
       .filter((line) => line !== '')
@@ -77,6 +82,11 @@ function run(request: Request, text: Bytes): Reply {
     if (error instanceof ShellError) return { error: error.message };
     throw error;
   }
+}
+
+function holds(request: Request, condition: Bytes): boolean {
+  const alternatives = condition.replace(/^\((.*)\)$/, '$1').split('||');
+  return alternatives.flatMap(parseShell).some((steps) => !['', 'false', '0', 'null'].includes(runSteps(request, steps)));
 }
 
 function runSteps(request: Request, [first, ...steps]: readonly Step[]): Bytes {
@@ -109,18 +119,23 @@ function shown(value: Value | undefined, steps: readonly Step[]): Bytes {
 }
 
 /** Undefined: not a method of databases. */
-function runOnDatabase({ worker, store, database, isKnown }: Request, { name, args = [] }: Step): Value | undefined {
+function runOnDatabase(request: Request, { name, args = [] }: Step): Value | undefined {
+  const { worker, store, database, isKnown } = request;
   const [first = null] = args;
   const command = typeof first === 'string' ? first : isDocument(first) ? Object.keys(first)[0] : '';
   switch (name) {
     case 'runCommand':
     case 'adminCommand':
       if (command === 'ping') return { ok: 1 };
-      if (command === 'hello' || command === 'isMaster') return { isWritablePrimary: true, maxWireVersion: 25, ok: 1 };
+      if (command === 'hello' || command === 'isMaster') return runOnDatabase(request, { name: command });
       if (command === 'buildInfo') return { version: versionOf(worker), ok: 1 };
       if (!isKnown) throw new ShellError(`MongoServerError[Unauthorized]: Command ${command} requires authentication`);
       if (command === 'listDatabases') return { databases: store.databaseNames.map((each) => ({ name: each })), ok: 1 };
       throw new ShellError(`kubelab does not simulate the command ${command}`);
+    case 'hello':
+      return { isWritablePrimary: true, maxWireVersion: 25, ok: 1 };
+    case 'isMaster':
+      return { ismaster: true, maxWireVersion: 25, ok: 1 };
     case 'version':
       return versionOf(worker);
     case 'getName':

@@ -37,6 +37,9 @@ export const postgres = defineServer({
       database,
       valueOf: (name) => valueOf(name, process, user, database),
     });
+    // Bitnami's image keeps the user postgres besides the owner of the database.
+    const ofPostgres = environment.get('POSTGRES_POSTGRES_PASSWORD');
+    if (ofPostgres !== undefined) store.users.set('postgres', ofPostgres);
     const port = portNumber(optionValue(process.argv, 'p') ?? environment.get('PGPORT'), DEFAULT_PORT);
     const password = environment.get('POSTGRES_HOST_AUTH_METHOD') === 'trust' ? undefined : environment.get('POSTGRES_PASSWORD');
     return yield* serveConnections(process, {

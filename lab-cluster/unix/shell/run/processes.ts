@@ -4,6 +4,7 @@ import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Child, OpenFile, StartOptions } from '../../program.ts';
 import { readAll } from '../../read-all.ts';
 import { ShellError } from '../errors.ts';
+import { expandText } from '../expand/expand.ts';
 import { type Place, Shell } from '../shell.ts';
 import type { Background, Command, Pipeline, Script } from '../syntax.ts';
 import { runLines } from './script.ts';
@@ -89,11 +90,12 @@ function* readNamedFile(shell: Shell, script: Script): Task<Bytes | undefined> {
   const only = script.lines.length === 1 && script.lines[0]?.body.commands.length === 1 ? script.lines[0].body.commands[0] : undefined;
   if (only?.kind !== 'simple' || only.words.length > 0 || only.assignments.length > 0 || only.redirects.length !== 1) return undefined;
   const [redirect] = only.redirects;
-  if (redirect?.kind !== 'file' || redirect.operator !== '<' || redirect.target.literal === undefined) return undefined;
-  const content = shell.process.files.readFile(redirect.target.literal);
+  if (redirect?.kind !== 'file' || redirect.operator !== '<') return undefined;
+  const path = yield* expandText(shell, redirect.target);
+  const content = shell.process.files.readFile(path);
   shell.substituted = content.ok ? 0 : 1;
   if (content.ok) return content.value;
-  yield* shell.complain(`${redirect.target.literal}: ${errorText(content.error)}`);
+  yield* shell.complain(`${path}: ${errorText(content.error)}`);
   return '';
 }
 

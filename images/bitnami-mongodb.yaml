@@ -1,0 +1,23 @@
+# MongoDB of Bitnami: its variables have other names than those of the official image.
+image: bitnami/mongodb
+aliases: [bitnamilegacy/mongodb]
+sizeMB: 270
+server:
+  - sh
+  - -c
+  - >-
+    [ -z "$MONGODB_ROOT_PASSWORD" ] ||
+    export MONGO_INITDB_ROOT_USERNAME="${MONGODB_ROOT_USER:-root}" MONGO_INITDB_ROOT_PASSWORD="$MONGODB_ROOT_PASSWORD";
+    exec mongod --bind_ip_all --dbpath /bitnami/mongodb
+protocol: tcp
+ports: [27017]
+startTime: 1500ms
+memory: 60Mi
+executables: [/opt/bitnami/scripts/mongodb/run.sh, /opt/bitnami/scripts/mongodb/entrypoint.sh]
+tools: [mongod, mongosh]
+user: "1001:0"
+env: { MONGODB_PORT_NUMBER: "27017" }
+files:
+  /bitnami/mongodb/: ""
+logs:
+  - { after: 1490ms, line: '{"t":{"$date":"{iso}"},"s":"I","c":"NETWORK","msg":"Waiting for connections","attr":{"port":27017}}' }
