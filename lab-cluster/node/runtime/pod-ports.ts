@@ -7,7 +7,7 @@ import { awaken, isListeningAt, isLoopbackOnlyAt, type StartServer } from '../..
 import { podGateway } from '../../unix/sockets/pod-addresses.ts';
 import type { ByteReader, ByteWriter } from './container-processes.ts';
 import { openSystem } from './container-systems.ts';
-import { containersOf, containerTable, isListening } from './container-table.ts';
+import { containersAt, isListening } from './container-table.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 
@@ -15,10 +15,9 @@ const MOST_WAITS = 100;
 
 /** Starts the process of a container whose program is computed, because a client wants to talk with it. */
 export function startIdleServers(daemon: Daemon): StartServer {
-  const { table } = daemon;
   const sim = daemon.sim.onMachine('idle servers');
   return function* start(address, port) {
-    const containers = containersOf(table, table.byAddress.get(address) ?? '');
+    const containers = containersAt(sim.machine, address);
     const container = containers.find((each) => isListening(each, port, sim.clock.nowUs));
     if (container === undefined || openSystem(daemon, container.id) === undefined) return;
     for (let waits = 0; waits < MOST_WAITS && !isListeningAt(sim.machine, address, port); waits++) yield* sleep(sim, 1, true);
@@ -64,8 +63,7 @@ export function* joinStreams(sim: Sim, connection: Connection, client: ByteReade
 
 /** Whether a container of the pod accepts connections, as a process or as a computed program. */
 export function isPortOpen({ machine, clock }: Sim, address: string, port: number): boolean {
-  const table = containerTable(machine);
-  const containers = containersOf(table, table.byAddress.get(address) ?? '');
+  const containers = containersAt(machine, address);
   if (isLoopbackOnlyAt(machine, address, port)) return false;
   return isListeningAt(machine, address, port) || containers.some((each) => isListening(each, port, clock.nowUs));
 }

@@ -1,7 +1,7 @@
 // Computes how a pod answers a connection to one of its ports, for the packet walk. It reads only the state in the machine's kernel.
 import type { Machine } from '../../sim/machine.ts';
 import type { Micros } from '../../sim/sim.ts';
-import { containersOf, containerTable, isListening } from './container-table.ts';
+import { containersAt, containerTable, isListening } from './container-table.ts';
 
 export type PortAnswer =
   /** The port is open. `page` is the body of the HTTP response, absent if the program speaks another protocol. */
@@ -21,10 +21,10 @@ export interface PortQuestion {
 
 export function answerOf(machine: Machine, question: PortQuestion, nowUs: Micros): PortAnswer {
   const table = containerTable(machine);
-  const sandbox = table.sandboxes.get(table.byAddress.get(question.ip) ?? '');
+  const container = containersAt(machine, question.ip).find((each) => isListening(each, question.port, nowUs));
+  const sandbox = table.sandboxes.get(container?.sandboxId ?? table.byAddress.get(question.ip) ?? '');
   if (sandbox === undefined) return { kind: 'noPod' };
   const pod = `${sandbox.config.namespace}/${sandbox.config.podName}`;
-  const container = containersOf(table, sandbox.id).find((each) => isListening(each, question.port, nowUs));
   if (container === undefined) return { kind: 'closed', pod };
   const { page } = container.program;
   if (page === undefined) return { kind: 'open', container: container.name, pod };

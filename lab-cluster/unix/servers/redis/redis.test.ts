@@ -43,6 +43,12 @@ test('a replica has the keys of its leader, and refuses writes', () => {
   );
 });
 
+test('a replica gives its leader the password of masterauth', () => {
+  const script = `redis-server --requirepass pw & redis-server --port 7000 --replicaof localhost 6379 --masterauth pw & sleep 0.1
+    redis-cli -a pw SET a 1; redis-cli -p 7000 GET a`;
+  expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe('OK\n1\n');
+});
+
 test('a server with a password refuses other clients', () => {
   const script = 'redis-server --requirepass secret & sleep 0.1; redis-cli GET a; redis-cli -a secret SET a 1; redis-cli -a wrong PING';
   expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe(

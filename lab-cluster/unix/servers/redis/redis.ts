@@ -172,8 +172,14 @@ class RedisServer {
     const opened = found.ok ? yield* openConnection(worker, found.address, port) : undefined;
     if (opened?.ok !== true) return down;
     const { connection, close } = opened.value;
+    const reader = new RespReader(connection);
+    const password = this.#settings.get('masterauth') || this.#settings.get('primaryauth');
+    if (password !== '') {
+      yield* connection.write(encodeReply(['AUTH', password]));
+      yield* reader.reply();
+    }
     yield* connection.write(encodeReply(words));
-    const answer = yield* new RespReader(connection).reply();
+    const answer = yield* reader.reply();
     close();
     return answer === undefined ? down : answer.reply;
   }
