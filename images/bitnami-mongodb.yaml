@@ -2,13 +2,7 @@
 image: bitnami/mongodb
 aliases: [bitnamilegacy/mongodb]
 sizeMB: 270
-server:
-  - sh
-  - -c
-  - >-
-    [ -z "$MONGODB_ROOT_PASSWORD" ] ||
-    export MONGO_INITDB_ROOT_USERNAME="${MONGODB_ROOT_USER:-root}" MONGO_INITDB_ROOT_PASSWORD="$MONGODB_ROOT_PASSWORD";
-    exec mongod --bind_ip_all --dbpath /bitnami/mongodb
+server: [sh, /opt/bitnami/scripts/mongodb/run.sh]
 protocol: tcp
 ports: [27017]
 startTime: 1500ms
@@ -19,5 +13,15 @@ user: "1001:0"
 env: { MONGODB_PORT_NUMBER: "27017" }
 files:
   /bitnami/mongodb/: ""
+  /opt/bitnami/scripts/mongodb/entrypoint.sh: |
+    #!/bin/sh
+    exec "$@"
+  /opt/bitnami/scripts/mongodb/run.sh: |
+    #!/bin/sh
+    # Simplified: the members of a replica set do not share their documents.
+    [ ! -f "$MONGODB_ROOT_PASSWORD_FILE" ] || MONGODB_ROOT_PASSWORD=$(cat "$MONGODB_ROOT_PASSWORD_FILE")
+    [ -z "$MONGODB_ROOT_PASSWORD" ] ||
+      export MONGO_INITDB_ROOT_USERNAME="${MONGODB_ROOT_USER:-root}" MONGO_INITDB_ROOT_PASSWORD="$MONGODB_ROOT_PASSWORD"
+    exec mongod --bind_ip_all --dbpath /bitnami/mongodb
 logs:
   - { after: 1490ms, line: '{"t":{"$date":"{iso}"},"s":"I","c":"NETWORK","msg":"Waiting for connections","attr":{"port":27017}}' }
