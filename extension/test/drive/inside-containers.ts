@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
-import { codeLens, openFile, openSideBar, pick, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
+import { codeLens, editorTab, openFile, openSideBar, pick, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
 
 const small = { width: 1280, height: 720 };
 const usual = { width: 1400, height: 900 };
@@ -64,11 +64,12 @@ export const insideContainers: readonly Step[] = [
       await runCommand(page, 'Send a Packet to a Service');
       await pick(page, 'shop');
       await frame.getByRole('button', { name: 'Send again' }).waitFor();
-      // Above a terminal, the view has no room to open the explanation by itself.
-      const closed = frame.locator('.why-button[aria-expanded="false"]');
-      if (await closed.isVisible()) await closed.click();
-      await frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ }).waitFor();
+      // A short view has the address only in its explanation.
+      const address = frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ });
+      if (!(await address.isVisible())) await frame.locator('.why-button').click();
+      await address.waitFor();
       await takeAll(context, 'service-address');
+      await editorTab(page, 'shop.yaml').click();
       await runCommand(page, 'Explain in the Cluster View');
       await frame.getByText('Open in browser').first().waitFor();
       await takeAll(context, 'service-selected');

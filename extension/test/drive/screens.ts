@@ -31,20 +31,22 @@ async function takeScreens(context: StepContext, state: string): Promise<void> {
   const hiddenAt: string[] = [];
   for (const { name, width, height, terminal } of screens) {
     await page.setViewportSize({ width, height });
-    if (terminal) await togglePanel(page);
+    if (terminal) await setPanel(page, 'visible');
     await page.mouse.move(300, 5);
     await page.waitForTimeout(500);
     await page.screenshot({ path: path.join(context.screenshots, `${state}-${name}.png`) });
     const frame = await clusterPage(page);
     if (!(await frame.locator('kl-inspector .answer p').first().isVisible())) hiddenAt.push(name);
-    if (terminal) await togglePanel(page);
+    if (terminal) await setPanel(page, 'hidden');
   }
   await page.setViewportSize(defaultSize);
   if (hiddenAt.length > 0) throw new Error(`the answer is not visible at these screen sizes: ${hiddenAt.join(', ')}`);
 }
 
-function togglePanel(page: Page): Promise<void> {
-  return runCommand(page, 'View: Toggle Panel Visibility');
+async function setPanel(page: Page, state: 'visible' | 'hidden'): Promise<void> {
+  const panel = page.locator('.part.panel');
+  if ((await panel.isVisible()) !== (state === 'visible')) await runCommand(page, 'View: Toggle Panel Visibility');
+  await panel.waitFor({ state });
 }
 
 async function applyNew(context: StepContext, file: string, text: string): Promise<void> {
