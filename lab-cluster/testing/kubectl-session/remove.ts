@@ -63,7 +63,7 @@ export const removeSteps: readonly Step[] = [
     /node\/node-1 (already )?cordoned/,
     /^node\/node-1 drained$/m,
   ]),
-  ok('get pods -A --field-selector=spec.nodeName=node-1', /No resources found/),
+  ok('get pods -A --field-selector=spec.nodeName=node-1', /^NAMESPACE .*\nkube-system +kube-proxy-.*\n$/),
   ok('uncordon node-1', /uncordoned/),
   ok('create deployment guarded --image=nginx:1.27 -n shop', /created/),
   ok('rollout status deploy/guarded -n shop --timeout=60s', /rolled out/),

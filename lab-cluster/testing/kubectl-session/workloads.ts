@@ -47,7 +47,10 @@ export const workloadSteps: readonly Step[] = [
   ok('apply -f -', /^daemonset\.apps\/agent created$/m, { input: manifest('DaemonSet', 'agent', 'minReadySeconds: 0') }),
   ...rollout('ds', 'agent', 'daemonset\\.apps/agent', /daemon set "agent" successfully rolled out/),
   ok('describe ds agent -n shop', [/^Number of Nodes Scheduled with Available Pods: 3$/m, /SuccessfulCreate .*daemonset-controller/]),
-  fails('drain node-1', /cannot delete DaemonSet-managed Pods \(use --ignore-daemonsets to ignore\): shop\/agent-/),
+  fails(
+    'drain node-1',
+    /cannot delete DaemonSet-managed Pods \(use --ignore-daemonsets to ignore\): (kube-system\/kube-proxy-\w+, )?shop\/agent-/,
+  ),
   ok('uncordon node-1', /^node\/node-1 uncordoned$/m),
   ok('apply -f -', /^statefulset\.apps\/db created$/m, { input: manifest('StatefulSet', 'db', 'replicas: 2') }),
   ...rollout('sts', 'db', 'statefulset\\.apps/db', /partitioned roll out complete: 2 new pods have been updated/),
