@@ -172,13 +172,15 @@ export class FilledVolume implements PodVolume {
   readonly isReadOnly = true;
   readonly source: Bytes;
   readonly type: Bytes;
-  readonly #sim: Sim;
+  readonly #makeSim: () => Sim;
+  #sim: Sim | undefined;
   readonly #group: number | undefined;
   #payload: Payload;
   #volume: Volume | undefined;
 
-  constructor(sim: Sim, payload: Payload, { isInMemory, group }: FilledVolumeOptions) {
-    this.#sim = sim;
+  /** `makeSim` is called when the files are first needed. Those of most pods never are. */
+  constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group }: FilledVolumeOptions) {
+    this.#makeSim = makeSim;
     this.#payload = payload;
     this.#group = group;
     this.source = isInMemory ? 'tmpfs' : '/dev/vda1';
@@ -204,6 +206,7 @@ export class FilledVolume implements PodVolume {
   }
 
   #write(volume: Volume): void {
+    this.#sim ??= this.#makeSim();
     const { clock, rng } = this.#sim;
     const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
     const written = writeAtomically(volume, this.#payload, { nowS, rng });

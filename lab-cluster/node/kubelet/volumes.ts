@@ -10,7 +10,7 @@ import type { Volume, VolumeProjection } from '../../api/core/pod/spec/volume.ts
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
 import type { Client } from '../../client/client.ts';
 import type { Machine } from '../../sim/machine.ts';
-import type { Context, Task } from '../../sim/sim.ts';
+import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts';
@@ -86,8 +86,13 @@ function* mountVolume(
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);
-  else volumes.set(key, new FilledVolume(sim.onMachine(`volume/${key}`), payload, { isInMemory: volume.configMap === undefined, group }));
+  else volumes.set(key, new FilledVolume(simOfVolume(sim, key), payload, { isInMemory: volume.configMap === undefined, group }));
   return undefined;
+}
+
+/** A function of its own, so that the result keeps only these two values in memory. */
+function simOfVolume(sim: Sim, key: string): () => Sim {
+  return () => sim.onMachine(`volume/${key}`);
 }
 
 /** Simplified: volumes of a kind that the lab does not have are empty, too. */
