@@ -60,3 +60,6 @@ export type * from './view/picture-types.ts';
 export { taskState } from './view/task-state.ts';
 export type { Why } from './view/why/why.ts';
 export { workloadCounts } from './view/workload-counts.ts';
+export type { ClusterLink, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from './kubectl/cluster-link.ts';
+export type * from './course/lesson.ts';
+export type * from './course/lesson-state.ts';

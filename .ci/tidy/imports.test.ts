@@ -48,7 +48,11 @@ const rules: Readonly<Record<string, ImportRule>> = {
     ours: [...behindClient.ours, 'lab-cluster/unix'],
     types: ['lab-cluster/view/picture-types.ts'],
   },
-  'lab-cluster/kubectl': behindClient,
+  // kubectl is a program of the user's computer.
+  'lab-cluster/kubectl': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix'] },
+  // The user's computer and the lessons use a whole cluster.
+  'lab-cluster/computer': { ours: ['lab-cluster'], packages: pure },
+  'lab-cluster/course': { ours: ['lab-cluster'], packages: pure },
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },
   'lab-cluster/manifests/manifest-file.node.ts': { ours: ['lab-cluster/manifests'], packages: ['node:*'] },

@@ -1,9 +1,8 @@
 // The interface between the HTTPS server in serve/ and the cluster that it serves. The host implements `Gateway`, and the server sends
 // its requests through it, so that neither imports the other.
-import type { ApiRequest, ApiResponse, ClientMessage, NetFault, ServerMessage, StreamFrame } from '../index.ts';
+import type { ApiRequest, ApiResponse, ClusterLink, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from '../index.ts';
 
-/** The response, or the fault of the simulated network if none arrived. */
-export type RequestResult = ApiResponse | NetFault;
+export type { RequestResult, SessionLink, SessionReceiver, StreamReceiver };
 
 /** A POST to this path with the name of a method after it calls the method. No API server has the path. */
 export const LAB_PATH = '/kubelab/v1/';
@@ -11,47 +10,18 @@ export const LAB_PATH = '/kubelab/v1/';
 export const SERVED_METHODS = ['why', 'packet', 'setMachine'] as const;
 export type ServedMethod = (typeof SERVED_METHODS)[number];
 
-export interface StreamReceiver {
-  /** Called first. If the response has a body or a code other than 200, it is not a stream, and `end` follows. */
-  opened(result: RequestResult): void;
-  frame(frame: StreamFrame): void;
-  /** Called once, at the end: the API server ended the stream, or the cluster was rewound, replaced or stopped. */
-  end(): void;
-}
-
-export interface SessionReceiver {
-  /** Called first. The session is open if the response has the code 101. Otherwise `end` follows. */
-  opened(result: RequestResult): void;
-  message(message: ServerMessage): void;
-  /** Called once, at the end. */
-  end(): void;
-}
-
-/** The client's end of a session. */
-export interface SessionLink {
-  send(messages: readonly ClientMessage[]): void;
-  close(): void;
-}
-
-export interface Gateway {
+/** Here, requests without credentials are anonymous. */
+export interface Gateway extends ClusterLink {
   /**
    * PEM certificate of the cluster's own authority. The server accepts its client certificates, in addition to those of its own
    * authority. Undefined while no cluster is running.
    */
   readonly signerCertificate: string | undefined;
-  /** The date in the cluster, in milliseconds since 1970. The expiry of those client certificates is checked against it. */
-  readonly dateMs: number;
-  /** Sends a request. It cannot be cancelled. */
-  send(request: ApiRequest, done: (result: RequestResult) => void): void;
   /**
    * Answers a request that is not sent to the API server. Returns `refusal`, or 401 or 403 if the API server would reject the caller
    * first. The request appears in the audit log.
    */
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse;
-  /** Sends a request that may open a stream. The returned function closes the stream. */
-  open(request: ApiRequest, receiver: StreamReceiver): () => void;
-  /** Sends a request for exec, attach or port-forward, which opens a session. */
-  connect(request: ApiRequest, receiver: SessionReceiver): SessionLink;
 }
 
 /** A port of 127.0.0.1 whose connections lead into the cluster. */

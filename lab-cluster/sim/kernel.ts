@@ -75,6 +75,8 @@ export interface Kernel extends Now {
   connects(a: Machine, b: Machine): boolean;
   /** Runs an action from outside the cluster now, in an input span that is the cause of its effects. */
   input<T>(verb: string, object: string, act: (ctx: Context) => T): T;
+  /** Continues the tasks that something outside this simulation has resumed. */
+  settle(): void;
   /** Runs the next event. False when there is none. */
   step(): boolean;
   /** Time of the next event, or undefined when there is none. */
@@ -151,7 +153,7 @@ class KernelState implements Kernel {
     const entry: ProcessEntry = { spec, machine, life: undefined, lives: known?.lives ?? 0, endedBy: undefined };
     this.#processes.set(spec.name, entry);
     this.#begin(entry, cause);
-    this.#drain();
+    this.settle();
   }
 
   isRunning(name: string): boolean {
@@ -189,7 +191,7 @@ class KernelState implements Kernel {
     if (life === undefined) return false;
     this.#network.lifeEnded(life);
     entry?.spec.onEnd?.(cause);
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -197,7 +199,7 @@ class KernelState implements Kernel {
     const handler = this.#processes.get(name)?.life?.terminate;
     if (handler === undefined) return this.kill(name, cause);
     handler(cause);
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -205,7 +207,7 @@ class KernelState implements Kernel {
     const entry = this.#processes.get(name);
     if (entry === undefined || entry.life !== undefined || entry.spec.onEnd !== undefined || this.#off.has(entry.machine)) return false;
     this.#begin(entry, cause);
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -241,7 +243,7 @@ class KernelState implements Kernel {
     machine.kernel.clear();
     machine.disk.set(BOOTS, bootsOf(machine) + 1);
     this.#network.isolate(machine);
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -255,7 +257,7 @@ class KernelState implements Kernel {
       if (entry.spec.onEnd === undefined) this.#begin(entry, causeOf(name));
       else this.#processes.delete(name);
     }
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -279,7 +281,7 @@ class KernelState implements Kernel {
     const ctx = this.trace.start(this.nowUs, OUTSIDE_LANE, 'input', OUTSIDE, { verb, object });
     const result = act(ctx);
     this.trace.end(this.nowUs, ctx, {});
-    this.#drain();
+    this.settle();
     return result;
   }
 
@@ -296,7 +298,7 @@ class KernelState implements Kernel {
     // The action may cancel its own timer, which has left the queue already.
     event.act = undefined;
     if (event.owner === undefined || event.owner.alive) act?.();
-    this.#drain();
+    this.settle();
     return true;
   }
 
@@ -314,7 +316,7 @@ class KernelState implements Kernel {
     this.nowUs = nowUs;
   }
 
-  #drain(): void {
+  settle(): void {
     // A task can start or end processes. What then becomes ready runs after it.
     if (this.#isDraining) return;
     this.#isDraining = true;
