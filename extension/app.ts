@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
 import type { Refusals } from './editor/refusals.ts';
@@ -31,6 +32,7 @@ export interface App {
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;
   readonly documents: ObjectDocuments;
+  readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;
   readonly columns: EditorColumns;
   readonly lessons: LessonProgress;

@@ -1,5 +1,6 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
 import { doneValues, type Lesson, type LessonButton, type LessonStep, lessons, stepKey } from '../walkthroughs/registry.ts';
+import { liveScheme } from '../lab-cluster/manifests/live-edit.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
@@ -27,7 +28,12 @@ export interface Contribution {
 /** Since VS Code 1.74, commands and views need no activation event. */
 export function contribution(): Contribution {
   return {
-    activationEvents: ['onLanguage:yaml', `onWebviewPanel:${clusterViewType}`, ...lessons.map((lesson) => `onWalkthrough:${lesson.id}`)],
+    activationEvents: [
+      'onLanguage:yaml',
+      `onFileSystem:${liveScheme}`,
+      `onWebviewPanel:${clusterViewType}`,
+      ...lessons.map((lesson) => `onWalkthrough:${lesson.id}`),
+    ],
     capabilities: { untrustedWorkspaces },
     contributes: {
       commands: commands.map(({ id, title, icon, enablement }) => ({

@@ -6,6 +6,7 @@ import { commands } from './commands/registry.ts';
 import { createCodeLenses } from './editor/code-lens.ts';
 import { createDiagnostics } from './editor/diagnostics.ts';
 import { createFieldHelp } from './editor/field-help.ts';
+import { LiveFiles } from './editor/live-files.ts';
 import { ManifestClient } from './editor/manifest-client.ts';
 import { Manifests } from './editor/manifests.ts';
 import { Refusals } from './editor/refusals.ts';
@@ -46,7 +47,6 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
   const manifests = new Manifests(reader);
   const refusals = new Refusals(reader, manifests);
-  const notes = new KindNotes(reader);
   const columns = new EditorColumns();
   const diffs = new DiffDocuments(columns);
   const addresses = new ServiceAddresses(lab, () => vscode.workspace.isTrusted);
@@ -54,6 +54,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const clusterView = new ClusterView(extension.extensionUri, lab, documents, columns, addresses);
   const lessons = new LessonProgress(extension.workspaceState, lab, store);
   const log = createLog();
+  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const kubectl = new KubectlServer(lab, extension, (line) => log.append(line));
   const forwards = new Forwards(lab, (line) => log.append(line));
   const starter = createClusterStarter(lab, (line) => log.append(line));
@@ -71,6 +72,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     addresses,
     clusterView,
     documents,
+    liveFiles,
     diffs,
     columns,
     lessons,
@@ -95,10 +97,11 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     diffs,
     columns,
     documents,
+    liveFiles,
     clusterView,
     lessons,
     vscode.workspace.onDidGrantWorkspaceTrust(() => addresses.openPorts()),
-    ...createViews(app, notes),
+    ...createViews(app, new KindNotes(reader)),
     manifests,
     ...commands.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args))),
   );

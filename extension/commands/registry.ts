@@ -8,6 +8,7 @@ import { deleteFile } from './delete-file.ts';
 import { deleteObject } from './delete-object.ts';
 import { describe } from './describe.ts';
 import { diffDocument } from './diff-document.ts';
+import { editObject } from './edit-object.ts';
 import { explain } from './explain.ts';
 import { fillMachine } from './fill-machine.ts';
 import { followLogs } from './follow-logs.ts';
@@ -25,8 +26,10 @@ import { pause } from './pause.ts';
 import { plugMachine } from './plug-machine.ts';
 import { reset } from './reset.ts';
 import { restartComponent } from './restart-component.ts';
+import { restartWorkload } from './restart-workload.ts';
 import { resume } from './resume.ts';
 import { rewind } from './rewind.ts';
+import { scale } from './scale.ts';
 import { sendPacket } from './send-packet.ts';
 import { sendPacketFrom } from './send-packet-from.ts';
 import { serve } from './serve.ts';
@@ -40,6 +43,7 @@ import { startPreset } from './start-preset.ts';
 import { step } from './step.ts';
 import { stop } from './stop.ts';
 import { switchMachine } from './switch-machine.ts';
+import { undoRollout } from './undo-rollout.ts';
 import { unserve } from './unserve.ts';
 import { why } from './why.ts';
 
@@ -59,6 +63,10 @@ export const commands: readonly Command[] = [
   deleteObject,
   describe,
   openYaml,
+  editObject,
+  scale,
+  restartWorkload,
+  undoRollout,
   explain,
   why,
   pause,

@@ -12,7 +12,7 @@ import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
-import { type Manifests, yamlDocuments } from './manifests.ts';
+import { type Manifests, yamlFiles } from './manifests.ts';
 import { differenceText } from './kind-difference.ts';
 
 /** VS Code requests CodeLenses 250 ms after the last change event, or later if it is busy. More frequent events would delay them forever. */
@@ -58,7 +58,7 @@ interface Sources {
 
 export function createCodeLenses(sources: Sources): vscode.Disposable {
   const provider = new LensProvider(sources);
-  return vscode.Disposable.from(provider, vscode.languages.registerCodeLensProvider(yamlDocuments, provider));
+  return vscode.Disposable.from(provider, vscode.languages.registerCodeLensProvider(yamlFiles, provider));
 }
 
 type Phase = 'none' | 'starting' | 'running';

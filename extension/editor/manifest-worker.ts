@@ -8,6 +8,7 @@ import { textOf } from '../lab/errors.ts';
 import { completionsAt, helpAt } from './field-knowledge.ts';
 import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
 import type { FileRole } from '../../lab-cluster/manifests/file-role.ts';
+import { liveScheme } from '../../lab-cluster/manifests/live-edit.ts';
 import { roleOfFile } from '../../lab-cluster/manifests/manifest-file.node.ts';
 import { ManifestReader } from '../../lab-cluster/manifests/manifest-reader.ts';
 import { OpenManifests } from './open-manifests.ts';
@@ -25,6 +26,8 @@ const open = new ReadingSlices(new OpenManifests(reader, roleOfUri));
 
 /** The files around a manifest say whether it is a template or a patch. The worker can read them only on this computer. */
 function roleOfUri(uri: string): FileRole {
+  // The rules for new objects do not all apply to stored ones. So only single values are checked, as in a patch.
+  if (uri.startsWith(`${liveScheme}:`)) return 'patch';
   return uri.startsWith('file:') ? roleOfFile(fileURLToPath(uri)) : 'manifest';
 }
 

@@ -3,14 +3,19 @@ import { vscode } from '../vscode.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
 import type { Problem, Reading, TextChange } from '../../lab-cluster/manifests/manifest-types.ts';
+import { liveScheme } from '../../lab-cluster/manifests/live-edit.ts';
 import { changedReading } from '../../lab-cluster/manifests/reading-change.ts';
 
-export const yamlDocuments: vscode.DocumentSelector = [
+/** The user's own files. */
+export const yamlFiles: readonly vscode.DocumentFilter[] = [
   { language: 'yaml', scheme: 'file' },
   { language: 'yaml', scheme: 'untitled' },
   { language: 'yaml', scheme: 'vscode-remote' },
   { language: 'yaml', scheme: 'vscode-vfs' },
 ];
+
+/** The user's files, and the objects of the cluster that are open for editing. */
+export const yamlDocuments: vscode.DocumentSelector = [...yamlFiles, { language: 'yaml', scheme: liveScheme }];
 
 /** After more edits than this between two readings, the whole text is sent, because it is shorter. */
 const maxEdits = 500;

@@ -44,6 +44,15 @@ export class Refusals implements vscode.Disposable {
     return isComplete;
   }
 
+  /** Shows the error of an update in a document that contains only that object. */
+  async showForObject(document: vscode.TextDocument, status: Status): Promise<void> {
+    const { version } = document;
+    const found = await this.#diagnostics(document, { start: 0, end: document.getText().length }, status);
+    if (document.version !== version) return;
+    this.#collection.set(document.uri, found);
+    revealFirst(document, found);
+  }
+
   dispose(): void {
     vscode.Disposable.from(this.#collection, ...this.#subscriptions).dispose();
   }
@@ -57,7 +66,11 @@ export class Refusals implements vscode.Disposable {
     );
   }
 
-  async #diagnostics(document: vscode.TextDocument, outline: ManifestOutline, status: Status): Promise<readonly vscode.Diagnostic[]> {
+  async #diagnostics(
+    document: vscode.TextDocument,
+    outline: Pick<ManifestOutline, 'start' | 'end'>,
+    status: Status,
+  ): Promise<readonly vscode.Diagnostic[]> {
     const text = document.getText().slice(outline.start, outline.end);
     const problems = await this.#reader.call('refused', { text, status });
     // Leave out errors that the editor already underlines itself.

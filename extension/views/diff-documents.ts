@@ -31,9 +31,13 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
     return this.#texts.get(uri.path) ?? '# This comparison is no longer available. Click Diff above the manifest again.\n';
   }
 
-  async open({ title, name, before, after }: Comparison): Promise<void> {
+  open(comparison: Comparison): Promise<void> {
+    return this.openBeside(comparison, this.#store(`/after apply/${comparison.name}.yaml`, comparison.after));
+  }
+
+  /** Compares the cluster's state with a document, which the user can edit there. */
+  async openBeside({ title, name, before }: Omit<Comparison, 'after'>, right: vscode.Uri): Promise<void> {
     const left = this.#store(`/in the cluster/${name}.yaml`, before);
-    const right = this.#store(`/after apply/${name}.yaml`, after);
     await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
   }
 

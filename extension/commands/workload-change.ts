@@ -1,0 +1,68 @@
+// What the commands that change a workload have in common: finding the workload, sending a patch, and reporting the result.
+import { vscode } from '../vscode.ts';
+import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
+import { objectName, refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
+import { type ObjectRef, objectPath, type Resource, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import type { App } from '../app.ts';
+import { keyText, ownersOf } from '../kube/owners.ts';
+import type { Workload } from '../kube/shapes.ts';
+import { readObject } from '../pods/container-ref.ts';
+import { objectTarget, pickObject } from './targets.ts';
+
+/** The workloads that roll out changes of their template. */
+export const rollingWorkloads = ['deployments', 'statefulsets', 'daemonsets'];
+
+export interface WorkloadTarget {
+  readonly ref: ObjectRef;
+  readonly resource: Resource;
+  readonly object: Workload;
+}
+
+/** The condition for menus on the explorer's rows of these resources. */
+export function rowsOf(plurals: readonly string[]): string {
+  return `view == kubelab.explorer && viewItem =~ /^object\\.(${plurals.join('|')})$/`;
+}
+
+/** The workload of the argument, or the outermost owner of a pod or ReplicaSet. Without an argument, the user picks one. */
+export async function workloadTarget(
+  app: App,
+  argument: unknown,
+  title: string,
+  plurals: readonly string[],
+): Promise<WorkloadTarget | undefined> {
+  if (!(await app.ensureCluster())) return undefined;
+  const chosen = argument === undefined ? await pickObject(app, title, plurals) : await objectTarget(app, argument, title);
+  if (chosen === undefined) return undefined;
+  const known = app.store.get(chosen.plural, keyText(chosen));
+  const ref = [chosen, ...(known === undefined ? [] : ownersOf(known, app.store))].findLast(({ plural }) => plurals.includes(plural));
+  const resource = ref && resourceByPlural(ref.plural);
+  if (ref === undefined || resource === undefined) throw new Error(`${chosen.name} does not belong to ${plurals.join(' or ')}.`);
+  return { ref, resource, object: await readObject<Workload>(app.api, ref) };
+}
+
+interface WorkloadChange {
+  /** The same in kubectl: the words before and after the name of the workload. */
+  readonly kubectl: { readonly verb: string; readonly flags?: string };
+  /** The word that kubectl prints after the name, such as `scaled`. */
+  readonly done: string;
+  readonly patchType: 'merge-patch' | 'strategic-merge-patch' | 'json-patch';
+  readonly patch: unknown;
+  readonly subresource?: 'scale';
+}
+
+/** Rejects with the words of kubectl if the API server refuses the change. */
+export async function changeWorkload(app: App, { ref, resource }: WorkloadTarget, change: WorkloadChange): Promise<void> {
+  const { verb, flags } = change.kubectl;
+  app.log('', `$ kubectl ${verb} ${resource.kind.toLowerCase()}/${ref.name}${flags === undefined ? '' : ` ${flags}`} -n ${ref.namespace}`);
+  const response = await app.api.request({
+    method: 'PATCH',
+    path: `${objectPath(resource, ref.namespace, ref.name)}${change.subresource === undefined ? '' : `/${change.subresource}`}`,
+    headers: { 'user-agent': 'kubectl', 'content-type': `application/${change.patchType}+json` },
+    body: change.patch,
+  });
+  const line = isFailure(response) ? refusal(response.body) : `${objectName(resource, ref.name)} ${change.done}`;
+  app.log(line);
+  if (isFailure(response)) throw new Error(line);
+  vscode.window.setStatusBarMessage(`$(check) ${line}`, 5000);
+  if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode();
+}

@@ -1,0 +1,224 @@
+// A file system in which each object of the cluster is a YAML file. Saving a file updates its object, and a file without unsaved
+// changes follows the cluster.
+import { vscode } from '../vscode.ts';
+import type { KubeObject } from '../../lab-cluster/index.ts';
+import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
+import { objectName, refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
+import { type ObjectRef, refText, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { isMap, type JsonMap } from '../../lab-cluster/kubectl/values.ts';
+import { editablePart, livePath, liveScheme, refOfLivePath } from '../../lab-cluster/manifests/live-edit.ts';
+import type { Change, LiveStore } from '../kube/live-store.ts';
+import { refOf } from '../kube/owners.ts';
+import { textOf } from '../lab/errors.ts';
+import { throttle } from '../lab/throttle.ts';
+import type { DiffDocuments } from '../views/diff-documents.ts';
+import type { EditorColumns } from '../views/editor-columns.ts';
+import { LiveObject, type Resolution } from './live-object.ts';
+import type { ManifestClient } from './manifest-client.ts';
+import type { Refusals } from './refusals.ts';
+
+const refreshMs = 300;
+const heading = '# This object is in the cluster, not in a file. Saving updates it.\n';
+const choices = { 'Keep Both Changes': 'keep both', Overwrite: 'overwrite' } as const;
+
+interface Sources {
+  readonly api: KubeApi;
+  readonly store: LiveStore;
+  readonly reader: ManifestClient;
+  readonly refusals: Refusals;
+  readonly diffs: DiffDocuments;
+  readonly columns: EditorColumns;
+  log(...lines: readonly string[]): void;
+}
+
+interface LiveFile {
+  readonly uri: vscode.Uri;
+  readonly object: LiveObject;
+  readonly watch: { dispose(): void };
+  /** VS Code reads a file again only if this time has grown. */
+  modifiedMs: number;
+  isTouched: boolean;
+  isAutoSave: boolean;
+  /** The cluster's version in the newest conflict. */
+  compared?: KubeObject | undefined;
+  resolution?: Resolution | undefined;
+}
+
+export function liveUri(ref: ObjectRef): vscode.Uri {
+  return vscode.Uri.from({ scheme: liveScheme, path: livePath(ref) });
+}
+
+export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
+  readonly #sources: Sources;
+  readonly #files = new Map<string, LiveFile>();
+  readonly #changed = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
+  readonly #refresh = throttle(refreshMs, () => this.#reloadOutdated());
+  readonly #subscriptions: readonly { dispose(): void }[];
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+    this.#subscriptions = [
+      vscode.workspace.registerFileSystemProvider(liveScheme, this, { isCaseSensitive: true }),
+      sources.store.onChange((changes) => this.#note(changes)),
+      vscode.workspace.onWillSaveTextDocument(({ document, reason }) => {
+        const file = this.#known(document.uri);
+        if (file !== undefined) file.isAutoSave = reason !== vscode.TextDocumentSaveReason.Manual;
+      }),
+      vscode.workspace.onDidSaveTextDocument(({ uri }) => this.#touch(this.#known(uri))),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => {
+        const file = this.#known(uri);
+        file?.watch.dispose();
+        if (file !== undefined) this.#files.delete(uri.path);
+      }),
+    ];
+  }
+
+  readonly onDidChangeFile = this.#changed.event;
+
+  async open(ref: ObjectRef): Promise<void> {
+    const document = await vscode.workspace.openTextDocument(liveUri(ref));
+    await vscode.window.showTextDocument(document, { preview: false, viewColumn: await this.#sources.columns.forFiles() });
+  }
+
+  /** Saves a document again after a conflict. Returns false if that fails, too. */
+  async resolveConflict(document: vscode.TextDocument, choice: Resolution['choice']): Promise<boolean> {
+    const file = this.#known(document.uri);
+    if (file?.compared === undefined) return false;
+    file.resolution = { choice, compared: file.compared };
+    return document.save();
+  }
+
+  /** The size is constant, because VS Code would report a conflict of its own for a file whose time and size have changed. */
+  stat(uri: vscode.Uri): vscode.FileStat {
+    if (!uri.path.endsWith('.yaml')) return { type: vscode.FileType.Directory, ctime: 0, mtime: 0, size: 0 };
+    return { type: vscode.FileType.File, ctime: 0, mtime: this.#fileOf(uri).modifiedMs, size: 0 };
+  }
+
+  async readFile(uri: vscode.Uri): Promise<Uint8Array> {
+    const { object } = this.#fileOf(uri);
+    try {
+      return new TextEncoder().encode(await this.#render(await object.read()));
+    } catch (error) {
+      throw vscode.FileSystemError.Unavailable(textOf(error));
+    }
+  }
+
+  /** VS Code shows the message of an error, and keeps the text as unsaved. */
+  async writeFile(uri: vscode.Uri, content: Uint8Array): Promise<void> {
+    const file = this.#fileOf(uri);
+    const { object, resolution, isAutoSave } = file;
+    const { ref, resource } = object;
+    file.resolution = undefined;
+    file.isAutoSave = false;
+    // A half-typed image name would start a rollout.
+    if (isAutoSave) throw new Error('Auto Save does not update the cluster. Use File > Save when your change is complete.');
+    const result = await object.save(await this.#parse(uri, content), resolution);
+    const document = vscode.workspace.textDocuments.find((candidate) => this.#known(candidate.uri) === file);
+    const name = objectName(resource, ref.name);
+    this.#sources.log('', `$ kubectl edit ${name}${ref.namespace === undefined ? '' : ` -n ${ref.namespace}`}`);
+    if (result.type === 'saved') {
+      const line = result.isChanged ? `${name} edited` : 'Edit cancelled, no changes made.';
+      this.#sources.log(line);
+      vscode.window.setStatusBarMessage(`$(check) ${line}`, 5000);
+      return;
+    }
+    const line = result.type === 'refused' ? refusal(result.status) : `Conflict: ${name} has changed in the cluster since you opened it.`;
+    this.#sources.log(line);
+    if (document !== undefined && result.type === 'refused') await this.#sources.refusals.showForObject(document, result.status);
+    if (document !== undefined && result.type === 'conflict') void this.#showConflict(file, document, result.live, result.canKeepBoth);
+    throw new Error(line);
+  }
+
+  watch(): vscode.Disposable {
+    return vscode.Disposable.from();
+  }
+
+  readDirectory(): [string, vscode.FileType][] {
+    return [];
+  }
+
+  createDirectory(uri: vscode.Uri): void {
+    throw vscode.FileSystemError.NoPermissions(uri);
+  }
+
+  delete(): void {
+    throw vscode.FileSystemError.NoPermissions('Use the command Delete Object.');
+  }
+
+  rename(): void {
+    throw vscode.FileSystemError.NoPermissions('The name of an object cannot change.');
+  }
+
+  dispose(): void {
+    const watches = [...this.#files.values()].map(({ watch }) => watch);
+    vscode.Disposable.from(this.#refresh, ...this.#subscriptions, ...watches, this.#changed).dispose();
+  }
+
+  #known(uri: vscode.Uri): LiveFile | undefined {
+    return uri.scheme === liveScheme ? this.#files.get(uri.path) : undefined;
+  }
+
+  #fileOf(uri: vscode.Uri): LiveFile {
+    const known = this.#known(uri);
+    if (known !== undefined) return known;
+    const ref = refOfLivePath(uri.path);
+    const resource = ref && resourceByPlural(ref.plural);
+    if (ref === undefined || resource === undefined) throw vscode.FileSystemError.FileNotFound(uri);
+    const { api, store } = this.#sources;
+    const object = new LiveObject(api, resource, ref);
+    const file = { uri, object, watch: store.hold(ref.plural), modifiedMs: Date.now(), isTouched: false, isAutoSave: false };
+    this.#files.set(uri.path, file);
+    return file;
+  }
+
+  async #render(object: KubeObject): Promise<string> {
+    return heading + (await this.#sources.reader.call('render', { object: editablePart(object) }));
+  }
+
+  async #parse(uri: vscode.Uri, content: Uint8Array): Promise<JsonMap> {
+    const source = uri.path.slice(uri.path.lastIndexOf('/') + 1);
+    const { objects, errors } = await this.#sources.reader.call('objects', { text: new TextDecoder().decode(content), source });
+    const [object] = objects;
+    if (errors.length > 0) throw new Error(errors[0]);
+    if (objects.length !== 1 || !isMap(object)) throw new Error(`The text must contain exactly one object, but it has ${objects.length}.`);
+    return object;
+  }
+
+  async #showConflict(file: LiveFile, document: vscode.TextDocument, live: KubeObject, canKeepBoth: boolean): Promise<void> {
+    const { ref, resource } = file.object;
+    file.compared = live;
+    const title = `Conflict in ${ref.name}: cluster ↔ your text`;
+    await this.#sources.diffs.openBeside({ title, name: refText(ref), before: await this.#render(live) }, document.uri);
+    const keepBoth = canKeepBoth ? ' If you keep both changes, yours win where both changed the same field.' : '';
+    const button = await vscode.window.showWarningMessage(
+      `${resource.kind} ${ref.name} has changed in the cluster. Its present state is on the left, your unsaved text on the right.${keepBoth}`,
+      ...(canKeepBoth ? (['Keep Both Changes', 'Overwrite'] as const) : (['Overwrite'] as const)),
+    );
+    if (button !== undefined && file.compared === live) await this.resolveConflict(document, choices[button]);
+  }
+
+  #note(changes: readonly Change[]): void {
+    if (this.#files.size === 0) return;
+    for (const { plural, object } of changes) this.#touch(this.#files.get(livePath(refOf(plural, object))));
+  }
+
+  #touch(file: LiveFile | undefined): void {
+    if (file === undefined) return;
+    file.isTouched = true;
+    this.#refresh();
+  }
+
+  /** VS Code reloads only documents without unsaved changes. A document whose object is gone keeps its text. */
+  #reloadOutdated(): void {
+    for (const file of this.#files.values()) {
+      if (!file.isTouched) continue;
+      file.isTouched = false;
+      const reload = (isOutdated: boolean): void => {
+        if (!isOutdated) return;
+        file.modifiedMs += 1;
+        this.#changed.fire([{ type: vscode.FileChangeType.Changed, uri: file.uri }]);
+      };
+      file.object.isOutdated().then(reload, () => undefined);
+    }
+  }
+}

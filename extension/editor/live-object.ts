@@ -1,0 +1,91 @@
+// One object of the cluster that is open for editing. It remembers which versions the user has seen, and sends the user's text as an
+// update. It does not depend on VS Code.
+import type { ApiResponse, KubeObject, Status } from '../../lab-cluster/index.ts';
+import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
+import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/kubectl/resources.ts';
+import { type JsonMap, stringAt } from '../../lab-cluster/kubectl/values.ts';
+import { changesOf, hasSameIntent, replacementOf } from '../../lab-cluster/manifests/live-edit.ts';
+import { readObject } from '../pods/container-ref.ts';
+
+/** Controllers may write the status between the read and the update. The update is then sent again. */
+const maxAttempts = 8;
+const maxSeenVersions = 50;
+
+/** The user's decision about a conflict. It is valid only while the cluster has the object that the user compared. */
+export interface Resolution {
+  readonly choice: 'keep both' | 'overwrite';
+  readonly compared: KubeObject;
+}
+
+export type SaveResult =
+  | { readonly type: 'saved'; readonly isChanged: boolean }
+  | { readonly type: 'refused'; readonly status: Status }
+  | { readonly type: 'conflict'; readonly live: KubeObject; readonly canKeepBoth: boolean };
+
+export class LiveObject {
+  readonly ref: ObjectRef;
+  readonly resource: Resource;
+  readonly #api: KubeApi;
+  /** The resourceVersion in a text → the state of the object that the author of this text knows. */
+  readonly #seen = new Map<string, KubeObject>();
+  #newest: KubeObject | undefined;
+
+  constructor(api: KubeApi, resource: Resource, ref: ObjectRef) {
+    this.#api = api;
+    this.resource = resource;
+    this.ref = ref;
+  }
+
+  /** Reads the object in order to show it. */
+  async read(): Promise<KubeObject> {
+    const object = await readObject<KubeObject>(this.#api, this.ref);
+    this.#newest = object;
+    this.#remember(object.metadata.resourceVersion, object);
+    return object;
+  }
+
+  /** True if more than the status has changed since `read`. */
+  async isOutdated(): Promise<boolean> {
+    return !hasSameIntent(this.#newest, await readObject<KubeObject>(this.#api, this.ref));
+  }
+
+  async save(edited: JsonMap, resolution?: Resolution): Promise<SaveResult> {
+    const version = stringAt(edited['metadata'], 'resourceVersion') ?? this.#newest?.metadata.resourceVersion ?? '';
+    for (let attempt = 1; ; attempt++) {
+      const live = await readObject<KubeObject>(this.#api, this.ref);
+      // VS Code restores unsaved texts after a restart. The version that such a text began with is unknown.
+      const seen = this.#seen.get(version) ?? (version === live.metadata.resourceVersion ? live : undefined);
+      const choice = resolution !== undefined && hasSameIntent(resolution.compared, live) ? resolution.choice : undefined;
+      if (choice === undefined && !hasSameIntent(seen, live)) return { type: 'conflict', live, canKeepBoth: seen !== undefined };
+      const isPatch = choice === 'keep both' && seen !== undefined;
+      const response = await (isPatch
+        ? this.#send('PATCH', changesOf(edited, seen, live))
+        : this.#send('PUT', replacementOf(edited, live)));
+      if (response.code === 409 && attempt < maxAttempts) continue;
+      if (isFailure(response)) return { type: 'refused', status: response.body };
+      const saved = response.body as KubeObject;
+      // After a patch, the object has changes that the text lacks.
+      if (!isPatch) this.#remember(version, saved);
+      return { type: 'saved', isChanged: saved.metadata.resourceVersion !== live.metadata.resourceVersion };
+    }
+  }
+
+  #send(method: 'PUT' | 'PATCH', body: JsonMap): Promise<ApiResponse> {
+    return this.#api.request({
+      method,
+      path: objectPath(this.resource, this.ref.namespace, this.ref.name),
+      query: { fieldManager: 'kubectl-edit', fieldValidation: 'Strict' },
+      headers: {
+        'user-agent': 'kubectl',
+        'content-type': method === 'PUT' ? 'application/json' : 'application/strategic-merge-patch+json',
+      },
+      body,
+    });
+  }
+
+  #remember(version: string, object: KubeObject): void {
+    this.#seen.set(version, object);
+    const [oldest] = this.#seen.keys();
+    if (this.#seen.size > maxSeenVersions && oldest !== undefined) this.#seen.delete(oldest);
+  }
+}
