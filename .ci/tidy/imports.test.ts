@@ -49,7 +49,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
     types: ['lab-cluster/view/picture-types.ts'],
   },
   // kubectl is a program of the user's computer.
-  'lab-cluster/kubectl': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix'] },
+  'lab-cluster/kubectl': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/x509'] },
   // The user's computer and the lessons use a whole cluster.
   'lab-cluster/computer': { ours: ['lab-cluster'], packages: pure },
   'lab-cluster/course': { ours: ['lab-cluster'], packages: pure },

@@ -5,7 +5,7 @@ import { chooseServedForm, headerOf } from './negotiation.ts';
 import { queryText } from '../rest/options.ts';
 import { encodeProtobuf } from '../protobuf/encode-protobuf.ts';
 import { indentedText, objectText } from './json-text.ts';
-import { yamlText } from './yaml-text.ts';
+import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 
 /**
  * Only chooses the encoding, because the resource has already negotiated the rest. If no accepted format is possible, the answer

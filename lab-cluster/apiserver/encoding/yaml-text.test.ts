@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { yamlText } from './yaml-text.ts';
+import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 
 const tables = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'tables');
 

@@ -8,7 +8,7 @@ import type { Context, Sim, Task } from '../../sim/sim.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
-import { goDuration } from './go-duration.ts';
+import { goDuration } from '../../api/shared/time/go-duration.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;

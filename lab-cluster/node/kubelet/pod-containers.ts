@@ -6,7 +6,7 @@ import type { WaitingReason } from './container-status.ts';
 import { containerConfig, rootProblem } from './container-config.ts';
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
-import { goDuration } from './go-duration.ts';
+import { goDuration } from '../../api/shared/time/go-duration.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import type { StartAction } from './pod-actions.ts';

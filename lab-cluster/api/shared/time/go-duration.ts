@@ -1,4 +1,4 @@
-// Formats durations as Go does, for the kubelet's messages: `10s`, `1m20s`, `2.345s`, `450ms`.
+// Formats durations as Go does: `10s`, `1m20s`, `2.345s`, `450ms`.
 
 /** Models time.Duration.String, with millisecond precision. */
 export function goDuration(ms: number): string {
