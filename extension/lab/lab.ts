@@ -1,6 +1,6 @@
 // Runs the simulated cluster of this window in a worker thread. It does not depend on VS Code.
 import type { LabMessage, LabMethod, LabMethods, LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { WatchEvent } from '../../lab-cluster/index.ts';
+import type { WatchEvent, LessonState } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
 import { WorkerChannel } from './worker-channel.ts';
 
@@ -31,6 +31,7 @@ export class Lab {
   readonly #states = new Emitter<LabState | null>();
   readonly #pictures = new Emitter<PictureEvent>();
   readonly #sessions = new Emitter<SessionEvent>();
+  readonly #lessons = new Emitter<LessonState | undefined>();
   readonly #packets = new Emitter<PacketEvent['walk']>();
   readonly #services = new Emitter<ServicesEvent['ports']>();
   readonly #crashes = new Emitter<string>();
@@ -76,6 +77,8 @@ export class Lab {
   readonly onSession = this.#sessions.event;
   /** Fires with the path of a request that the user has sent from a shell or from this computer. */
   readonly onPacket = this.#packets.event;
+  /** Fires with the progress in the running lesson, and with undefined when the lesson ends. */
+  readonly onLesson = this.#lessons.event;
   /** Fires when Services appear on ports of this computer, or disappear from them. */
   readonly onServices = this.#services.event;
   /** Fires with the reason when the worker crashes. */
@@ -164,6 +167,9 @@ export class Lab {
         return;
       case 'session':
         this.#sessions.fire(event);
+        return;
+      case 'lesson':
+        this.#lessons.fire(event.state);
         return;
       case 'packet':
         this.#packets.fire(event.walk);

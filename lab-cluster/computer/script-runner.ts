@@ -32,6 +32,8 @@ export interface ScriptRunnerOptions {
   readonly files?: Readonly<Record<string, string>>;
   /** Called after each event of the cluster. */
   readonly afterStep?: () => void;
+  /** Called with what a script prints, as it appears. */
+  readonly onOutput?: (text: string) => void;
 }
 
 const WORKSPACE = '/workspace';
@@ -44,10 +46,12 @@ export class ScriptRunner {
   readonly #system: ContainerSystem;
   readonly #files: ProcessFiles;
   readonly #afterStep: (() => void) | undefined;
+  readonly #onOutput: ((text: string) => void) | undefined;
 
-  constructor(cluster: Cluster, { files = {}, afterStep }: ScriptRunnerOptions = {}) {
+  constructor(cluster: Cluster, { files = {}, afterStep, onOutput }: ScriptRunnerOptions = {}) {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
+    this.#onOutput = onOutput;
     this.#kernel = createKernel({ seed: 1, traceLimit: 1, calendarMs: cluster.dateMs - cluster.nowUs / 1000 });
     this.#kernel.runUntil(cluster.nowUs);
     const tools = [...loadPrograms().tools, createKubectl(createDirectLink(cluster))];
@@ -77,6 +81,18 @@ export class ScriptRunner {
     return read.ok ? toText(read.value) : undefined;
   }
 
+  /** All files of the working folder, by relative path. */
+  files(inside = ''): Readonly<Record<string, string>> {
+    const listed = this.#files.list(toBytes(`${WORKSPACE}/${inside}`));
+    const entries = (listed.ok ? listed.value : []).flatMap((name) => {
+      const path = inside + toText(name);
+      const facts = this.#files.linkFacts(toBytes(`${WORKSPACE}/${path}`));
+      if (facts.ok && facts.value.type === 'folder') return Object.entries(this.files(`${path}/`));
+      return facts.ok && facts.value.type === 'file' ? [[path, this.readFile(path) ?? ''] as const] : [];
+    });
+    return Object.fromEntries(entries);
+  }
+
   /** Runs a script with bash in the working folder, for at most `limitMs` of virtual time. Files stay for the next script. */
   run(script: string, limitMs = LIMIT_MS): ScriptResult {
     const written = { stdout: '', stderr: '', output: '' };
@@ -84,6 +100,7 @@ export class ScriptRunner {
       outputTo((bytes) => {
         written[stream] += bytes;
         written.output += bytes;
+        this.#onOutput?.(toText(bytes));
       });
     let exitCode: number | undefined;
     this.#kernel.runUntil(this.#cluster.nowUs);

@@ -16,6 +16,8 @@ export interface TaskState {
   readonly hints: readonly number[];
   /** The index of the learner's choice. */
   readonly answer: number | undefined;
+  /** What the question's script printed after the answer. */
+  readonly outcome: string;
   /** For a finished task: the steps that led to its result, oldest first. */
   readonly trace: readonly TraceStep[];
 }

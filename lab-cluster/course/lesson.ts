@@ -1,5 +1,6 @@
 // A lesson or drill, as `read-lesson.ts` returns it. docs/teachers.md describes the fields for authors.
 import type { Check } from './check.ts';
+import type { Selection } from './selection.ts';
 
 /** The text of each file in a lesson's folder, by its path with `/`: `lesson.yaml`, `files/web.yaml`. */
 export type LessonFolder = Readonly<Record<string, string>>;
@@ -54,7 +55,7 @@ export interface LessonTask {
   /** Markdown, shown after the task is done. */
   readonly explanation: string;
   /** The objects whose newest change the explanation follows back to its causes. */
-  readonly trace: { readonly object: string; readonly labels?: string; readonly namespace?: string } | undefined;
+  readonly trace: Selection | undefined;
 }
 
 export interface Question {

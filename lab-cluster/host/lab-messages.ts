@@ -1,5 +1,5 @@
 // The messages from the worker of a cluster: answers, the state of the cluster, pictures and watch events.
-import type { Micros, PacketWalk, PictureDelta, ServerMessage, SpanId, WatchEvent } from '../index.ts';
+import type { LessonState, Micros, PacketWalk, PictureDelta, ServerMessage, SpanId, WatchEvent } from '../index.ts';
 
 /** Virtual seconds per real second. With 'max', the cluster runs as fast as it can. */
 export type Speed = number | 'max';
@@ -36,6 +36,8 @@ export type LabMessage =
   | { readonly event: 'watch'; readonly watch: number; readonly frames: readonly WatchEvent[]; readonly closed: boolean }
   /** The path of the newest request that a user has sent, from a shell or from this computer. */
   | { readonly event: 'packet'; readonly walk: PacketWalk }
+  /** Undefined: the lesson has ended. */
+  | { readonly event: 'lesson'; readonly state: LessonState | undefined }
   /** All ports of Services that this computer reaches, after a change. */
   | { readonly event: 'services'; readonly ports: readonly ServicePort[] }
   | { readonly event: 'session'; readonly session: number; readonly change: SessionChange };

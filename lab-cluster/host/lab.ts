@@ -2,6 +2,7 @@
 import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, type Input, type SavedState } from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
+import { LessonFeed } from './lesson-feed.ts';
 import { Pace, type Platform } from './pace.ts';
 import { PacketFeed } from './packet-feed.ts';
 import { PictureFeed } from './picture-feed.ts';
@@ -44,6 +45,7 @@ export class Lab {
   readonly watches: WatchFeed;
   readonly pictures: PictureFeed;
   readonly sessions: SessionFeed;
+  readonly lesson: LessonFeed;
   readonly #packets: PacketFeed;
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
@@ -76,6 +78,7 @@ export class Lab {
     this.watches = new WatchFeed(post);
     this.pictures = new PictureFeed(post, platform);
     this.sessions = new SessionFeed(this.#gateway, post);
+    this.lesson = new LessonFeed(post);
     this.#packets = new PacketFeed(post, platform);
   }
 
@@ -105,7 +108,13 @@ export class Lab {
     return this.#isBooting;
   }
 
-  async start(options: LabOptions): Promise<LabState> {
+  get followsDate(): boolean {
+    return this.#followsDate;
+  }
+
+  /** `prepare` runs the new cluster itself, before the start counts as complete. */
+  async start(options: LabOptions, prepare?: (cluster: Cluster) => void): Promise<LabState> {
+    this.lesson.set(undefined);
     this.#failure = '';
     this.#followsDate = options.timeOfDay ?? false;
     const calendarMs = this.#followsDate ? this.#platform.dateMs() - BOOT_MS - (this.#resume?.timeUs ?? 0) / 1000 : options.calendarMs;
@@ -135,7 +144,11 @@ export class Lab {
     this.#isBooting = false;
     if (this.#failure === '' && !cluster.boot().every((step) => step.done))
       this.#failure = `the cluster did not start within ${BOOT_LIMIT_US / 1_000_000} virtual seconds`;
-    this.#pace?.set({ paused: options.paused ?? false, speed: options.speed ?? 1 });
+    try {
+      if (this.#failure === '') prepare?.(cluster);
+    } finally {
+      this.#pace?.set({ paused: options.paused ?? false, speed: options.speed ?? 1 });
+    }
     return this.state();
   }
 
@@ -145,6 +158,7 @@ export class Lab {
     const speed = this.#pace?.speed ?? 1;
     this.#setCluster(cluster, 'the cluster was rewound before the answer came');
     this.#failure = '';
+    this.lesson.follow(cluster);
     this.watches.restart(cluster);
     this.pictures.reset();
     this.#pace?.set({ paused, speed });
@@ -177,6 +191,22 @@ export class Lab {
       changed = output.type === 'process' && output.changed;
     });
     return changed;
+  }
+
+  /** `run` runs the cluster itself. Afterwards the cluster continues from there, also if it was paused. */
+  runDirectly(run: () => void): void {
+    this.#input();
+    this.pace.set({ paused: true });
+    try {
+      run();
+    } finally {
+      this.pace.set({ paused: false });
+    }
+  }
+
+  /** For long work: resolves after the messages and slices that are due. */
+  letOthersRun(): Promise<void> {
+    return new Promise((resolve) => this.#platform.after(0, resolve));
   }
 
   /** Runs as fast as it can for `ms` of virtual time, or until `stop` returns true. */
@@ -234,6 +264,8 @@ export class Lab {
     if (cluster === undefined) return;
     // While the API server starts, the port stays as it is, so that no other program takes it.
     if (cluster.apiServer !== 'starting') this.#serving?.setOpen(cluster.apiServer === 'up');
+    if (this.lesson.observe()) this.#pace?.set({ paused: true });
+    this.lesson.update();
     this.watches.update(cluster);
     this.pictures.update(cluster);
     this.#servicePorts?.update(cluster);
@@ -286,6 +318,7 @@ export class Lab {
       (error) => this.#fail(error),
       this.#followsDate,
     );
+    this.#pace.afterEvent = () => this.lesson.observe();
     this.pictures.reset();
   }
 

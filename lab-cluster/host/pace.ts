@@ -26,6 +26,8 @@ const SETTLE_US = 2_000;
 
 /** Runs one cluster. While the cluster is paused or has no events, there is no timer. */
 export class Pace {
+  /** Called after each event. If it returns true, the cluster pauses there. */
+  afterEvent: (() => boolean) | undefined;
   readonly #platform: Platform;
   readonly #onSlice: () => void;
   readonly #onBug: (error: unknown) => void;
@@ -181,6 +183,10 @@ export class Pace {
         break;
       }
       cluster.step();
+      if (this.afterEvent?.() === true) {
+        this.#paused = true;
+        break;
+      }
       if (events % 64 === 0 && this.#platform.nowMs() >= endMs) return this.#fallBehind();
     }
     if (fastRun === undefined) return;

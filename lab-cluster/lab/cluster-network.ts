@@ -15,6 +15,13 @@ export interface NetworkSources {
 /** Tells an observer the paths of the requests that users send, from a shell or from their computer. Listening changes no history. */
 export interface PacketLog {
   listener: ((walk: PacketWalk) => void) | undefined;
+  /** For lessons. It also gets the packets that the user orders in the editor. */
+  recorder?: (walk: PacketWalk) => void;
+}
+
+export function reportPacket({ listener, recorder }: PacketLog, walk: PacketWalk): void {
+  listener?.(walk);
+  recorder?.(walk);
 }
 
 const API_SERVER_PORT = 6443;

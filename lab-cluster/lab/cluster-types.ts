@@ -215,6 +215,8 @@ export interface Cluster {
   why(object: string): Why | undefined;
   /** The root span of the newest episode. 0 if there is none. */
   readonly newestEpisode: SpanId;
+  /** Removes the episodes so far from the list, for example those that made a lesson's starting state. Their spans stay. */
+  forgetEpisodes(): void;
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
   episode(root: SpanId, limit: number): Episode;

@@ -3,7 +3,7 @@ import { PodNetwork } from '../network/pod-network.ts';
 import { containersOf, containerTable } from '../node/runtime/container-table.ts';
 import type { CriSandbox } from '../node/runtime/cri.ts';
 import type { Context, Sim } from '../sim/sim.ts';
-import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
+import { clusterNetwork, type NetworkSources, reportPacket } from './cluster-network.ts';
 
 const FOREGROUND_US = 60_000_000;
 
@@ -25,7 +25,7 @@ export function podNetwork(
     address: ip,
     cluster: () => clusterNetwork(sources),
     client,
-    onClientPacket: (walk) => sources.packets.listener?.(walk),
+    onClientPacket: (walk) => reportPacket(sources.packets, walk),
     cause: () => {
       const container = containersOf(containerTable(sim.machine), id).at(-1);
       if (container === undefined) return sim.startedBy;

@@ -65,7 +65,7 @@ export class RunningCluster implements Cluster {
   readonly #auditListeners = new Set<AuditListener>();
   readonly #waiting = new Map<Input, string>();
   /** Spans of the inputs that begin an episode, oldest first. Requests that only read begin none. */
-  readonly #roots = new NewestEntries<SpanId>(MOST_EPISODES);
+  #roots = new NewestEntries<SpanId>(MOST_EPISODES);
   readonly #streams = new Map<number, Stream>();
   readonly #sessions: Sessions;
   readonly #faults: Faults;
@@ -265,6 +265,10 @@ export class RunningCluster implements Cluster {
 
   get newestEpisode(): SpanId {
     return this.#roots.newest ?? 0;
+  }
+
+  forgetEpisodes(): void {
+    this.#roots = new NewestEntries(MOST_EPISODES);
   }
 
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[] {

@@ -10,7 +10,7 @@ import type { Context, Sim, Stream, Task } from '../sim/sim.ts';
 import type { Connection } from '../unix/network.ts';
 import type { Attempt } from '../unix/open-file.ts';
 import { awaken } from '../unix/sockets/machine-sockets.ts';
-import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
+import { clusterNetwork, type NetworkSources, reportPacket } from './cluster-network.ts';
 import { openSessionAt } from './kubectl-process.ts';
 import type { SessionHandlers } from './session-handlers.ts';
 
@@ -47,7 +47,7 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const request = { title, from: { kind: 'internet' }, to: to.address, port: to.port, protocol: 'tcp' } as const;
   const { walk, delivery } = routePacket(clusterNetwork(sources), request, sim.rng);
   const sent = yield* sendRecorded(sim, exchange.ctx, { ...walk, sent: { service, port } });
-  sources.packets.listener?.(sent);
+  reportPacket(sources.packets, sent);
   const opened = delivery && (yield* openDelivered(delivery, to));
   if (opened?.ok !== true) {
     const raw = { contentType: 'text/plain', text: walk.verdict };

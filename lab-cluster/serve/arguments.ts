@@ -9,6 +9,7 @@ import {
   type RuntimeName,
   runtimeNames,
 } from '../index.ts';
+import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { OVERVIEW, USAGE } from './usage.ts';
 
 export interface RunArguments {
@@ -87,6 +88,7 @@ export type Arguments =
   | WhyArguments
   | PacketArguments
   | MachineArguments
+  | CourseArguments
   | { readonly command: 'help'; readonly usage: string }
   | { readonly command: 'version' }
   | Wrong;
@@ -111,6 +113,8 @@ const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
 const VALUE_FLAGS = {
   run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--preset', '--runtime', '--images', '--trace']),
   check: new Set(['--format']),
+  grade: new Set(['--submission', '--junit']),
+  lesson: new Set<string>(),
   why: new Set(['--namespace', '-n', '--kubeconfig', '--context']),
   packet: new Set(['--from', '--port', '--namespace', '-n', '--kubeconfig', '--context']),
   machine: new Set(['--kubeconfig', '--context']),
@@ -131,7 +135,7 @@ const VALUE_FLAGS = {
 
 type Values = ReadonlyMap<string, string>;
 /** The parsed arguments, or a sentence about the error in them. */
-type Parsed = RunArguments | ServeArguments | CheckArguments | WhyArguments | PacketArguments | MachineArguments | string;
+type Parsed = RunArguments | ServeArguments | CheckArguments | WhyArguments | PacketArguments | MachineArguments | CourseArguments | string;
 
 /** `args` are the arguments after `node` and the script. */
 export function parseArguments(args: readonly string[]): Arguments {
@@ -166,6 +170,8 @@ function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
     values.set(flag, value);
   }
   if (command === 'check') return checkArguments(files, values);
+  if (command === 'grade') return gradeArguments(files, values);
+  if (command === 'lesson') return lessonArguments(files);
   if (command === 'why') return whyArguments(files, values);
   if (command === 'packet') return packetArguments(files, values);
   if (command === 'machine') return machineArguments(files, values);

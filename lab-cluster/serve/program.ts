@@ -2,6 +2,8 @@
 import { version } from '../../package.json';
 import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
+import { grade } from './grade.ts';
+import { checkLessons } from './lesson.ts';
 import { machine } from './machine.ts';
 import { packet } from './packet.ts';
 import { run } from './run.ts';
@@ -35,6 +37,10 @@ async function main(): Promise<number> {
       return packet(args, output);
     case 'machine':
       return machine(args, output);
+    case 'lesson':
+      return checkLessons(args, output);
+    case 'grade':
+      return grade(args, output);
     case 'serve':
       return serve(args, output);
   }

@@ -9,6 +9,8 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab packet KIND/NAME     sends a packet to a Service or pod of that cluster, and prints its path
   kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
   kubelab check FILE…          prints the errors in manifests, without a cluster
+  kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
+  kubelab lesson check FOLDER  tries a lesson that you have written
   kubelab --version            prints the version of kubelab`;
 
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
@@ -120,6 +122,24 @@ ${CLUSTER_FLAGS}
 
 Exits with 0 if the machine is in that state afterwards, otherwise with 1.`;
 
+const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE]
+
+Starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
+
+  LESSON             the folder of a lesson or drill, or the name of one of the course, for example desired-state
+  --submission DIR   the learner's files. task-1.sh, task-2.sh … have the commands for each task, or solution.sh those for
+                     all. Without scripts, its manifests are applied. Scripts run in the simulation, never on this computer
+  --junit FILE       also write the result as JUnit XML, with one test case for each goal
+
+Exits with 0 if every goal is met, otherwise with 1.`;
+
+const LESSON_USAGE = `kubelab lesson check FOLDER…
+
+Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
+mistake gets its hint. docs/teachers.md describes the format.
+
+Exits with 0 if all of that holds, otherwise with 1.`;
+
 export const USAGE = {
   run: RUN_USAGE,
   serve: SERVE_USAGE,
@@ -127,4 +147,6 @@ export const USAGE = {
   packet: PACKET_USAGE,
   machine: MACHINE_USAGE,
   check: CHECK_USAGE,
+  grade: GRADE_USAGE,
+  lesson: LESSON_USAGE,
 } as const;

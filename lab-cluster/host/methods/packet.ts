@@ -31,7 +31,9 @@ export function packetAction(sent: PacketParams): Action<PacketWalk> {
       const walk = { ...walkOf(parts, sent), sent };
       sim.spawn(
         (function* (): Task<void> {
-          answer(yield* sendRecorded(sim, ctx, walk));
+          const recorded = yield* sendRecorded(sim, ctx, walk);
+          parts.packets.recorder?.(recorded);
+          answer(recorded);
         })(),
       );
     },

@@ -6,6 +6,15 @@ import { closeSession } from './close-session.ts';
 import { openLog } from './open-log.ts';
 import { openSession } from './open-session.ts';
 import { sendToSession } from './send-to-session.ts';
+import { answerQuestion } from './answer-question.ts';
+import { checkLesson } from './check-lesson.ts';
+import { draftLesson } from './draft-lesson.ts';
+import { endLesson } from './end-lesson.ts';
+import { readLesson } from './read-lesson.ts';
+import { skipTask } from './skip-task.ts';
+import { startLesson } from './start-lesson.ts';
+import { undoInLesson } from './undo-in-lesson.ts';
+import { whatIf } from './what-if.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
 import { explain } from './explain.ts';
@@ -65,4 +74,13 @@ export const methods = [
   packet,
   activity,
   timeline,
+  readLesson,
+  startLesson,
+  endLesson,
+  answerQuestion,
+  skipTask,
+  undoInLesson,
+  whatIf,
+  checkLesson,
+  draftLesson,
 ] as const;

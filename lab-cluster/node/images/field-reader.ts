@@ -32,6 +32,11 @@ export class FieldReader {
     return this.#take(field) === value;
   }
 
+  /** The value as it is, for fields that the caller checks itself. */
+  value(field: string): unknown {
+    return this.#take(field);
+  }
+
   text(field: string): string | undefined {
     const value = this.#take(field);
     if (value === undefined || typeof value === 'string') return value;

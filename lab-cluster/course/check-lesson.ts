@@ -1,0 +1,72 @@
+// Tries a lesson for its author: the solutions pass, nothing passes by itself, and each mistake gets its hint.
+import type { Lesson, LessonTask } from './lesson.ts';
+import { type LessonRun, startHeadless } from './lesson-run.ts';
+
+export interface Trial {
+  /** The field of the lesson's file: `tasks[1].hints[0]`. */
+  readonly field: string;
+  /** What must be true. */
+  readonly claim: string;
+  /** What happened instead. */
+  readonly problem: string | undefined;
+}
+
+/** How long a learner reads before acting. */
+const READING_MS = 45_000;
+/** Enough for a container to crash, and for probes to fail. */
+const AFTER_MISTAKE_MS = 15_000;
+
+/** Each trial takes up to a few seconds, so callers can print or wait between them. */
+export function* trialsOf(lesson: Lesson): Generator<Trial> {
+  let run: LessonRun;
+  try {
+    run = startHeadless(lesson);
+  } catch (error) {
+    yield { field: 'start', claim: 'the starting state can be made', problem: (error as Error).message.replace(/^start: /, '') };
+    return;
+  }
+  for (const [index, task] of lesson.tasks.entries()) {
+    const field = `tasks[${index}]`;
+    if (needsAction(task)) yield { field, claim: `"${task.title}" is not done before the learner acts`, problem: tryWaiting(run, index) };
+    const problem = run.progress.current > index ? undefined : run.solve();
+    yield { field: `${field}.solution`, claim: `the solution of "${task.title}" passes`, problem };
+    if (problem !== undefined) return;
+  }
+  for (const [index, { hints }] of lesson.tasks.entries()) {
+    for (const [hint, { mistake }] of hints.entries()) {
+      if (mistake === undefined) continue;
+      const problem = tryMistake(lesson, index, hint, mistake);
+      yield { field: `tasks[${index}].hints[${hint}]`, claim: 'the mistake does not pass, and gets its hint first', problem };
+    }
+  }
+}
+
+/** A task may also ask the learner only to answer, or to watch. */
+function needsAction({ solution }: LessonTask): boolean {
+  return solution.split('\n').some((line) => !/^\s*(?:#.*|sleep \S+\s*(?:#.*)?)?$/.test(line));
+}
+
+function tryWaiting(run: LessonRun, index: number): string | undefined {
+  if (run.progress.current > index) return 'it is done at once';
+  run.answerRightly();
+  run.wait(READING_MS);
+  return run.progress.current > index ? 'it gets done by waiting' : undefined;
+}
+
+function tryMistake(lesson: Lesson, index: number, hint: number, mistake: string): string | undefined {
+  const run = startHeadless(lesson);
+  const { progress } = run;
+  while (progress.current < index) {
+    const { current } = progress;
+    const problem = run.solve();
+    if (problem !== undefined) return `for a learner who does not wait, tasks[${current}].solution ${problem}`;
+  }
+  run.answerRightly();
+  const { output } = run.type(mistake);
+  run.wait(AFTER_MISTAKE_MS);
+  const printed = output.trim() === '' ? '' : `. The script printed: ${output.trim().split('\n').slice(-2).join(' ').slice(0, 300)}`;
+  if (progress.current > index) return `the task passes${printed}`;
+  const fitting = progress.state().tasks[index]?.hints ?? [];
+  if (fitting[0] === hint) return undefined;
+  return `${fitting.includes(hint) ? `hints[${fitting[0]}] fits too, and comes first` : 'its `when` does not hold'}${printed}`;
+}

@@ -1,0 +1,97 @@
+// `object`: objects exist, and have certain fields.
+import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { compileExpression } from '../../cel/environment.ts';
+import { fromJson } from '../../cel/values.ts';
+import type { FieldReader } from '../../node/images/field-reader.ts';
+import { defineCheck, type Verdict } from '../check.ts';
+import { noneText, readSelection, type Selection, selected } from '../selection.ts';
+import { differenceOf } from '../subset.ts';
+
+interface ObjectCheck {
+  readonly selection: Selection;
+  readonly has: unknown;
+  readonly condition: string | undefined;
+  readonly where: string | undefined;
+  readonly together: string | undefined;
+  readonly least: number;
+  readonly most: number;
+  readonly countsDeleted: boolean;
+}
+
+const SCOPE = { params: false, authorizer: false };
+const COST_LIMIT = 1_000_000;
+
+export const object = defineCheck<ObjectCheck>({
+  key: 'object',
+  read(reader) {
+    const selection = readSelection(reader, 'object');
+    const has = reader.value('has');
+    if (has !== undefined && !isPlainObject(has))
+      reader.addProblem('has', 'must be a map: a part of the object, such as {spec: {replicas: 3}}');
+    const condition = reader.text('condition');
+    if (condition !== undefined && !/^[\w./-]+(?:=(?:True|False|Unknown))?$/.test(condition))
+      reader.addProblem('condition', 'must be a type such as Ready, or Ready=False');
+    const where = readExpression(reader, 'where', (text) => text);
+    // Expressions know only the variable `object`, so a macro gives the list its name.
+    const together = readExpression(reader, 'together', (text) => `[object].all(objects, ${text})`);
+    const countsDeleted = JSON.stringify([has, where]).includes('deletionTimestamp');
+    return { selection, has, condition, where, together, countsDeleted, ...readCount(reader) };
+  },
+  test(check, { cluster }): Verdict {
+    const { selection, least, most, together } = check;
+    const all = selected(cluster, selection).filter(({ metadata }) => check.countsDeleted || metadata.deletionTimestamp === undefined);
+    const flaws = all.map((each) => flawOf(each, check));
+    const matching = all.filter((_, index) => flaws[index] === undefined);
+    const isCounted = matching.length >= least && matching.length <= most;
+    const holds = isCounted && (together === undefined || isTrue(together, matching));
+    const flaw = flaws.find((each) => each !== undefined);
+    if (all.length === 0) return { holds, text: noneText(selection) };
+    if (isCounted && !holds) return { holds, text: `The ${selection.plural} are not yet as the goal asks.` };
+    if (all.length === 1 && least <= 1) return { holds, text: flaw ?? `${selection.kind} ${all[0]?.metadata.name} exists.` };
+    const count = `${matching.length} of ${all.length} ${selection.plural} ${matching.length === 1 ? 'matches' : 'match'}.`;
+    return {
+      holds,
+      text:
+        flaw === undefined
+          ? `There ${all.length === 1 ? `is 1 such ${selection.kind}` : `are ${all.length} such ${selection.plural}`}.`
+          : `${count} ${flaw}`,
+    };
+  },
+});
+
+function flawOf(candidate: KubeObject, { selection, has, condition, where }: ObjectCheck): string | undefined {
+  const name = `${selection.kind} ${candidate.metadata.name}`;
+  const difference = has === undefined ? undefined : differenceOf(candidate, has);
+  if (difference !== undefined) return `${name} has ${difference}.`;
+  if (condition !== undefined) {
+    const [type, wanted = 'True'] = condition.split('=');
+    const { status } = candidate as { readonly status?: { readonly conditions?: readonly Condition[] } };
+    const actual = status?.conditions?.find((each) => each.type === type)?.status;
+    if (actual !== wanted) return actual === undefined ? `${name} has no condition ${type}.` : `${name} has ${type}=${actual}.`;
+  }
+  return where === undefined || isTrue(where, candidate) ? undefined : `${name} is not yet as the goal asks.`;
+}
+
+function isTrue(expression: string, value: unknown): boolean {
+  const compiled = compileExpression(expression, SCOPE);
+  return 'program' in compiled && compiled.program((name) => (name === 'object' ? fromJson(value) : undefined), COST_LIMIT).value === true;
+}
+
+function readExpression(reader: FieldReader, field: string, wrap: (text: string) => string): string | undefined {
+  const text = reader.text(field);
+  if (text === undefined) return undefined;
+  const compiled = compileExpression(wrap(text), SCOPE);
+  if ('problem' in compiled) reader.addProblem(field, `is not valid CEL: ${compiled.problem.split('\n')[0]}`);
+  return wrap(text);
+}
+
+function readCount(reader: FieldReader): { readonly least: number; readonly most: number } {
+  const written = reader.value('count') ?? '>=1';
+  const [, sign = '', digits] = /^(>=|<=|>|<)? ?(\d{1,6})$/.exec(typeof written === 'string' ? written : JSON.stringify(written)) ?? [];
+  if (digits === undefined) reader.addProblem('count', "must be a whole number, or a text such as '>=2' or '<5'");
+  const count = Number(digits ?? 1);
+  const margin = sign.length === 1 ? 1 : 0;
+  if (sign.startsWith('>')) return { least: count + margin, most: Number.POSITIVE_INFINITY };
+  return { least: sign === '' ? count : 0, most: count - margin };
+}

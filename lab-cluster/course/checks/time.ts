@@ -1,0 +1,47 @@
+// `once`, `always` and `holds`: checks about the history of the task. Each remembers one instant.
+import { defineCheck, type Mark, type World } from '../check.ts';
+
+export const once = defineCheck({
+  key: 'once',
+  read: (reader, readInner) => ({ inner: reader.group('once', readInner) }),
+  test(fields, world) {
+    const verdict = fields.inner && !world.marks.has(fields) ? world.test(fields.inner) : undefined;
+    if (verdict?.holds === false) return { holds: false, text: verdict.text };
+    return { holds: true, text: markOf(fields, world, verdict?.text).text };
+  },
+});
+
+export const always = defineCheck({
+  key: 'always',
+  read: (reader, readInner) => ({ inner: reader.group('always', readInner) }),
+  test(fields, world) {
+    const verdict = fields.inner && !world.marks.has(fields) ? world.test(fields.inner) : undefined;
+    if (verdict?.holds === true) return verdict;
+    return { holds: false, isLost: true, text: `At one moment it did not hold. ${markOf(fields, world, verdict?.text).text}` };
+  },
+});
+
+export const holds = defineCheck({
+  key: 'holds',
+  read(reader, readInner) {
+    if (!reader.has('for')) reader.addProblem('holds', 'needs `for` beside it, such as `for: 30s`');
+    return { inner: reader.group('holds', readInner), forMs: reader.duration('for') ?? 0 };
+  },
+  test(fields, world) {
+    const verdict = fields.inner && world.test(fields.inner);
+    if (verdict?.holds !== true) {
+      world.marks.delete(fields);
+      return { holds: false, text: verdict?.text ?? '' };
+    }
+    const heldMs = (world.cluster.nowUs - markOf(fields, world).timeUs) / 1000;
+    if (heldMs >= fields.forMs) return verdict;
+    return { holds: false, text: `It has held for ${Math.floor(heldMs / 1000)} of ${Math.ceil(fields.forMs / 1000)} seconds.` };
+  },
+});
+
+/** The instant that the check remembers. The first call sets it. */
+function markOf(fields: object, { marks, cluster }: World, text = ''): Mark {
+  const mark = marks.get(fields) ?? { eventCount: cluster.eventCount, timeUs: cluster.nowUs, text };
+  marks.set(fields, mark);
+  return mark;
+}

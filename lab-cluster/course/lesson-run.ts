@@ -1,0 +1,130 @@
+// Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers questions, runs solutions.
+import { createCluster } from '../cluster.ts';
+import { type ScriptResult, ScriptRunner } from '../computer/script-runner.ts';
+import { createBootCheck } from '../lab/boot-check.ts';
+import type { Cluster, ClusterOptions } from '../lab/cluster-types.ts';
+import { readImageText } from '../node/images/image-file.ts';
+import { isRuntimeName } from '../node/runtime/products/registry.ts';
+import type { Lesson } from './lesson.ts';
+import { Progress } from './progress.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const BOOT_LIMIT_US = 120_000_000;
+/** Longer than the eviction of a failed node's pods takes. */
+const WAIT_LIMIT_US = 600_000_000;
+
+/** Every learner gets the same cluster, so that the texts can name its nodes and addresses. */
+export function optionsOf({
+  cluster: { runtime, ...cluster },
+  images,
+}: Lesson): Pick<ClusterOptions, keyof Lesson['cluster'] | 'seed' | 'images'> {
+  const read = Object.values(images).map(readImageText);
+  return { seed: 1, ...cluster, ...(isRuntimeName(runtime) && { runtime }), images: read.flatMap((each) => (each.ok ? [each.image] : [])) };
+}
+
+/** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
+export function startHeadless(lesson: Lesson, files: Files = lesson.files): LessonRun {
+  const cluster = createCluster(optionsOf(lesson));
+  const isUp = createBootCheck(cluster);
+  while (!isUp()) if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) throw new Error('the cluster did not start');
+  return new LessonRun(prepare(lesson, cluster), files);
+}
+
+/** Brings a cluster that has just started into the lesson's starting state. */
+export function prepare(lesson: Lesson, cluster: Cluster): Progress {
+  if (lesson.start !== '') {
+    const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
+    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) } });
+    const problem = failureOf(runner.run(strict(lesson.start)));
+    if (problem !== undefined) throw new Error(`start: ${problem}`);
+  }
+  cluster.runToIdle(WAIT_LIMIT_US);
+  cluster.forgetEpisodes();
+  return new Progress(lesson, cluster);
+}
+
+export class LessonRun {
+  readonly progress: Progress;
+  readonly #runner: ScriptRunner;
+  readonly #files: Files;
+
+  /** `files`: those of the learner. */
+  constructor(progress: Progress, files: Files) {
+    this.progress = progress;
+    this.#files = files;
+    this.#runner = new ScriptRunner(progress.cluster, {
+      files,
+      afterStep: () => progress.observe(),
+      onOutput: (text) => progress.print(text),
+    });
+  }
+
+  /** The learner's files that scripts have changed or created. */
+  get changedFiles(): Files {
+    return Object.fromEntries(Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text));
+  }
+
+  /** Runs a script as if the learner typed it. */
+  type(script: string): ScriptResult {
+    const result = this.#runner.run(script);
+    this.progress.observe();
+    return result;
+  }
+
+  /** Answers the question of the current task, and runs the script that shows its outcome. */
+  answer(choice: number): void {
+    const outcome = this.progress.task?.question?.outcome ?? '';
+    this.progress.answer(choice, outcome === '' ? '' : this.type(outcome).output);
+  }
+
+  /** Gives the right answer, if the current task has an open question. */
+  answerRightly(): void {
+    if (this.progress.hasOpenQuestion) this.answer(this.progress.task?.question?.choices.findIndex(({ isRight }) => isRight) ?? 0);
+  }
+
+  /** Solves the current task. Returns a problem if its solution fails, or does not meet the goals. */
+  solve(): string | undefined {
+    const { progress } = this;
+    const { current, task } = progress;
+    this.answerRightly();
+    const failure = task === undefined || task.solution === '' ? undefined : failureOf(this.type(strict(task.solution)));
+    if (failure !== undefined) return failure;
+    this.finish(current);
+    if (progress.current > current) return undefined;
+    const open = progress
+      .state()
+      .tasks[current]?.goals.flatMap(({ isMet, found }, index) => (isMet ? [] : [`"${task?.goals[index]?.title}" (${found})`]));
+    return `does not meet ${open?.join(', ')}`;
+  }
+
+  /** Runs until the task is done and the cluster is idle or waits for an answer, for at most ten minutes. */
+  finish(index: number): void {
+    const { progress } = this;
+    this.#run(WAIT_LIMIT_US, () => progress.current > index && (progress.waitsForAnswer || progress.cluster.idle));
+  }
+
+  /** Runs until the cluster is idle, and then for `ms`. */
+  wait(ms: number): void {
+    this.#run(WAIT_LIMIT_US, () => this.progress.cluster.idle);
+    this.#run(ms * 1000, () => false);
+  }
+
+  #run(limitUs: number, isOver: () => boolean): void {
+    const { cluster } = this.progress;
+    const endUs = cluster.nowUs + limitUs;
+    while (!isOver() && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs) {
+      cluster.step();
+      this.progress.observe();
+    }
+  }
+}
+
+function strict(script: string): string {
+  return `set -e; ${script}`;
+}
+
+function failureOf({ exitCode, stderr }: ScriptResult): string | undefined {
+  if (exitCode === 0) return undefined;
+  return `ends with exit code ${exitCode}${stderr === '' ? '' : `: ${stderr.trim().split('\n').slice(-3).join(' ')}`}`;
+}

@@ -1,0 +1,189 @@
+// Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It only reads the cluster.
+import type { Cluster } from '../lab/cluster-types.ts';
+import type { Mark, World } from './check.ts';
+import { testCheck } from './checks/registry.ts';
+import { type Deed, recordDeeds } from './deeds.ts';
+import type { Lesson, LessonTask } from './lesson.ts';
+import type { GoalState, LessonState, TaskState, TraceStep } from './lesson-state.ts';
+import { traceOf } from './task-trace.ts';
+
+/** What is known of a task that has begun. Each `…At` is the cluster's number of events. */
+interface Attempt {
+  readonly marks: Map<object, Mark>;
+  deeds: readonly Deed[];
+  goals: readonly GoalState[];
+  hints: readonly number[];
+  answer: { readonly choice: number; readonly at: number; readonly output: string } | undefined;
+  end: { readonly status: 'done' | 'skipped'; readonly at: number; readonly trace: readonly TraceStep[] } | undefined;
+}
+
+/** Logs and clocks change without a write. */
+const TEST_EVERY_US = 1_000_000;
+/** Older deeds of a task are forgotten. */
+const MOST_DEEDS = 2_000;
+const MOST_OUTPUT = 64 * 1024;
+const OPEN_GOAL: GoalState = { isMet: false, found: '', isLost: false };
+
+export class Progress {
+  readonly lesson: Lesson;
+  /** The place in history at which the learner took over. */
+  startedAt: number;
+  #cluster: Cluster;
+  #attempts: Attempt[] = [newAttempt()];
+  /** A drill is explained by its starting state, which the repair destroys. */
+  readonly #startTrace: readonly TraceStep[] | undefined;
+  #endRecording: () => void;
+  #tested = { revision: -1, lifeCount: 0, timeUs: 0 };
+
+  constructor(lesson: Lesson, cluster: Cluster) {
+    this.lesson = lesson;
+    this.#cluster = cluster;
+    this.startedAt = cluster.eventCount;
+    this.#startTrace = lesson.kind === 'drill' ? traceOf(cluster, lesson, 0) : undefined;
+    this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
+    this.observe();
+  }
+
+  get cluster(): Cluster {
+    return this.#cluster;
+  }
+
+  /** The index of the current task. After the last one, the number of tasks. */
+  get current(): number {
+    return this.#attempts.length - 1;
+  }
+
+  get task(): LessonTask | undefined {
+    return this.lesson.tasks[this.current];
+  }
+
+  get hasOpenQuestion(): boolean {
+    return this.task?.question !== undefined && this.#attempt.answer === undefined;
+  }
+
+  get waitsForAnswer(): boolean {
+    return this.hasOpenQuestion && this.task?.question?.pauses === true;
+  }
+
+  get #attempt(): Attempt {
+    return this.#attempts.at(-1) as Attempt;
+  }
+
+  /** Call this after each event of the cluster. It costs little if nothing has changed. */
+  observe(): void {
+    const { revision, lifeCount, nowUs: timeUs } = this.#cluster;
+    const last = this.#tested;
+    if (revision === last.revision && lifeCount === last.lifeCount && timeUs - last.timeUs < TEST_EVERY_US) return;
+    this.#tested = { revision, lifeCount, timeUs };
+    for (let task = this.task; task !== undefined && this.#test(task); task = this.task) this.#end('done');
+  }
+
+  /** `text` has appeared in the learner's terminal. */
+  print(text: string): void {
+    this.#record({ type: 'output', text: text.replaceAll('\r\n', '\n').slice(-MOST_OUTPUT), eventCount: this.#cluster.eventCount });
+    this.observe();
+  }
+
+  /** `output`: what the question's script printed. */
+  answer(choice: number, output: string): void {
+    this.#attempt.answer = { choice, output, at: this.#cluster.eventCount };
+    this.#testAgain();
+  }
+
+  /** Marks a task as skipped. The current one ends, whether its goals are met or not. */
+  skip(index: number): void {
+    const attempt = this.#attempts[index];
+    if (attempt?.end !== undefined) attempt.end = { ...attempt.end, status: 'skipped' };
+    else if (index === this.current && this.task !== undefined) this.#end('skipped');
+    this.#testAgain();
+  }
+
+  /** Takes over how the learner finished the tasks in an earlier cluster. */
+  keepResultsOf(earlier: Progress): void {
+    for (const [index, { end, answer }] of earlier.#attempts.entries()) {
+      const own = this.#attempts[index];
+      if (own?.end === undefined || end === undefined) continue;
+      own.end = { ...own.end, status: end.status };
+      if (own.answer !== undefined && answer !== undefined) own.answer = { ...own.answer, choice: answer.choice };
+    }
+  }
+
+  /** Continues with a cluster that has a part of the same history, after a rewind. Forgets what came later. */
+  follow(cluster: Cluster): void {
+    const now = cluster.eventCount;
+    this.#endRecording();
+    this.#cluster = cluster;
+    this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
+    const reopened = this.#attempts.findIndex(({ end }) => end === undefined || end.at > now);
+    this.#attempts = this.#attempts.slice(0, reopened + 1);
+    const attempt = this.#attempt;
+    attempt.end = undefined;
+    attempt.deeds = attempt.deeds.filter(({ eventCount }) => eventCount <= now);
+    if (attempt.answer !== undefined && attempt.answer.at > now) attempt.answer = undefined;
+    for (const [fields, { eventCount }] of attempt.marks) if (eventCount > now) attempt.marks.delete(fields);
+    this.#testAgain();
+  }
+
+  /** The same progress for a copy of the cluster. */
+  copyFor(copy: Cluster): Progress {
+    const progress = new Progress(this.lesson, copy);
+    progress.#attempts = this.#attempts.map((attempt) => ({ ...attempt, marks: new Map(attempt.marks) }));
+    return progress;
+  }
+
+  stop(): void {
+    this.#endRecording();
+  }
+
+  state(): LessonState {
+    const tasks = this.lesson.tasks.map((task, index): TaskState => {
+      const attempt = this.#attempts[index];
+      return {
+        status: attempt === undefined ? 'ahead' : (attempt.end?.status ?? 'current'),
+        goals: attempt?.goals ?? task.goals.map(() => OPEN_GOAL),
+        hints: attempt?.hints ?? [],
+        answer: attempt?.answer?.choice,
+        outcome: attempt?.answer?.output ?? '',
+        trace: attempt?.end?.trace ?? [],
+      };
+    });
+    return { current: this.current, tasks, waitsForAnswer: this.waitsForAnswer };
+  }
+
+  /** Returns whether the task is done. */
+  #test({ goals, hints }: LessonTask): boolean {
+    const attempt = this.#attempt;
+    const world: World = { cluster: this.#cluster, deeds: attempt.deeds, marks: attempt.marks, test: (check) => testCheck(check, world) };
+    attempt.goals = goals.map(({ check }) => {
+      const { holds, text, isLost = false } = world.test(check);
+      return { isMet: holds, found: holds ? '' : text, isLost };
+    });
+    const fitting = hints.flatMap(({ when }, index) => (when !== undefined && world.test(when).holds ? [index] : []));
+    attempt.hints = [...fitting, ...hints.flatMap(({ when }, index) => (when === undefined ? [index] : []))];
+    return !this.hasOpenQuestion && attempt.goals.every(({ isMet }) => isMet);
+  }
+
+  #end(status: 'done' | 'skipped'): void {
+    const trace = this.#startTrace ?? traceOf(this.#cluster, this.lesson, this.current);
+    this.#attempt.end = { status, at: this.#cluster.eventCount, trace };
+    this.#attempts.push(newAttempt());
+  }
+
+  /** The cluster may be in the middle of an event, so the test comes later. */
+  #record(deed: Deed): void {
+    const kept = this.#attempt.deeds.slice(-MOST_DEEDS);
+    let output = 0;
+    const tooOld = kept.findLastIndex((each) => each.type === 'output' && (output += each.text.length) > MOST_OUTPUT);
+    this.#attempt.deeds = [...kept.filter((each, index) => index > tooOld || each.type !== 'output'), deed];
+    this.#tested.revision = -1;
+  }
+
+  #testAgain(): void {
+    this.#tested.revision = -1;
+    this.observe();
+  }
+}
+
+function newAttempt(): Attempt {
+  return { marks: new Map(), deeds: [], goals: [], hints: [], answer: undefined, end: undefined };
+}

@@ -1,0 +1,49 @@
+// Compares an object with a part that it must contain.
+import { isPlainObject } from '../api/shared/object/plain-object.ts';
+import { compareQuantities, isQuantity } from '../api/shared/quantities/quantity.ts';
+
+/** Fields below these names hold quantities, which have several spellings. */
+const QUANTITIES = /(?:^|\.)(?:requests|limits|hard|used|capacity|allocatable|max|min|default|defaultRequest|sizeLimit)(?:\.|$)/;
+const LONGEST_VALUE = 60;
+
+/** Returns the first difference, to follow "has": `spec.replicas 2, not 3`. Undefined if `actual` contains `wanted`. */
+export function differenceOf(actual: unknown, wanted: unknown, path = ''): string | undefined {
+  if (wanted === null) return actual === undefined || actual === null ? undefined : `${path} ${shown(actual)}, which must be absent`;
+  if (Array.isArray(wanted)) return listDifference(Array.isArray(actual) ? actual : [], wanted, path);
+  if (isPlainObject(wanted)) {
+    if (Object.keys(wanted).length === 0 && !isPlainObject(actual)) return `no ${path}`;
+    for (const [key, part] of Object.entries(wanted)) {
+      const inner = isPlainObject(actual) && Object.hasOwn(actual, key) ? actual[key] : undefined;
+      const difference = differenceOf(inner, part, path === '' ? key : `${path}.${key}`);
+      if (difference !== undefined) return difference;
+    }
+    return undefined;
+  }
+  if (isSame(actual, wanted, path)) return undefined;
+  return actual === undefined ? `no ${path}` : `${path} ${shown(actual)}, not ${shown(wanted)}`;
+}
+
+function listDifference(actual: readonly unknown[], wanted: readonly unknown[], path: string): string | undefined {
+  for (const part of wanted) {
+    if (actual.some((item) => differenceOf(item, part, path) === undefined)) continue;
+    // The difference inside an item says more, if it is clear which item the author means.
+    const name = isPlainObject(part) ? part['name'] : undefined;
+    const index = actual.length === 1 ? 0 : actual.findIndex((item) => name !== undefined && isPlainObject(item) && item['name'] === name);
+    if (index >= 0 && isPlainObject(part)) return differenceOf(actual[index], part, `${path}[${index}]`);
+    return actual.length === 0 ? `no ${path}` : `no ${shown(part)} in ${path}`;
+  }
+  return undefined;
+}
+
+function isSame(actual: unknown, wanted: unknown, path: string): boolean {
+  // The server leaves out most fields that are 0 or false.
+  if (actual === undefined) return wanted === 0 || wanted === false;
+  if (typeof actual === 'object' || typeof wanted === 'object') return false;
+  const [left, right] = [JSON.stringify(actual), JSON.stringify(wanted)].map((text) => text.replace(/^"|"$/g, '')) as [string, string];
+  return left === right || (QUANTITIES.test(path) && isQuantity(left) && isQuantity(right) && compareQuantities(left, right) === 0);
+}
+
+function shown(value: unknown): string {
+  const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
+  return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
+}

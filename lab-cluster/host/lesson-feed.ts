@@ -1,0 +1,57 @@
+// Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
+import type { Cluster, Progress } from '../index.ts';
+import type { LabMessage } from './lab-messages.ts';
+
+export class LessonFeed {
+  readonly #post: (message: LabMessage) => void;
+  #progress: Progress | undefined;
+  #sent = '';
+  /** The task for whose question the cluster has paused. The user may continue it without an answer. */
+  #pausedFor: number | undefined;
+
+  constructor(post: (message: LabMessage) => void) {
+    this.#post = post;
+  }
+
+  get progress(): Progress {
+    if (this.#progress === undefined) throw new Error('no lesson is running: start one first');
+    return this.#progress;
+  }
+
+  /** Without `progress`, the lesson ends. */
+  set(progress: Progress | undefined): void {
+    if (this.#progress !== undefined && progress === undefined) this.#post({ event: 'lesson', state: undefined });
+    this.#progress?.stop();
+    this.#progress = progress;
+    this.#sent = '';
+    this.#pausedFor = undefined;
+  }
+
+  /** Call this after a rewind. */
+  follow(cluster: Cluster): void {
+    this.#progress?.follow(cluster);
+    this.#pausedFor = undefined;
+  }
+
+  print(text: string): void {
+    this.#progress?.print(text);
+  }
+
+  /** Call this after each event. Returns true if the cluster must pause now. */
+  observe(): boolean {
+    const progress = this.#progress;
+    if (progress === undefined) return false;
+    progress.observe();
+    // The request that finished the last task still gets its answer.
+    if (!progress.waitsForAnswer || this.#pausedFor === progress.current || progress.cluster.waiting.length > 0) return false;
+    this.#pausedFor = progress.current;
+    return true;
+  }
+
+  update(): void {
+    const state = this.#progress?.state();
+    const text = JSON.stringify(state) ?? '';
+    if (text !== this.#sent) this.#post({ event: 'lesson', state });
+    this.#sent = text;
+  }
+}

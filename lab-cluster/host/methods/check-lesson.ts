@@ -1,0 +1,20 @@
+// Tries a lesson in clusters of its own, as `kubelab lesson check` does.
+import { trialsOf } from '../../course/check-lesson.ts';
+import { LESSON_FILE, readLesson } from '../../course/read-lesson.ts';
+import { files } from './lesson-checks.ts';
+import { defineMethod } from './method.ts';
+
+export const checkLesson = defineMethod({
+  name: 'checkLesson',
+  params: { folder: files },
+  async run(lab, { folder }) {
+    const read = readLesson(folder);
+    if ('problems' in read) return read;
+    const problems: string[] = [];
+    for (const { field, problem } of trialsOf(read.lesson)) {
+      if (problem !== undefined) problems.push(`${LESSON_FILE}: ${field}: ${problem}`);
+      await lab.letOthersRun();
+    }
+    return { problems };
+  },
+});

@@ -1,0 +1,15 @@
+// Goes on to the next task. The cluster starts anew with the solutions, because a solution may fail in the state that the learner left.
+import { defineMethod } from './method.ts';
+import { startAtTask } from './start-lesson.ts';
+
+export const skipTask = defineMethod({
+  name: 'skipTask',
+  params: {},
+  async run(lab) {
+    const before = lab.lesson.progress;
+    const options = { speed: lab.pace.speed, timeOfDay: lab.followsDate, images: lab.options.images ?? [] };
+    const started = await startAtTask(lab, before.lesson, before.current + 1, options);
+    lab.lesson.progress.keepResultsOf(before);
+    return started;
+  },
+});

@@ -1,0 +1,20 @@
+// Goes back to the instant before the learner's last change. Returns false if there is none.
+import { createCluster } from '../../cluster.ts';
+import { lastChange } from '../../course/last-change.ts';
+import { replay } from '../../lab/replay.ts';
+import { defineMethod } from './method.ts';
+
+export const undoInLesson = defineMethod({
+  name: 'undoInLesson',
+  params: {},
+  run(lab) {
+    const { inputs, inputsEndUs } = lab.cluster;
+    if (inputsEndUs !== undefined) throw new Error('the history of this cluster is too long for an undo: reset the lesson');
+    const change = lastChange(inputs, lab.lesson.progress.startedAt);
+    if (change === undefined) return false;
+    const wasWaiting = lab.lesson.progress.waitsForAnswer;
+    lab.replaceCluster(replay(createCluster, lab.options, inputs, { eventCount: change.eventCount }));
+    if (wasWaiting) lab.pace.set({ paused: false });
+    return true;
+  },
+});

@@ -1,0 +1,28 @@
+// The arguments of `kubelab grade` and `kubelab lesson`. Each function returns them, or a sentence about the error in them.
+
+export interface GradeArguments {
+  readonly command: 'grade';
+  readonly lesson: string;
+  readonly submission: string;
+  readonly junit: string | undefined;
+}
+
+export interface LessonArguments {
+  readonly command: 'lesson';
+  readonly lessons: readonly string[];
+}
+
+export type CourseArguments = GradeArguments | LessonArguments;
+
+export function gradeArguments([lesson, other]: readonly string[], values: ReadonlyMap<string, string>): GradeArguments | string {
+  const submission = values.get('--submission');
+  if (lesson === undefined) return 'name the folder of a lesson, or a lesson of the course';
+  if (other !== undefined) return `name one lesson, not also "${other}"`;
+  if (submission === undefined) return "name the folder with the learner's files: --submission DIR";
+  return { command: 'grade', lesson, submission, junit: values.get('--junit') };
+}
+
+export function lessonArguments([action, ...lessons]: readonly string[]): LessonArguments | string {
+  if (action !== 'check') return action === undefined ? 'name an action: check' : `unknown action "${action}": the only one is check`;
+  return lessons.length === 0 ? 'name the folder of at least one lesson' : { command: 'lesson', lessons };
+}
