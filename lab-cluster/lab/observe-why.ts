@@ -7,7 +7,8 @@ import type { Micros, SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import { type ExplainSource, explainNamed, explainSpan } from '../view/explain.ts';
 import type { Explanation, SpanRow } from '../view/picture-types.ts';
-import { spanRow } from '../view/span-row.ts';
+import { findDeletion } from '../view/past-requests.ts';
+import { spanRow, storedRow } from '../view/span-row.ts';
 import { podIsolation } from './pod-isolation.ts';
 import { createWhySource, type WhyParts } from './why-source.ts';
 
@@ -28,10 +29,7 @@ function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
   const { store } = parts;
   const { trace } = parts.kernel;
   return {
-    span: (id) => {
-      const record = trace.get(id);
-      return record === undefined ? undefined : spanRow(record);
-    },
+    span: (id) => storedRow(trace, id),
     detail: (id) => trace.get(id)?.end.detail,
     *stepsAbout(object) {
       const isAbout = (row: SpanRow): boolean => row.object === object || row.object.startsWith(`${object}/`);
@@ -44,6 +42,7 @@ function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
       return undefined;
     },
     object: (object) => store.objectAt(object, timeUs),
+    deletion: (object) => findDeletion(trace, object, timeUs),
     versions: (object, revision) => store.versionsAround(object, revision),
     ownRole: (component) => controllers.find(({ name }) => name === component)?.role,
     schedulerTable: explainDecision,

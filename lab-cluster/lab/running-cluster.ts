@@ -25,9 +25,9 @@ import { describeVisit } from './visits.ts';
 import { type SavedState, saveState } from './saved-state.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../sim/sim.ts';
-import { collectEpisode, episodeTitle } from '../view/episode.ts';
+import { collectEpisode, episodeAround, episodeTitle } from '../view/episode.ts';
 import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
-import { spanRow } from '../view/span-row.ts';
+import { spanRow, storedRow } from '../view/span-row.ts';
 import { type Why, whyOf } from '../view/why/why.ts';
 import { createWhySource, type WhyParts } from './why-source.ts';
 
@@ -284,7 +284,10 @@ export class RunningCluster implements Cluster {
   episode(root: SpanId, limit: number): Episode {
     const record = this.#kernel.trace.get(root);
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
-    return collectEpisode(spanRow(record), this.#rows(record.startUs, this.nowUs, false), limit);
+    const step = spanRow(record);
+    const later = this.#rows(record.startUs, this.nowUs, step.background);
+    if (step.kind === 'input') return collectEpisode(step, later, limit);
+    return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit);
   }
 
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[] {

@@ -7,8 +7,7 @@ import type { Service } from '../api/core/service/types.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { Workload } from './loop-row.ts';
 import { actorTitle } from './titles.ts';
-import type { SpanRow } from './picture-types.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason, SpanRow } from './picture-types.ts';
 import { workloadCounts } from './workload-counts.ts';
 
 interface ExpectedActor {

@@ -1,4 +1,5 @@
 // Collects an episode: all steps that one input caused, in causal order. Other work in the same time is left out.
+import type { SpanId } from '../sim/sim.ts';
 import type { Episode, SpanRow } from './picture-types.ts';
 import { objectTitle, parseObject } from './titles.ts';
 import { withActions } from './step-actions.ts';
@@ -29,6 +30,26 @@ export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: n
     spans: withActions({ root, spans, truncated }),
     truncated,
   };
+}
+
+/** A longer chain of causes loses its oldest steps. */
+const MOST_CAUSES = 120;
+
+/**
+ * The episode around a step that is no input: the chain of its causes, the step, and all that it caused. Heartbeats may be among the
+ * causes, so no step counts as background work.
+ */
+export function episodeAround(step: SpanRow, span: (id: SpanId) => SpanRow | undefined, later: Iterable<SpanRow>, limit: number): Episode {
+  const causes: SpanRow[] = [];
+  for (let cause = span(step.cause); cause !== undefined && causes.length < MOST_CAUSES; cause = span(cause.cause)) causes.unshift(cause);
+  const effects = collectEpisode(step, asForeground(later), limit);
+  const spans = [...asForeground([...causes, ...effects.spans])];
+  const [first = step] = spans;
+  return { ...effects, startUs: first.startUs, spans: withActions({ root: first, spans, truncated: effects.truncated }) };
+}
+
+function* asForeground(spans: Iterable<SpanRow>): Iterable<SpanRow> {
+  for (const span of spans) yield span.background ? { ...span, background: false } : span;
 }
 
 /** Lease renewals are routine and never belong to an episode. */

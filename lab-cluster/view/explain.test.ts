@@ -70,6 +70,7 @@ function source(part: Partial<ExplainSource> = {}): ExplainSource {
     lastStepOf: (component) => spans.findLast((each) => each.component === component),
     object: (object) => (object === 'pods/shop/web-1-x' ? pod : undefined),
     versions: () => ({ before: undefined, after: pod }),
+    deletion: () => undefined,
     ownRole: () => undefined,
     schedulerTable: () => undefined,
     isolation: () => undefined,
@@ -99,7 +100,7 @@ describe('a step', () => {
   });
   test('has no explanation if the trace has dropped it, and a reason says so if the trace has dropped a cause', () => {
     expect(explainSpan(source(), 99)).toBeUndefined();
-    expect(explainSpan(source(), 16)?.reasons).toEqual([{ text: 'The trace no longer contains the earlier steps', span: 1 }]);
+    expect(explainSpan(source(), 16)?.reasons).toEqual([{ text: 'The trace no longer contains the earlier steps', span: 0 }]);
   });
   test('combines repeated tries of a component into one reason', () => {
     const tries = Array.from({ length: 30 }, (_, i) =>

@@ -8,9 +8,10 @@ import { actorTitle, objectTitle, parseObject } from './titles.ts';
 import { changedChainTable } from './chain-rows.ts';
 import { objectCommand, spanCommand } from './commands.ts';
 import { diffObjects, objectLines } from './diff.ts';
+import { namedObject } from './named-object.ts';
 import { objectTexts } from './object-texts.ts';
-import type { Explanation, IsolationTable, SchedulerTable, SpanRow } from './picture-types.ts';
-import { type Reason, causesOf } from './reasons.ts';
+import type { Explanation, IsolationTable, PastRequest, Reason, SchedulerTable, SpanRow } from './picture-types.ts';
+import { causesOf } from './reasons.ts';
 import { type Role, roleName, roleOf } from './roles.ts';
 import type { WhySource } from './why/question.ts';
 import { type Why, whyOf } from './why/why.ts';
@@ -26,6 +27,8 @@ export interface ExplainSource {
   /** The newest step of one component. */
   lastStepOf(component: string): SpanRow | undefined;
   object(object: string): KubeObject | undefined;
+  /** The request that deleted an object, if the trace still contains it. */
+  deletion(object: string): PastRequest | undefined;
   /** The version of an object that a revision wrote, and the one before it. */
   versions(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
   /** The role text from the component's own definition, if it has one. */
@@ -73,9 +76,7 @@ export function explainNamed(source: ExplainSource, name: string): Explanation {
 
 function explainObject(source: ExplainSource, name: string): Explanation {
   const object = source.object(name);
-  if (object === undefined) {
-    return { ...NOTHING, title: objectTitle(name), subtitle: 'does not exist', saw: 'This object does not exist at this time.' };
-  }
+  if (object === undefined) return explainAbsent(source, name);
   const { state, trouble } = objectTexts(object);
   const why = whyOf(source.why, object);
   const isolation = source.isolation(object);
@@ -92,6 +93,16 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     ...(isolation === undefined ? {} : { isolation }),
     ...roleTexts(object.kind, source),
   };
+}
+
+function explainAbsent(source: ExplainSource, name: string): Explanation {
+  const absent = { ...NOTHING, title: objectTitle(name), subtitle: 'does not exist' };
+  const deletion = source.deletion(name);
+  const step = deletion && source.span(deletion.span);
+  if (deletion === undefined || step === undefined) return { ...absent, saw: 'This object does not exist at this time.' };
+  const did = `${deletion.who} ${deletion.verb === 'evict' ? 'evicted' : 'deleted'}`;
+  const reasons = [{ text: `${did} ${deletion.title}`, span: step.id }, ...causesOf(step, (cause) => source.span(cause))];
+  return { ...absent, saw: `${did} it.`, reasons };
 }
 
 function explainComponent(source: ExplainSource, name: string): Explanation {
@@ -112,7 +123,10 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
 /** The reasons for an object's state: its problem, then a component that is down, or the causes of the newest step about the object. */
 function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why: Why): readonly Reason[] {
   const problemAt = (span: SpanId): readonly Reason[] =>
-    why.isProblem ? [{ text: why.because, span }, ...why.steps.map((text) => ({ text: text.replace(/\.$/, ''), span: 0 }))] : [];
+    (why.isProblem ? [why.because, ...why.steps] : []).map((text) => {
+      const other = namedObject(source.why, object, text);
+      return { text: text.replace(/\.$/, ''), span, ...(other !== undefined && { object: other }) };
+    });
   const down = downComponentOf(object, (process) => source.lastStepOf(process));
   if (down !== undefined) {
     const [reason, end] = down;

@@ -71,6 +71,8 @@ export interface PodRow {
   readonly ip: string;
   /** Topmost owner as `plural/namespace/name`, or empty. */
   readonly workload: string;
+  /** Whether the pod has the current template of its workload. Absent while all pods of the workload have it. */
+  readonly version?: 'old' | 'new';
   /** One line that explains a problem, for example the scheduler's message. Otherwise empty. */
   readonly reason: string;
 }
@@ -148,6 +150,43 @@ export interface SpanRow extends Omit<SpanRecord, 'end'> {
   readonly saw: string;
   readonly decided: string;
   readonly wrote: string;
+}
+
+/** A request that the API server received. */
+export interface PastRequest {
+  /** The step that opens its trace. */
+  readonly span: SpanId;
+  readonly timeUs: Micros;
+  /** `You`, `ReplicaSet controller`, `kubelet on node-1`. */
+  readonly who: string;
+  /** The name under which the API server knows the sender. */
+  readonly user: string;
+  readonly verb: string;
+  /** `plural/namespace/name` */
+  readonly object: string;
+  /** `Pod web-x2kqp`, with the subresource if there is one. */
+  readonly title: string;
+  readonly code: number;
+  readonly result: 'done' | 'rejected' | 'pending' | 'dry run';
+  /** The oldest step that led to the request of a component. Otherwise empty. */
+  readonly firstCause: string;
+}
+
+/** What a component has done to one resource. */
+export interface FlowRow {
+  readonly component: string;
+  /** `pods`, `pods/status`, or something of the node: `containers`, `images`, `packet rules`. */
+  readonly resource: string;
+  readonly verbs: readonly string[];
+}
+
+/** One link in a chain of reasons. */
+export interface Reason {
+  readonly text: string;
+  /** The step that it describes. 0 if the trace does not contain one. */
+  readonly span: SpanId;
+  /** Another object that it names, which explains more than the step. */
+  readonly object?: string;
 }
 
 /** The number of steps of one component in intervals of virtual time, oldest first. */
@@ -274,7 +313,7 @@ export interface Explanation {
   /** For an object with a problem: one sentence, and what the user can do (view/why/). */
   readonly why?: { readonly text: string; readonly next: string };
   /** The chain of reasons, nearest first. */
-  readonly reasons: readonly { readonly text: string; readonly span: SpanId }[];
+  readonly reasons: readonly Reason[];
   /** Steps inside the API server for a `serve` span, in order. */
   readonly pipeline: readonly { readonly step: string; readonly text: string }[];
   readonly diff: readonly DiffLine[];

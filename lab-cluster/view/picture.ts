@@ -16,6 +16,7 @@ import { type Unready, type Workload, countUnready, loopRow } from './loop-row.t
 import { type NodeLoad, addLoad, emptyLoad, nodeRow } from './node-row.ts';
 import type { ClusterPicture, ComponentRow, EtcdMemberRow, LoopRow } from './picture-types.ts';
 import { podRow } from './pod-row.ts';
+import { podVersions } from './pod-version.ts';
 import { readyByService, serviceRow } from './service-row.ts';
 import { type OwnerIndex, ownerIndex, workloadOf } from './workload.ts';
 
@@ -45,8 +46,11 @@ export function buildPicture(input: PictureInput): ClusterPicture {
   const loads = new Map<string, NodeLoad>();
   const stored = [...input.pods];
   const probes = stored.some(isRunningUnready) ? failedProbes(input.events()) : NONE;
-  const pods = stored.map((pod) => {
-    const row = podRow(pod, workloadOf(pod, owners), probes.get(pod.metadata.uid));
+  const workloads = [...input.workloads];
+  const workloadOfPod = stored.map((pod) => workloadOf(pod, owners));
+  const versions = podVersions(stored, workloadOfPod, { workloads, replicaSets: owners.ReplicaSet.values() });
+  const pods = stored.map((pod, index) => {
+    const row = podRow(pod, workloadOfPod[index] ?? '', probes.get(pod.metadata.uid), versions[index]);
     countUnready(unready, row, pod.status.phase === 'Failed');
     if (row.node !== '') addLoad(loadOf(loads, row.node), pod);
     return row;
@@ -60,7 +64,7 @@ export function buildPicture(input: PictureInput): ClusterPicture {
     namespaces: [...input.namespaces].map(({ metadata }) => metadata.name),
     nodes: [...input.nodes].map((node) => nodeRow(node, loads.get(node.metadata.name) ?? emptyLoad())),
     pods,
-    loops: [...loopsOf(input.workloads, owners, unready), ...jobRows(owners.Job.values(), input.cronJobs, unready)],
+    loops: [...loopsOf(workloads, owners, unready), ...jobRows(owners.Job.values(), input.cronJobs, unready)],
     services: [...input.services].map((service) =>
       serviceRow(service, ready.get(`${service.metadata.namespace}/${service.metadata.name}`) ?? 0),
     ),

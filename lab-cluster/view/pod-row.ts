@@ -13,11 +13,13 @@ interface Known {
 
 const rows = new WeakMap<Pod, Known>();
 
-/** Returns the same row for the same pod, as long as its workload and the failure of its probe do not change. */
-export function podRow(pod: Pod, workload: string, failedProbe?: FailedProbe): PodRow {
+/** Returns the same row for the same pod, as long as its workload, its version and the failure of its probe do not change. */
+export function podRow(pod: Pod, workload: string, failedProbe?: FailedProbe, version?: PodRow['version']): PodRow {
   const known = rows.get(pod);
-  if (known !== undefined && known.row.workload === workload && isSame(known, pod, failedProbe)) return known.row;
-  const row = makeRow(pod, workload, failedProbe);
+  if (known !== undefined && known.row.workload === workload && known.row.version === version && isSame(known, pod, failedProbe))
+    return known.row;
+  const plain = makeRow(pod, workload, failedProbe);
+  const row = version === undefined ? plain : { ...plain, version };
   rows.set(pod, { row, failure: failedProbe?.message });
   return row;
 }

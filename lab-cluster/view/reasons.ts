@@ -2,12 +2,7 @@
 import type { SpanId } from '../sim/sim.ts';
 import { actorTitle, objectTitle } from './titles.ts';
 import { phrase } from './step-actions.ts';
-import type { SpanRow } from './picture-types.ts';
-
-export interface Reason {
-  readonly text: string;
-  readonly span: SpanId;
-}
+import type { Reason, SpanRow } from './picture-types.ts';
 
 /** A longer chain is shortened to the nearest reasons and the first cause. */
 const MAX_REASONS = 10;
@@ -23,7 +18,7 @@ export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefin
   for (let step = 0; step < MAX_STEPS && below.cause !== 0; step++) {
     const cause = span(below.cause);
     if (cause === undefined) {
-      reasons.push({ text: 'The trace no longer contains the earlier steps', span: below.cause });
+      reasons.push({ text: 'The trace no longer contains the earlier steps', span: 0 });
       break;
     }
     const text = reasonText(cause, below);

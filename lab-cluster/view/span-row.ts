@@ -1,6 +1,18 @@
 // Converts a step of the trace to plain data for the view, without its detail.
+import type { SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import type { SpanRow } from './picture-types.ts';
+
+export interface TraceReader {
+  get(span: SpanId): SpanRecord | undefined;
+  newestFirst(background: boolean): Iterable<SpanRecord>;
+}
+
+/** Undefined if the trace has dropped the step. */
+export function storedRow(trace: TraceReader, id: SpanId): SpanRow | undefined {
+  const record = trace.get(id);
+  return record && spanRow(record);
+}
 
 export function spanRow({ end, ...fields }: SpanRecord): SpanRow {
   return {

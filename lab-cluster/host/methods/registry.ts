@@ -18,12 +18,14 @@ import { whatIf } from './what-if.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
 import { explain } from './explain.ts';
+import { flows } from './flows.ts';
 import { follow } from './follow.ts';
 import { kill } from './kill.ts';
 import { packet } from './packet.ts';
 import { pause } from './pause.ts';
 import { picture } from './picture.ts';
 import { reachServices } from './reach-services.ts';
+import { requests } from './requests.ts';
 import { restart } from './restart.ts';
 import { resume } from './resume.ts';
 import { rewind } from './rewind.ts';
@@ -69,6 +71,8 @@ export const methods = [
   episodes,
   episode,
   spans,
+  requests,
+  flows,
   explain,
   why,
   packet,

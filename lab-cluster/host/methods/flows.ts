@@ -1,0 +1,9 @@
+// Lists what each component has written lately.
+import { dataFlows } from '../../view/data-flow.ts';
+import { defineMethod } from './method.ts';
+
+export const flows = defineMethod({
+  name: 'flows',
+  params: {},
+  run: ({ cluster }) => dataFlows(cluster.parts.kernel.trace),
+});

@@ -1,0 +1,10 @@
+// Searches the past requests of users and components, newest first.
+import { findRequests } from '../../view/past-requests.ts';
+import { text, wholeFrom } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const requests = defineMethod({
+  name: 'requests',
+  params: { search: text, limit: wholeFrom(1, 1000, 'a whole number from 1 to 1,000') },
+  run: ({ cluster }, { search, limit }) => findRequests(cluster.parts.kernel.trace, search, limit),
+});

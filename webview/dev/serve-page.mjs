@@ -1,0 +1,49 @@
+// Builds the development page, serves it on 127.0.0.1, and opens it in Chromium.
+import { mkdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+import { chromium } from 'playwright-core';
+
+const here = path.dirname(fileURLToPath(import.meta.url));
+const types = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/javascript' };
+
+/** The bundles are written to `out`, which also holds recorded scenes. */
+export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium') {
+  const work = path.join(out, 'page');
+  mkdirSync(work, { recursive: true });
+  const options = { bundle: true, target: 'es2022', logLevel: 'error' };
+  await build({ ...options, entryPoints: [path.join(here, 'dev.ts')], format: 'esm', outdir: work });
+  const lab = path.join(here, '../../lab-cluster/host/web.ts');
+  await build({ ...options, entryPoints: [lab], format: 'iife', outfile: path.join(work, 'lab.js') });
+  const folders = { '.html': here, '.json': out, '.js': work };
+  const server = createServer((request, response) => {
+    const name = path.basename(new URL(request.url ?? '/', 'http://localhost').pathname);
+    try {
+      const body = readFileSync(path.join(folders[path.extname(name)], name));
+      response.setHeader('content-type', types[path.extname(name)]).end(body);
+    } catch {
+      response.writeHead(name === 'favicon.ico' ? 204 : 404).end();
+    }
+  });
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--font-render-hinting=none'] });
+  return {
+    /** `hash` selects the state (dev.ts). `errors` collects the errors of the page. */
+    async open(hash, viewport) {
+      const page = await browser.newPage({ viewport });
+      page.setDefaultTimeout(120_000);
+      const errors = [];
+      page.on('pageerror', (error) => errors.push(String(error)));
+      page.on('console', (message) => ['error', 'warning'].includes(message.type()) && errors.push(message.text()));
+      await page.goto(`http://127.0.0.1:${server.address().port}/dev.html#${hash}`);
+      await page.waitForFunction(() => globalThis.view !== undefined);
+      return { page, errors };
+    },
+    async close() {
+      await browser.close();
+      server.close();
+    },
+  };
+}
