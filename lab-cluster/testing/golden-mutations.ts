@@ -1,6 +1,6 @@
 // Changes recorded requests so that the correct response can be computed. This detects responses that are hard-coded.
 import { parseAllDocuments } from 'yaml';
-import { fieldOrder } from '../apiserver/encoding/field-order.ts';
+import { fieldOrder } from '../api/shared/go/field-order.ts';
 import type { GoldenCase } from './oracle-golden.ts';
 
 export interface Mutation {

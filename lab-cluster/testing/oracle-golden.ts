@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { warningHeaders } from '../api/shared/requests/response-headers.ts';
-import { objectText } from '../apiserver/encoding/json-text.ts';
+import { objectText } from '../api/shared/go/json-text.ts';
 import type { ApiRequest, ApiResponse, Cluster, ObjectList } from '../index.ts';
 import { bootedCluster } from './boot.ts';
 import { comparableBody } from './comparable-body.ts';

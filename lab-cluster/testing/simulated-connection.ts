@@ -1,7 +1,7 @@
 // Connects to a simulated API server without HTTPS, in virtual time. Responses have the same headers as over HTTPS.
 import type { ApiRequest, ApiResponse, WatchEvent } from '../api/shared/requests/request.ts';
 import { responseHeaders } from '../api/shared/requests/response-headers.ts';
-import { objectText } from '../apiserver/encoding/json-text.ts';
+import { objectText } from '../api/shared/go/json-text.ts';
 import { ADMIN, type ApiLab, createApiLab } from './api-lab.ts';
 import type { Caller, Connection, ConnectionRequest } from './oracle-protocol.ts';
 import type { ReceivedResponse, ReceivedWatch } from './protocol-compare.ts';

@@ -6,7 +6,7 @@ import { plainDocument } from './plain.ts';
 import { rootPaths } from './root-paths.ts';
 import { VERSION } from './version.ts';
 import { chooseForm, chooseServedForm, headerOf, notAcceptable, unroutable } from '../encoding/negotiation.ts';
-import { indentedText, objectText } from '../encoding/json-text.ts';
+import { indentedText, objectText } from '../../api/shared/go/json-text.ts';
 import { openApiAnswer } from '../openapi/openapi.ts';
 
 /** Returns the answer to a GET. `path` has no slashes at its ends. Undefined if there is no such document. */

@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.
 import { chooseServedForm, headerOf } from './negotiation.ts';
 import { queryText } from '../rest/options.ts';
 import { encodeProtobuf } from '../protobuf/encode-protobuf.ts';
-import { indentedText, objectText } from './json-text.ts';
+import { indentedText, objectText } from '../../api/shared/go/json-text.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 
 /**

@@ -12,8 +12,8 @@ import { comparableText } from '../../testing/comparable-body.ts';
 import { minimalObject } from '../../testing/minimal-objects.ts';
 import { orderDifferences } from '../../testing/key-order.ts';
 import golden from '../../testing/testdata/golden.json' with { type: 'json' };
-import { fieldOrder } from './field-order.ts';
-import { indentedText, isTypedList, objectText } from './json-text.ts';
+import { fieldOrder } from '../../api/shared/go/field-order.ts';
+import { indentedText, isTypedList, objectText } from '../../api/shared/go/json-text.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const DRY = { dryRun: 'All' };

@@ -4,7 +4,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { structOfKind, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
-import { valueText } from '../encoding/json-text.ts';
+import { valueText } from '../../api/shared/go/json-text.ts';
 
 type Lazy =
   | { readonly form: 'stored'; readonly value: unknown; readonly schema: ValueSchema | undefined }

@@ -1,5 +1,6 @@
 // Finds the objects that a command line names: TYPE NAME, TYPE/NAME, selectors and files.
 // Models cli-runtime/pkg/resource/builder.go.
+import { objectText } from '../../api/shared/go/json-text.ts';
 import { pathSegment } from '../../api/shared/names/names.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest, ObjectList } from '../../api/shared/requests/request.ts';
@@ -157,8 +158,13 @@ export function* fetchQuery(ctx: Context, { resource, namespace, name }: Query, 
 
 /** The objects of a response, each with its kind. */
 export function itemsOf({ resource, name }: Query, body: KubeObject | ObjectList): readonly KubeObject[] {
-  if (name !== undefined) return [body as KubeObject];
-  return (body as ObjectList).items.map((item) => ({ ...item, apiVersion: apiVersionOf(resource), kind: resource.kind }));
+  if (name !== undefined) return [asSent(body as KubeObject)];
+  return (body as ObjectList).items.map((item) => asSent({ ...item, apiVersion: apiVersionOf(resource), kind: resource.kind }));
+}
+
+/** The object as it arrives over HTTP, where some empty lists are null and no field is undefined. */
+export function asSent<T extends object>(object: T): T {
+  return JSON.parse(objectText(object)) as T;
 }
 
 function* planArguments(ctx: Context, selection: Selection): Task<Plan> {

@@ -3,8 +3,12 @@
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import type { Context } from '../cli/context.ts';
 import { fail } from '../cli/errors.ts';
+import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
-import { isMap, type JsonMap, sortedJson, stringAt } from '../values.ts';
+import { isMap, type JsonMap, stringAt } from '../values.ts';
+import { jsonText } from './go-values.ts';
+import { kyamlText } from './kyaml.ts';
+import { goTemplatePrinter, jsonPathPrinter } from './template-printers.ts';
 
 const FORMATS = [
   'go-template',
@@ -38,8 +42,8 @@ export type PrintOptions = Partial<FlagValues<typeof printFlags>>;
 export type Printer = (object: object, operation?: string) => string;
 
 /** Fails if the format is unknown. `moreFormats` are those that the command handles itself, for the error message. */
-export function createPrinter(_ctx: Context, options: PrintOptions, moreFormats: readonly string[] = []): Printer {
-  const { output = '' } = options;
+export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: readonly string[] = []): Printer {
+  const output = options.output || (options.template ? 'go-template' : '');
   const shown = (object: object): object => (options['show-managed-fields'] === true ? object : withoutManagedFields(object as JsonMap));
   const format = output.toLowerCase();
   if (format === '') return (object, operation) => nameLines(object as JsonMap, operation);
@@ -49,6 +53,15 @@ export function createPrinter(_ctx: Context, options: PrintOptions, moreFormats:
     let count = 0;
     return (object) => `${count++ > 0 ? '---\n' : ''}${yamlText(shown(object))}`;
   }
+  if (format === 'kyaml') return (object) => kyamlText(shown(object));
+  const [, name, inline] = /^((?:jsonpath|go-template)(?:-file)?|jsonpath-as-json|template(?:file)?)(?:=(.*))?$/s.exec(output) ?? [];
+  if (name !== undefined) {
+    const given = options.template || inline || fail('template format specified but no template given');
+    const template = name.endsWith('file') ? readText(ctx.process, given) : given;
+    const missing = options['allow-missing-template-keys'] === false ? 'fail' : 'ignore';
+    if (!name.startsWith('jsonpath')) return goTemplatePrinter(template, missing);
+    return jsonPathPrinter(template, missing, name === 'jsonpath-as-json' ? 'json' : 'text');
+  }
   const allowed = [...FORMATS, ...moreFormats].sort().join(',');
   return fail(`unable to match a printer suitable for the output format "${output}", allowed formats are: ${allowed}`);
 }
@@ -56,14 +69,6 @@ export function createPrinter(_ctx: Context, options: PrintOptions, moreFormats:
 /** The List in which kubectl prints several objects. */
 export function listOf(items: readonly object[]): object {
   return { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } };
-}
-
-/** Indented JSON with sorted keys, as Go writes maps. */
-export function jsonText(value: unknown, indent = 4): string {
-  return JSON.stringify(JSON.parse(sortedJson(value)), undefined, indent).replace(
-    /[<>&\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 }
 
 function nameLines(object: JsonMap, operation = ''): string {

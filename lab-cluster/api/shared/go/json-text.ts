@@ -1,10 +1,10 @@
 // Writes answers as JSON, character for character like Go's encoder: fields in the order of their type, sorted map keys, and
 // escapes for HTML characters. Inside the lab objects keep the order in which they were sent.
 // Models encoding/json, and the list items of apimachinery/pkg/runtime/serializer/json.
-import { isPlainObject } from '../../api/shared/object/plain-object.ts';
-import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
-import { isNullable, structOf, structOfKind, type StructSchema, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
+import { isPlainObject } from '../object/plain-object.ts';
+import type { KubeObject } from '../object/object.ts';
+import type { ApiResponse, ObjectList } from '../requests/request.ts';
+import { isNullable, structOf, structOfKind, type StructSchema, type ValueSchema } from '../schema/schema-types.ts';
 import { fieldOrder } from './field-order.ts';
 
 /** How values of a type are written. The form `any` has no schema, so the value stays as it was sent. */

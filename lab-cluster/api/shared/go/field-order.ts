@@ -1,5 +1,5 @@
 // The order in which Go's encoder writes the fields of a struct: the order of their definition.
-import { goFieldsOf } from '../../api/shared/schema/go-types.ts';
+import { goFieldsOf } from '../schema/go-types.ts';
 
 /** `kind` and `apiVersion` come first, unless the struct defines them itself. */
 export function fieldOrder(struct: string): readonly string[] {

@@ -1,0 +1,51 @@
+// Prints the tables that the API server computes for `kubectl get`.
+// Models cli-runtime/pkg/printers/tableprinter.go.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { qualified, type Resource } from '../resources.ts';
+import { plainText, sortedEntries } from './go-values.ts';
+import { escapeTerminal } from './tab-writer.ts';
+
+export const TABLE_ACCEPT = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
+
+export interface Table {
+  readonly metadata: { readonly resourceVersion?: string };
+  readonly columnDefinitions: readonly { readonly name: string; readonly format: string; readonly priority: number }[] | null;
+  readonly rows: readonly { readonly cells: readonly unknown[]; readonly object: KubeObject }[];
+}
+
+export interface TableOptions {
+  readonly output: string;
+  readonly 'all-namespaces': boolean;
+  readonly 'show-kind': boolean;
+  readonly 'show-labels': boolean;
+  readonly 'label-columns': readonly string[];
+}
+
+/** The cells of the header, and then those of each row. */
+export function tableCells({ columnDefinitions, rows }: Table, resource: Resource, options: TableOptions): readonly (readonly string[])[] {
+  const columns = (columnDefinitions ?? [])
+    .map((column, at) => ({ ...column, at }))
+    .filter(({ priority }) => priority === 0 || options.output === 'wide');
+  const hasNamespace = options['all-namespaces'] && resource.namespaced;
+  const prefix = options['show-kind'] ? `${qualified(resource.kind.toLowerCase(), resource)}/` : '';
+  const header = [
+    ...(hasNamespace ? ['Namespace'] : []),
+    ...columns.map(({ name }) => name),
+    ...options['label-columns'].map((label) => label.slice(label.lastIndexOf('/') + 1)),
+    ...(options['show-labels'] ? ['Labels'] : []),
+  ];
+  const lines = rows.map(({ cells, object: { metadata } }) => {
+    const labels = new Map(sortedEntries(metadata.labels));
+    return [
+      ...(hasNamespace ? [metadata.namespace ?? ''] : []),
+      ...columns.map(({ at, format }) => (format === 'name' ? prefix : '') + cellText(cells[at])),
+      ...options['label-columns'].map((label) => labels.get(label) ?? ''),
+      ...(options['show-labels'] ? [[...labels].map((pair) => pair.join('=')).join(',') || '<none>'] : []),
+    ];
+  });
+  return [header.map((name) => name.toUpperCase()), ...lines];
+}
+
+function cellText(cell: unknown): string {
+  return escapeTerminal(plainText(cell ?? '').replace(/[\f\n\r].*/s, '...'));
+}
