@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { packetAction } from '../lab-cluster/host/methods/packet.ts';
+import { packetAction } from '../lab-cluster/lab/packet-action.ts';
 import {
   type ApiResponse,
   type Cluster,

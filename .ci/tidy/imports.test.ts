@@ -52,6 +52,11 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/kubectl': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/x509'] },
   // The user's computer and the lessons use a whole cluster.
   'lab-cluster/computer': { ours: ['lab-cluster'], packages: pure },
+  'lab-cluster/cluster-commands': {
+    ours: ['lab-cluster/api', 'lab-cluster/kubectl'],
+    types: ['lab-cluster/lab', 'lab-cluster/view'],
+    packages: [],
+  },
   'lab-cluster/course': { ours: ['lab-cluster'], packages: pure },
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },
@@ -63,7 +68,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/host/node-platform.ts': { ours: ['lab-cluster/host'], packages: ['node:*'] },
   // The command uses the lab host directly, without a worker.
   'lab-cluster/serve': {
-    ours: [labIndex, 'lab-cluster/host', 'lab-cluster/kubectl', 'lab-cluster/manifests', 'package.json'],
+    ours: [labIndex, 'lab-cluster/host', 'lab-cluster/kubectl', 'lab-cluster/manifests', 'lab-cluster/cluster-commands', 'package.json'],
     packages: ['node:*', 'yaml'],
   },
   // Operations on a whole cluster: inputs, observation, replay.

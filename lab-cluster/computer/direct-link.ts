@@ -1,13 +1,31 @@
 // Connects programs with a cluster that the caller runs itself, without a worker and without real time.
-import type { ApiRequest } from '../api/shared/requests/request.ts';
-import type { ClusterLink } from '../kubectl/cluster-link.ts';
-import type { Cluster } from '../lab/cluster-types.ts';
-import { ADMIN } from '../lab/kubectl-process.ts';
+import type { SessionLink, SessionReceiver } from '../kubectl/cluster-link.ts';
+import type { Cluster, Input } from '../lab/cluster-types.ts';
+import { type ComputerLink, withUser } from './computer-link.ts';
 
-export function createDirectLink(cluster: Cluster): ClusterLink {
-  // Other clients count their streams from 1 upwards.
-  const newNumber = (): number => -1 - cluster.inputs.length;
+const lastNumbers = new WeakMap<Cluster, number>();
+
+export function createDirectLink(cluster: Cluster): ComputerLink {
+  // Other clients count their streams from 1 upwards. A rewound cluster has used the numbers of its logged inputs.
+  const newNumber = (): number => {
+    const number = Math.max(lastNumbers.get(cluster) ?? 0, cluster.inputs.length) + 1;
+    lastNumbers.set(cluster, number);
+    return -number;
+  };
+  const begin = (inputOf: (session: number) => Input, receiver: SessionReceiver): SessionLink => {
+    const session = newNumber();
+    cluster.apply(inputOf(session), (output) => {
+      if (output.type === 'api') receiver.opened(output.fault ?? output.response);
+      else if (output.type === 'message') receiver.message(output.message);
+      else if (output.type === 'end') receiver.end();
+    });
+    return {
+      send: (messages) => cluster.apply({ type: 'send', session, messages }),
+      close: () => cluster.apply({ type: 'disconnect', session }),
+    };
+  };
   return {
+    cluster,
     get dateMs() {
       return cluster.dateMs;
     },
@@ -23,21 +41,15 @@ export function createDirectLink(cluster: Cluster): ClusterLink {
       });
       return () => cluster.apply({ type: 'close', stream });
     },
-    connect(request, receiver) {
-      const session = newNumber();
-      cluster.apply({ type: 'connect', session, request: { ...withUser(request), canUpgrade: true } }, (output) => {
-        if (output.type === 'api') receiver.opened(output.fault ?? output.response);
-        else if (output.type === 'message') receiver.message(output.message);
-        else if (output.type === 'end') receiver.end();
-      });
-      return {
-        send: (messages) => cluster.apply({ type: 'send', session, messages }),
-        close: () => cluster.apply({ type: 'disconnect', session }),
-      };
+    connect: (request, receiver) =>
+      begin((session) => ({ type: 'connect', session, request: { ...withUser(request), canUpgrade: true } }), receiver),
+    visit: (visit, receiver) => begin((session) => ({ type: 'visit', session, visit }), receiver),
+    login: (login, receiver) => begin((session) => ({ type: 'login', session, login }), receiver),
+    act: (action, done) => cluster.act(action, done),
+    applyFault(fault) {
+      let isChanged = false;
+      cluster.apply(fault, (output) => (isChanged = output.type === 'process' && output.changed));
+      return isChanged;
     },
   };
-}
-
-function withUser(request: ApiRequest): ApiRequest {
-  return request.user !== undefined || request.headers?.['authorization'] !== undefined ? request : { ...request, user: ADMIN };
 }

@@ -1,21 +1,13 @@
-// Runs shell scripts of the user's computer against a cluster, as fast as both can run. The computer has a simulation of its own, so it is
-// no part of the cluster's history: only its requests are inputs.
-import { createKubectl } from '../kubectl/kubectl.ts';
+// Runs shell scripts of the user's computer against a cluster, as fast as both can run.
 import type { Cluster } from '../lab/cluster-types.ts';
 import { invariant } from '../sim/invariant.ts';
-import { createKernel, type Kernel } from '../sim/kernel.ts';
+import type { Kernel } from '../sim/kernel.ts';
 import type { Task } from '../sim/sim.ts';
 import { toBytes, toText } from '../unix/bytes.ts';
-import { createBaseImage } from '../unix/files/base-image.ts';
 import type { Attempt } from '../unix/files/files.ts';
 import { contentFile } from '../unix/files/open-regular-file.ts';
-import { ProcessFiles } from '../unix/files/process-files.ts';
-import { Volume } from '../unix/files/volume.ts';
-import { loadPrograms } from '../unix/load-programs.ts';
 import type { Bytes, OpenFile } from '../unix/program.ts';
-import { ContainerSystem } from '../unix/system/container-system.ts';
-import { createTestNetwork } from '../unix/testing-network.ts';
-import { programsOf } from '../unix/tool.ts';
+import { Computer, ENVIRONMENT } from './computer.ts';
 import { createDirectLink } from './direct-link.ts';
 
 export interface ScriptResult {
@@ -43,8 +35,7 @@ const LIMIT_MS = 1_800_000;
 export class ScriptRunner {
   readonly #cluster: Cluster;
   readonly #kernel: Kernel;
-  readonly #system: ContainerSystem;
-  readonly #files: ProcessFiles;
+  readonly #computer: Computer;
   readonly #afterStep: (() => void) | undefined;
   readonly #onOutput: ((text: string) => void) | undefined;
 
@@ -52,41 +43,27 @@ export class ScriptRunner {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
     this.#onOutput = onOutput;
-    this.#kernel = createKernel({ seed: 1, traceLimit: 1, calendarMs: cluster.dateMs - cluster.nowUs / 1000 });
-    this.#kernel.runUntil(cluster.nowUs);
-    const tools = [...loadPrograms().tools, createKubectl(createDirectLink(cluster))];
-    const volume = new Volume({ base: createBaseImage(tools, 'gnu') });
-    const options = { hostname: 'computer', network: createTestNetwork(), volume, programs: programsOf(tools), background: false };
-    let system: ContainerSystem | undefined;
-    this.#kernel.start(this.#kernel.machine('computer', '10.0.0.1'), {
-      name: 'shell',
-      run: (sim) => void (system = new ContainerSystem(sim, options)),
-    });
-    invariant(system !== undefined, () => 'the computer did not start');
-    this.#system = system;
-    this.#files = new ProcessFiles(system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
-    this.#files.makeFolder(WORKSPACE);
+    this.#computer = new Computer(createDirectLink(cluster));
+    this.#kernel = this.#computer.kernel;
+    this.#catchUp();
+    this.#computer.makeFolders(WORKSPACE);
     for (const [path, text] of Object.entries(files)) this.writeFile(path, text);
-    system.launch({ argv: ['/bin/sleep', 'infinity'] });
   }
 
   writeFile(path: string, text: string): void {
-    const whole = toBytes(`${WORKSPACE}/${path}`);
-    for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) this.#files.makeFolder(whole.slice(0, at));
-    this.#files.writeFile(whole, toBytes(text));
+    this.#computer.writeText(`${WORKSPACE}/${path}`, text);
   }
 
   readFile(path: string): string | undefined {
-    const read = this.#files.readFile(toBytes(`${WORKSPACE}/${path}`));
-    return read.ok ? toText(read.value) : undefined;
+    return this.#computer.readText(`${WORKSPACE}/${path}`);
   }
 
   /** All files of the working folder, by relative path. */
   files(inside = ''): Readonly<Record<string, string>> {
-    const listed = this.#files.list(toBytes(`${WORKSPACE}/${inside}`));
+    const listed = this.#computer.files.list(toBytes(`${WORKSPACE}/${inside}`));
     const entries = (listed.ok ? listed.value : []).flatMap((name) => {
       const path = inside + toText(name);
-      const facts = this.#files.linkFacts(toBytes(`${WORKSPACE}/${path}`));
+      const facts = this.#computer.files.linkFacts(toBytes(`${WORKSPACE}/${path}`));
       if (facts.ok && facts.value.type === 'folder') return Object.entries(this.files(`${path}/`));
       return facts.ok && facts.value.type === 'file' ? [[path, this.readFile(path) ?? ''] as const] : [];
     });
@@ -103,13 +80,11 @@ export class ScriptRunner {
         this.#onOutput?.(toText(bytes));
       });
     let exitCode: number | undefined;
-    this.#kernel.runUntil(this.#cluster.nowUs);
-    const started = this.#system.launch({
+    this.#catchUp();
+    const { system } = this.#computer;
+    const started = system.launch({
       argv: ['/bin/bash', '-c', toBytes(script)],
-      environment: new Map([
-        ['PATH', '/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin'],
-        ['HOME', '/root'],
-      ]),
+      environment: ENVIRONMENT,
       folder: WORKSPACE,
       descriptors: new Map([
         [0, contentFile('')],
@@ -122,12 +97,21 @@ export class ScriptRunner {
     this.#kernel.settle();
     const endUs = this.#cluster.nowUs + limitMs * 1000;
     while (exitCode === undefined && this.#step(endUs));
-    return {
+    const result = {
       stdout: toText(written.stdout),
       stderr: toText(written.stderr),
       output: toText(written.output),
       exitCode: exitCode ?? TIMED_OUT,
     };
+    if (exitCode === undefined) system.kill(-started.value.pid, 'KILL', started.value);
+    this.#kernel.settle();
+    return result;
+  }
+
+  /** The cluster may have run on its own since the last script. */
+  #catchUp(): void {
+    this.#kernel.runUntil(this.#cluster.nowUs);
+    this.#computer.followDate();
   }
 
   /** Runs the next event of the computer or the cluster. Both clocks show the same time. */

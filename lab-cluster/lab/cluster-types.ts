@@ -13,8 +13,9 @@ import type { Why } from '../view/why/why.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
 import type { KubectlProcess } from './kubectl-process.ts';
 import type { NetworkSources } from './cluster-network.ts';
+import type { Login } from './logins.ts';
 import type { SavedState } from './saved-state.ts';
-import type { Visit } from './visits.ts';
+import type { AnyVisit } from './visits.ts';
 
 export interface ClusterOptions {
   /** Seed of all random numbers. Default 1. */
@@ -79,7 +80,9 @@ export type Input =
    * A program on the user's computer connects to a port of a Service, as a client outside the cluster. That opens a session, too. Its only
    * stream has the number `CONNECTION_STREAM`.
    */
-  | { readonly type: 'visit'; readonly session: number; readonly visit: Visit }
+  | { readonly type: 'visit'; readonly session: number; readonly visit: AnyVisit }
+  /** A user logs in to a node with ssh. The session has the streams of exec. */
+  | { readonly type: 'login'; readonly session: number; readonly login: Login }
   /** What the client of a session sends. */
   | { readonly type: 'send'; readonly session: number; readonly messages: readonly ClientMessage[] }
   | { readonly type: 'disconnect'; readonly session: number }

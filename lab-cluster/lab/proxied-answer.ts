@@ -1,7 +1,7 @@
 // Reads the answer of a server in a pod for the subresource `proxy`. An answer of unknown length, or one that changes the protocol,
 // stays connected with the client.
 import type { OutboundAnswer, OutboundRequest, RestOfAnswer } from '../apiserver/subresources/outbound.ts';
-import { SessionStream } from '../node/runtime/session-streams.ts';
+import { SessionStream } from '../client/session-stream.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { requestHead } from '../unix/http/client.ts';
 import { type Headers, headerOf, MessageReader } from '../unix/http/message.ts';

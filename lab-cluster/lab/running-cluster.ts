@@ -21,7 +21,7 @@ import { invariant } from '../sim/invariant.ts';
 import { NewestEntries } from './newest-entries.ts';
 import type { SessionHandlers } from './session-handlers.ts';
 import { Sessions } from './sessions.ts';
-import { describeVisit } from './visits.ts';
+import { describeVisit, objectOfVisit, withService } from './visits.ts';
 import { type SavedState, saveState } from './saved-state.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../sim/sim.ts';
@@ -81,7 +81,7 @@ export class RunningCluster implements Cluster {
     this.#kernel = kernel;
     this.#machines = machines;
     this.#kubectl = kubectl;
-    this.#sessions = new Sessions(kubectl);
+    this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
     const store = (): ReturnType<typeof readStore> => readStore(machines.controlPlane.disk);
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
@@ -167,6 +167,8 @@ export class RunningCluster implements Cluster {
         return this.#connect(input, answer);
       case 'visit':
         return this.#visit(input, answer);
+      case 'login':
+        return this.#login(input, answer);
       case 'send':
         return this.#sessions.send(input.session, input.messages);
       case 'disconnect':
@@ -352,11 +354,21 @@ export class RunningCluster implements Cluster {
   }
 
   #visit(input: Input & { type: 'visit' }, answer: (output: Output) => void): void {
-    const { visit, session } = input;
+    const { session } = input;
+    const visit = withService(this.#store, input.visit);
     this.#waiting.set(input, describeVisit(visit));
-    this.#kernel.input('open', `services/${visit.service}`, (ctx) => {
+    this.#kernel.input('open', objectOfVisit(visit), (ctx) => {
       this.#roots.push(ctx.span);
       this.#sessions.visit(ctx, session, visit, this.#sessionHandlers(input, ctx, answer));
+    });
+  }
+
+  #login(input: Input & { type: 'login' }, answer: (output: Output) => void): void {
+    const { login, session } = input;
+    this.#waiting.set(input, `a login to ${login.host} from ssh`);
+    this.#kernel.input('log in to', `nodes/${login.host}`, (ctx) => {
+      this.#roots.push(ctx.span);
+      this.#sessions.login(ctx, session, login, this.#sessionHandlers(input, ctx, answer));
     });
   }
 
@@ -376,7 +388,7 @@ export class RunningCluster implements Cluster {
 
   #disconnect(session: number): void {
     for (const input of this.#waiting.keys()) {
-      if ((input.type === 'connect' || input.type === 'visit') && input.session === session) this.#waiting.delete(input);
+      if ('session' in input && input.session === session) this.#waiting.delete(input);
     }
     this.#sessions.disconnect(session);
   }

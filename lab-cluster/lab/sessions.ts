@@ -1,18 +1,22 @@
-// The open sessions of external clients: exec, attach and port-forward with pods, and connections to Services. Each message of a client is
-// an input.
+// The open sessions of external clients: exec, attach and port-forward with pods, connections to Services, and logins to nodes. Each
+// message of a client is an input.
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import type { ClientMessage } from '../api/shared/requests/session.ts';
 import { invariant } from '../sim/invariant.ts';
 import type { Context, Stream } from '../sim/sim.ts';
+import type { NetworkSources } from './cluster-network.ts';
 import type { KubectlProcess } from './kubectl-process.ts';
+import { type Login, openLogin } from './logins.ts';
 import type { SessionHandlers } from './session-handlers.ts';
-import { openVisit, type Visit } from './visits.ts';
+import { type AnyVisit, openVisit } from './visits.ts';
 
 export class Sessions {
   readonly #kubectl: KubectlProcess;
+  readonly #sources: NetworkSources;
   readonly #open = new Map<number, OpenSession>();
 
-  constructor(kubectl: KubectlProcess) {
+  constructor(kubectl: KubectlProcess, sources: NetworkSources) {
+    this.#sources = sources;
     this.#kubectl = kubectl;
   }
 
@@ -20,8 +24,12 @@ export class Sessions {
     this.#begin(ctx, session, handlers, (all) => this.#kubectl.openSession(ctx, request, all));
   }
 
-  visit(ctx: Context, session: number, visit: Visit, handlers: SessionHandlers): void {
+  visit(ctx: Context, session: number, visit: AnyVisit, handlers: SessionHandlers): void {
     this.#begin(ctx, session, handlers, (all) => openVisit(this.#kubectl.sim, ctx, visit, all));
+  }
+
+  login(ctx: Context, session: number, login: Login, handlers: SessionHandlers): void {
+    this.#begin(ctx, session, handlers, (all) => openLogin(this.#kubectl.sim, this.#sources, { ctx, login }, all));
   }
 
   #begin(ctx: Context, session: number, handlers: SessionHandlers, open: (handlers: SessionHandlers) => Stream): void {

@@ -1,7 +1,7 @@
 // Tests packets to a Service in a whole cluster, also while components are down.
 import { expect, test } from 'vitest';
 import { createCluster } from '../cluster.ts';
-import { packetAction } from '../host/methods/packet.ts';
+import { packetAction } from '../lab/packet-action.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
 import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
 

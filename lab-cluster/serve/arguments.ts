@@ -1,14 +1,7 @@
 // Parses the command line of `kubelab`, or returns a sentence about the error in it.
-import {
-  DEFAULT_PRESET,
-  DEFAULT_RUNTIME,
-  isRuntimeName,
-  type MachineChange,
-  presetNamed,
-  presets,
-  type RuntimeName,
-  runtimeNames,
-} from '../index.ts';
+import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../cluster-commands/arguments.ts';
+import { readCommandLine, type Values, wholeNumber } from '../cluster-commands/command-line.ts';
+import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { OVERVIEW, USAGE } from './usage.ts';
 
@@ -55,39 +48,11 @@ export interface CheckArguments {
   readonly format: 'text' | 'json';
 }
 
-/** Which served cluster a command is for. */
-export interface ClusterArguments {
-  readonly kubeconfig: string | undefined;
-  readonly context: string | undefined;
-}
-
-export interface WhyArguments extends ClusterArguments {
-  readonly command: 'why';
-  /** `pod/web`, or `pod/shop/web`. */
-  readonly object: string;
-  readonly namespace: string;
-}
-
-export interface PacketArguments extends Omit<WhyArguments, 'command'> {
-  readonly command: 'packet';
-  /** `pod/web` or `node/node-1`. Undefined: a client outside the cluster. */
-  readonly from: string | undefined;
-  readonly port: number | undefined;
-}
-
-export interface MachineArguments extends ClusterArguments {
-  readonly command: 'machine';
-  readonly node: string;
-  readonly change: MachineChange;
-}
-
 export type Arguments =
   | RunArguments
   | ServeArguments
   | CheckArguments
-  | WhyArguments
-  | PacketArguments
-  | MachineArguments
+  | ClusterCommand
   | CourseArguments
   | { readonly command: 'help'; readonly usage: string }
   | { readonly command: 'version' }
@@ -100,24 +65,11 @@ interface Wrong {
   readonly see: string;
 }
 
-const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
-  ['off', 'switchOff'],
-  ['on', 'switchOn'],
-  ['unplug', 'unplug'],
-  ['plug-in', 'plugIn'],
-  ['fill-disk', 'fillDisk'],
-  ['free-disk', 'freeDisk'],
-  ['reset-kubelet', 'resetKubelet'],
-]);
-
 const VALUE_FLAGS = {
   run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--preset', '--runtime', '--images', '--trace']),
   check: new Set(['--format']),
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
-  why: new Set(['--namespace', '-n', '--kubeconfig', '--context']),
-  packet: new Set(['--from', '--port', '--namespace', '-n', '--kubeconfig', '--context']),
-  machine: new Set(['--kubeconfig', '--context']),
   serve: new Set([
     '--port',
     '--kubeconfig',
@@ -133,9 +85,8 @@ const VALUE_FLAGS = {
   ]),
 } as const;
 
-type Values = ReadonlyMap<string, string>;
 /** The parsed arguments, or a sentence about the error in them. */
-type Parsed = RunArguments | ServeArguments | CheckArguments | WhyArguments | PacketArguments | MachineArguments | CourseArguments | string;
+type Parsed = RunArguments | ServeArguments | CheckArguments | ClusterCommand | CourseArguments | string;
 
 /** `args` are the arguments after `node` and the script. */
 export function parseArguments(args: readonly string[]): Arguments {
@@ -155,26 +106,13 @@ function isTopic(word: string): word is keyof typeof USAGE {
 }
 
 function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
-  const files: string[] = [];
-  const values = new Map<string, string>();
-  for (let i = 0; i < rest.length; i++) {
-    const word = rest[i] as string;
-    const [flag, inline] = word.startsWith('--') ? splitOnce(word, '=') : [word, undefined];
-    if (!word.startsWith('-') || word === '-') {
-      files.push(word);
-      continue;
-    }
-    if (!VALUE_FLAGS[command].has(flag)) return `unknown flag: ${flag}`;
-    const value = inline ?? rest[++i];
-    if (value === undefined || value === '') return `flag needs an argument: ${flag}`;
-    values.set(flag, value);
-  }
+  if (isClusterCommand(command)) return parseClusterCommand(command, rest);
+  const line = readCommandLine(rest, VALUE_FLAGS[command]);
+  if (typeof line === 'string') return line;
+  const { words: files, values } = line;
   if (command === 'check') return checkArguments(files, values);
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'lesson') return lessonArguments(files);
-  if (command === 'why') return whyArguments(files, values);
-  if (command === 'packet') return packetArguments(files, values);
-  if (command === 'machine') return machineArguments(files, values);
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
@@ -226,38 +164,6 @@ function checkArguments(files: readonly string[], values: Values): Parsed {
   return { command: 'check', files, format };
 }
 
-function whyArguments([object, ...others]: readonly string[], values: Values): WhyArguments | string {
-  if (object === undefined) return 'name an object as KIND/NAME, for example pod/web';
-  if (!object.includes('/')) return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
-  if (others.length > 0) return `name one object, not also "${others[0]}"`;
-  const namespace = values.get('--namespace') ?? values.get('-n') ?? 'default';
-  return { command: 'why', object, namespace, ...clusterArguments(values) };
-}
-
-function packetArguments(words: readonly string[], values: Values): Parsed {
-  const target = whyArguments(words, values);
-  if (typeof target === 'string') return target;
-  const text = values.get('--port');
-  const port = text === undefined ? undefined : (wholeNumber(text) ?? 0);
-  if (port !== undefined && (port < 1 || port > 65_535)) return `--port takes 1 to 65535, not "${text}"`;
-  const from = values.get('--from') ?? 'outside';
-  if (from !== 'outside' && !from.includes('/')) return `--from takes pod/NAME, node/NAME or outside, not "${from}"`;
-  return { ...target, command: 'packet', from: from === 'outside' ? undefined : from, port };
-}
-
-function machineArguments([node, action, other]: readonly string[], values: Values): Parsed {
-  const actions = [...MACHINE_ACTIONS.keys()].join(', ');
-  if (node === undefined || action === undefined) return `name a node and one of these actions: ${actions}`;
-  if (other !== undefined) return `name one node and one action, not also "${other}"`;
-  const change = MACHINE_ACTIONS.get(action);
-  if (change === undefined) return `the action after the node is one of ${actions}, not "${action}"`;
-  return { command: 'machine', node: node.replace(/^(?:no|nodes?)\//, ''), change, ...clusterArguments(values) };
-}
-
-function clusterArguments(values: Values): ClusterArguments {
-  return { kubeconfig: values.get('--kubeconfig'), context: values.get('--context') };
-}
-
 function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
   if (files.length > 0) return `serve takes no files: "${files[0]}"`;
   const port = wholeNumber(values.get('--port') ?? '0');
@@ -284,13 +190,4 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
 function maxNodesOf(values: Values): number | undefined {
   const text = values.get('--max-nodes');
   return text === undefined ? undefined : wholeNumber(text);
-}
-
-function splitOnce(text: string, mark: string): [string, string | undefined] {
-  const at = text.indexOf(mark);
-  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
-}
-
-function wholeNumber(text: string): number | undefined {
-  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }

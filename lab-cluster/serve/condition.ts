@@ -1,5 +1,6 @@
 // The conditions of `--until`. Where possible, they use the words of `kubectl wait`.
-import { type Cluster, type Condition, type KubeObject, findKind, workloadCounts } from '../index.ts';
+import { kindNamed } from '../cluster-commands/targets.ts';
+import { type Cluster, type Condition, type KubeObject, workloadCounts } from '../index.ts';
 
 export interface Until {
   readonly text: string;
@@ -48,13 +49,6 @@ export function parseCondition(text: string): Until | string {
       return found !== undefined && test(found);
     },
   };
-}
-
-/** Accepts names like `deployment.apps`, because kubectl prints them in `deployment.apps/web`. */
-export function kindNamed(word: string): ReturnType<typeof findKind> {
-  const [name = '', ...group] = word.split('.');
-  const kind = findKind(name);
-  return group.length === 0 || kind?.apiVersion.startsWith(`${group.join('.')}/`) ? kind : undefined;
 }
 
 function testOf(what: string): (object: KubeObject) => boolean {

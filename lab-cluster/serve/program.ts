@@ -4,11 +4,9 @@ import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
 import { grade } from './grade.ts';
 import { checkLessons } from './lesson.ts';
-import { machine } from './machine.ts';
-import { packet } from './packet.ts';
 import { run } from './run.ts';
 import { serve } from './serve.ts';
-import { why } from './why.ts';
+import { runOnServedCluster } from './served-cluster.ts';
 
 const output = {
   out: (line: string) => void process.stdout.write(`${line}\n`),
@@ -32,11 +30,10 @@ async function main(): Promise<number> {
     case 'check':
       return check(args, output);
     case 'why':
-      return why(args, output);
     case 'packet':
-      return packet(args, output);
     case 'machine':
-      return machine(args, output);
+    case 'component':
+      return runOnServedCluster(args, output);
     case 'lesson':
       return checkLessons(args, output);
     case 'grade':

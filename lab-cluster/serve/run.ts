@@ -22,7 +22,7 @@ import { errorCode } from './error-code.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readText } from '../manifests/manifest-file.node.ts';
 import { outsideLines } from './service-lines.ts';
-import { whyLines } from './why-lines.ts';
+import { whyLines } from '../cluster-commands/why-lines.ts';
 import { withoutControllerLines } from './without-controller.ts';
 
 const BOOT_LIMIT_US = 120_000_000;

@@ -2,9 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../testing/served-lab.ts';
 import { parseArguments } from './arguments.ts';
-import { machine } from './machine.ts';
-import { packet } from './packet.ts';
-import { why } from './why.ts';
+import { runOnServedCluster } from './served-cluster.ts';
 
 const lab = new ServedLab();
 const CORE = '/api/v1/namespaces/default';
@@ -27,12 +25,8 @@ async function kubelab(line: string): Promise<string> {
   if (args.command === 'wrong') return `1 ${args.problem}`;
   const lines: string[] = [];
   const output = { out: (text: string) => void lines.push(text), err: (text: string) => void lines.push(text) };
-  if (args.command !== 'why' && args.command !== 'packet' && args.command !== 'machine') throw new Error(`no test for ${line}`);
-  const code = await (args.command === 'why'
-    ? why(args, output)
-    : args.command === 'packet'
-      ? packet(args, output)
-      : machine(args, output));
+  if (!('context' in args)) throw new Error(`no test for ${line}`);
+  const code = await runOnServedCluster(args, output);
   return `${code} ${lines.join('\n')}`;
 }
 
@@ -145,4 +139,12 @@ test('why names CoreDNS and kube-proxy if requests fail without them', async () 
   await skip(5);
   await kubelab('packet svc/late --from node/node-1');
   expect(await kubelab('why svc/late')).toContain('No kube-proxy is ready on node-1, node-2 and node-3');
+});
+
+test('kubelab component stops and starts a process, but not the API server', async () => {
+  expect(await kubelab('component kube-scheduler stop')).toMatch(/^0 kube-scheduler is stopped\. Start it/);
+  expect(await kubelab('component kube-scheduler stop')).toBe('0 kube-scheduler is stopped already.');
+  expect(await kubelab('component kube-scheduler start')).toBe('0 kube-scheduler is started.');
+  expect(await kubelab('component kubelet stop')).toBe('1 error: no component is named "kubelet". Did you mean kubelet/node-1?');
+  expect(await kubelab('component kube-apiserver stop')).toMatch(/^1 error: kube-apiserver keeps running/);
 });

@@ -1,4 +1,5 @@
 // The texts of `kubelab --help`.
+import { CLUSTER_USAGE } from '../cluster-commands/usage.ts';
 import { DEFAULT_PRESET, presets } from '../index.ts';
 
 export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
@@ -8,6 +9,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab why KIND/NAME        says why an object of that cluster is not as you want it
   kubelab packet KIND/NAME     sends a packet to a Service or pod of that cluster, and prints its path
   kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
+  kubelab component NAME stop  stops a component of that cluster, such as kube-scheduler. With start, it runs again
   kubelab check FILE…          prints the errors in manifests, without a cluster
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
@@ -82,46 +84,6 @@ kustomization.yaml names, only the given fields are checked.
 
 Exits 0 without errors, 1 with errors or when a file cannot be read. Warnings do not count as errors.`;
 
-const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the first file of KUBECONFIG, or ~/.kube/config)
-  --context NAME     context in the kubeconfig (default: the current one)`;
-
-const WHY_USAGE = `kubelab why KIND/NAME [--namespace NAME] [--kubeconfig FILE] [--context NAME]
-
-Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. The cluster must run on
-this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
-
-  KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
-  --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
-${CLUSTER_FLAGS}
-
-Exits with 0 if the object exists, otherwise with 1.`;
-
-const PACKET_USAGE = `kubelab packet KIND/NAME [--from SENDER] [--port N] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
-
-Sends a packet through the cluster of "kubelab serve". Prints each place that it passes with the rule that matched, then the
-addresses and what assigned them.
-
-  KIND/NAME          a Service or a pod, for example service/web or pod/shop/web-0
-  --from SENDER      pod/NAME, pod/NAMESPACE/NAME, node/NAME or outside (default: outside)
-  --port N           port of the Service or pod (default: its first one)
-  --namespace NAME   namespace of both ends, also -n (default: default)
-${CLUSTER_FLAGS}
-
-Exits with 0 if a server answered, otherwise with 1.`;
-
-const MACHINE_USAGE = `kubelab machine NODE ACTION [--kubeconfig FILE] [--context NAME]
-
-Changes the machine of a node in the cluster of "kubelab serve". Watch what follows with: kubectl get nodes --watch
-
-  NODE               for example node-1
-  ACTION             off, on                switch it off, which ends all its containers, or on again
-                     unplug, plug-in        cut its network while its containers keep running, or connect it again
-                     fill-disk, free-disk   fill its disk, so that it evicts pods, or remove these files again
-                     reset-kubelet          restore /var/lib/kubelet/config.yaml and start the kubelet
-${CLUSTER_FLAGS}
-
-Exits with 0 if the machine is in that state afterwards, otherwise with 1.`;
-
 const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE]
 
 Starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
@@ -143,9 +105,7 @@ Exits with 0 if all of that holds, otherwise with 1.`;
 export const USAGE = {
   run: RUN_USAGE,
   serve: SERVE_USAGE,
-  why: WHY_USAGE,
-  packet: PACKET_USAGE,
-  machine: MACHINE_USAGE,
+  ...CLUSTER_USAGE,
   check: CHECK_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,

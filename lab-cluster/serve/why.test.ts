@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../testing/served-lab.ts';
 import { parseArguments } from './arguments.ts';
-import { why } from './why.ts';
+import { runOnServedCluster } from './served-cluster.ts';
 
 const lab = new ServedLab();
 let folder = '';
@@ -43,7 +43,7 @@ async function kubelabWhy(words: readonly string[], kubeconfig = lab.kubeconfig)
   if (args.command !== 'why') return { code: 1, out: '', err: args.command === 'wrong' ? args.problem : '' };
   const out: string[] = [];
   const err: string[] = [];
-  const code = await why(args, { out: (line) => void out.push(line), err: (line) => void err.push(line) });
+  const code = await runOnServedCluster(args, { out: (line) => void out.push(line), err: (line) => void err.push(line) });
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 

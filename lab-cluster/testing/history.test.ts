@@ -1,6 +1,6 @@
 // Tests that the same seed and inputs give the same history, and that a replay to an earlier time has the hash of that time.
 import { describe, expect, test } from 'vitest';
-import { packetAction } from '../host/methods/packet.ts';
+import { packetAction } from '../lab/packet-action.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
 import { createRng } from '../sim/rng.ts';
 import { bootedCluster } from './boot.ts';

@@ -31,6 +31,7 @@ import { resume } from './resume.ts';
 import { rewind } from './rewind.ts';
 import { runToIdle } from './run-to-idle.ts';
 import { serve } from './serve.ts';
+import { setComponent } from './set-component.ts';
 import { setMachine } from './set-machine.ts';
 import { skip } from './skip.ts';
 import { spans } from './spans.ts';
@@ -66,6 +67,7 @@ export const methods = [
   restart,
   changeMachine,
   setMachine,
+  setComponent,
   follow,
   picture,
   episodes,

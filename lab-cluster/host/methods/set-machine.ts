@@ -1,5 +1,6 @@
 // Puts the machine of a node into a state: off or on, unplugged or plugged in, with a full or a free disk. It is for callers outside the
 // editor, which reach the cluster through the port of its API server.
+import { checkMachineName } from '../../lab/components.ts';
 import { type MachineChange, machineChanges } from '../../lab/faults.ts';
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -13,11 +14,10 @@ export const setMachine = defineMethod({
   name: 'setMachine',
   params: { machine: text, change },
   run(lab, params): { readonly isChanged: boolean } {
-    const { controlPlane, workers } = lab.cluster.parts.machines;
-    if (params.machine === controlPlane.name) {
-      if (params.change === 'switchOff')
-        throw new Error(`${params.machine} stays on: without its API server, this command could not switch it on again`);
-    } else if (!workers.some(({ name }) => name === params.machine)) throw new Error(`no machine is named "${params.machine}"`);
+    const { parts } = lab.cluster;
+    checkMachineName(parts, params.machine);
+    if (params.machine === parts.machines.controlPlane.name && params.change === 'switchOff')
+      throw new Error(`${params.machine} stays on: without its API server, this command could not switch it on again`);
     return { isChanged: lab.applyFault({ type: 'machine', machine: params.machine, change: params.change }) };
   },
 });

@@ -1,6 +1,6 @@
 // Tests NetworkPolicies in a whole cluster: what programs in pods see, and what the path of a packet says.
 import { expect, test } from 'vitest';
-import { packetAction } from '../../host/methods/packet.ts';
+import { packetAction } from '../../lab/packet-action.ts';
 import type { Cluster } from '../../lab/cluster-types.ts';
 import { bootedCluster } from '../../testing/boot.ts';
 import type { PacketWalk } from '../../view/picture-types.ts';

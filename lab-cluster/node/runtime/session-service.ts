@@ -3,13 +3,14 @@
 import type { SessionStatus } from '../../api/shared/requests/session.ts';
 import { STDERR, STDIN, STDOUT } from '../../api/shared/requests/session.ts';
 import { internalError } from '../../api/shared/errors/status-errors.ts';
+import type { SessionStream } from '../../client/session-stream.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { Promised } from '../../sim/task.ts';
 import type { CommandEnd, ProcessStreams } from './container-processes.ts';
 import type { CriReply, CriSandbox, CriSessionRequest } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
-import { type SessionExchange, type SessionStream, SessionStreams } from './session-streams.ts';
+import { type SessionExchange, SessionStreams } from './session-streams.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** Open connections of one client. Further ones are refused. */
@@ -66,7 +67,7 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
   session.end();
 }
 
-function standardStreams(session: SessionStreams, { stdin, tty }: CommandRequest): ProcessStreams {
+export function standardStreams(session: SessionStreams, { stdin, tty }: Pick<CommandRequest, 'stdin' | 'tty'>): ProcessStreams {
   const stdout = session.stream(STDOUT);
   return {
     stdin: stdin ? session.stream(STDIN) : undefined,
@@ -77,7 +78,7 @@ function standardStreams(session: SessionStreams, { stdin, tty }: CommandRequest
 }
 
 /** Models ServeExec of pkg/cri/streaming/remotecommand/exec.go. */
-function statusOf(end: CommandEnd, command: readonly string[], execId: string): SessionStatus {
+export function statusOf(end: CommandEnd, command: readonly string[], execId: string): SessionStatus {
   if ('startError' in end) {
     const why = `failed to start exec "${execId}": OCI runtime exec failed: exec failed: unable to start container process: ${end.startError}: unknown`;
     const {

@@ -1,13 +1,9 @@
 // The server's end of a session: turns the messages of a client into streams that processes read and write, with flow control.
-import { type Bytes, type ClientMessage, type ServerMessage, STREAM_WINDOW_BYTES } from '../../api/shared/requests/session.ts';
-import type { Context, Exchange, Task } from '../../sim/sim.ts';
-import { Signal } from '../../sim/task.ts';
-import type { ByteReader, ByteWriter, ClientTerminal, TerminalSize } from './container-processes.ts';
+import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
+import { SessionStream } from '../../client/session-stream.ts';
+import type { Context, Exchange } from '../../sim/sim.ts';
+import type { ClientTerminal, TerminalSize } from './container-processes.ts';
 
-/** Larger messages would delay the other streams of a client. */
-const MESSAGE_BYTES = 64 * 1024;
-/** The client gets `taken` for this many bytes together. */
-const TAKEN_BYTES = STREAM_WINDOW_BYTES / 4;
 const DEFAULT_SIZE: TerminalSize = { columns: 80, rows: 24 };
 
 export type SessionExchange = Exchange<unknown, unknown, ServerMessage>;
@@ -95,72 +91,5 @@ class SessionTerminal implements ClientTerminal {
     this.hasSize = true;
     this.size = { columns, rows };
     for (const act of this.#listeners) act(this.size);
-  }
-}
-
-/** One stream. Processes read what the client sends, and write what it gets. */
-export class SessionStream implements ByteReader, ByteWriter {
-  readonly number: number;
-  readonly #send: (message: ServerMessage) => void;
-  readonly #changed = new Signal();
-  #received: Bytes[] = [];
-  /** Bytes that a process has read since the last `taken`. */
-  #untold = 0;
-  #hasEnded = false;
-  #isAborted = false;
-  #window = STREAM_WINDOW_BYTES;
-
-  constructor(number: number, send: (message: ServerMessage) => void) {
-    this.number = number;
-    this.#send = send;
-  }
-
-  *read(maxBytes = MESSAGE_BYTES): Task<Bytes> {
-    while (this.#received.length === 0 && !this.#hasEnded) yield* this.#changed.wait();
-    const [first = ''] = this.#received;
-    const bytes = first.slice(0, maxBytes);
-    if (first.length > maxBytes) this.#received[0] = first.slice(maxBytes);
-    else this.#received.shift();
-    this.#untold += bytes.length;
-    if (this.#untold >= TAKEN_BYTES) {
-      this.#send({ type: 'taken', stream: this.number, count: this.#untold });
-      this.#untold = 0;
-    }
-    return bytes;
-  }
-
-  *write(bytes: Bytes): Task<boolean> {
-    for (let at = 0; at < bytes.length; ) {
-      while (this.#window === 0 && !this.#isAborted) yield* this.#changed.wait();
-      if (this.#isAborted) return false;
-      const part = bytes.slice(at, at + Math.min(this.#window, MESSAGE_BYTES));
-      this.#send({ type: 'data', stream: this.number, bytes: part });
-      this.#window -= part.length;
-      at += part.length;
-    }
-    return !this.#isAborted;
-  }
-
-  receive(bytes: Bytes): void {
-    if (this.#hasEnded || bytes === '') return;
-    this.#received.push(bytes);
-    this.#changed.wake();
-  }
-
-  receiveEnd(): void {
-    this.#hasEnded = true;
-    this.#changed.wake();
-  }
-
-  addWindow(count: number): void {
-    this.#window += count;
-    this.#changed.wake();
-  }
-
-  /** The client neither reads nor writes any more. */
-  abort(): void {
-    this.#isAborted = true;
-    this.#received = [];
-    this.receiveEnd();
   }
 }

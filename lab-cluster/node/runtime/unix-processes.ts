@@ -4,6 +4,7 @@ import { Promised, sleep } from '../../sim/task.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { OpenFile } from '../../unix/open-file.ts';
 import { isListeningAt } from '../../unix/sockets/machine-sockets.ts';
+import type { ContainerSystem } from '../../unix/system/container-system.ts';
 import { ClientOutput, ClientTerminal, emptyInput, inputFrom, outputTo, typeInto } from './client-streams.ts';
 import type { CommandEnd, ContainerProcesses, ProcessStreams } from './container-processes.ts';
 import type { ContainerUnix } from './container-unix.ts';
@@ -24,7 +25,7 @@ export function unixProcesses(sim: Sim, product: RuntimeProduct, find: FindSyste
       if (system === undefined) return GONE;
       yield* whenServing(sim, system, client);
       const order = { system, command, client, product };
-      return yield* streams.terminal === undefined ? runPlain(order, streams) : runOnTerminal(sim, order, streams);
+      return yield* runForClient(sim, order, streams);
     },
     *attach({ id }, streams, client) {
       const system = find(id);
@@ -43,12 +44,16 @@ export function* whenServing(sim: Sim, { options, end, openedAtUs }: ContainerUn
   while (ports.length > 0 && sim.clock.nowUs < openedAtUs + OPENS_PORTS_US && isWaiting()) yield* sleep(sim, 1, background);
 }
 
-/** A command that a client runs in a container. */
+/** A command that a client runs in a container, or on a node. */
 interface Order {
-  readonly system: ContainerUnix;
+  readonly system: ContainerSystem & Pick<ContainerUnix, 'runFor'>;
   readonly command: readonly string[];
   readonly client: Context;
   readonly product: RuntimeProduct;
+}
+
+export function runForClient(sim: Sim, order: Order, streams: ProcessStreams): Task<CommandEnd> {
+  return streams.terminal === undefined ? runPlain(order, streams) : runOnTerminal(sim, order, streams);
 }
 
 function* runPlain(order: Order, { stdin, stdout, stderr }: ProcessStreams): Task<CommandEnd> {

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { ApiRequest, Cluster, ObjectList, Why } from '../../index.ts';
-import { packetAction } from '../../host/methods/packet.ts';
+import { packetAction } from '../../lab/packet-action.ts';
 import { applyManifests } from '../../kubectl/apply.ts';
 import { readObjects } from '../../kubectl/read-objects.ts';
 import { RestMapper } from '../../kubectl/resources.ts';

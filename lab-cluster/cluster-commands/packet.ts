@@ -1,21 +1,18 @@
-// `kubelab packet`: sends a packet through a served cluster, and prints its path.
-import type { PacketHop, PacketOrder, PacketWalk } from '../index.ts';
+// `kubelab packet`: sends a packet through a cluster, and prints its path.
+import type { PacketHop, PacketOrder, PacketWalk } from '../view/picture-types.ts';
 import type { PacketArguments } from './arguments.ts';
-import type { Output } from './run.ts';
-import { callLab, keyOf, mustExist, type Target, targetOf, withCluster } from './served-cluster.ts';
+import { type Asking, call, type Printed } from './questions.ts';
+import { keyOf, mustExist, type Target, targetOf } from './targets.ts';
 
-/** Returns the exit code: 0 if a server answered. */
-export function packet(args: PacketArguments, output: Output): Promise<0 | 1> {
-  return withCluster(args, output, async (client) => {
-    const to = targetOf(args.object, args.namespace);
-    const from = args.from === undefined ? undefined : targetOf(args.from, args.namespace);
-    const order = { ...receiver(to), ...(from && sender(from)), ...(args.port === undefined ? {} : { port: args.port }) };
-    await mustExist(client, to);
-    if (from !== undefined) await mustExist(client, from);
-    const walk = await callLab(client, 'packet', order);
-    for (const line of walkLines(walk)) output.out(line);
-    return walk.outcome === 'answered' ? 0 : 1;
-  });
+/** The exit code is 0 if a server answered. */
+export function* packet(args: PacketArguments): Asking<Printed> {
+  const to = targetOf(args.object, args.namespace);
+  const from = args.from === undefined ? undefined : targetOf(args.from, args.namespace);
+  const order = { ...receiver(to), ...(from && sender(from)), ...(args.port === undefined ? {} : { port: args.port }) };
+  yield* mustExist(to);
+  if (from !== undefined) yield* mustExist(from);
+  const walk = yield* call('packet', order);
+  return { lines: walkLines(walk), exitCode: walk.outcome === 'answered' ? 0 : 1 };
 }
 
 function receiver(target: Target): PacketOrder {

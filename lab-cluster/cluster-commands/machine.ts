@@ -1,8 +1,7 @@
-// `kubelab machine`: switches a machine of a served cluster off, unplugs it or fills its disk, and undoes each of these.
-import type { MachineChange } from '../index.ts';
+// `kubelab machine`: switches a machine off, unplugs it or fills its disk, and undoes each of these.
+import type { MachineChange } from '../lab/faults.ts';
 import type { MachineArguments } from './arguments.ts';
-import type { Output } from './run.ts';
-import { callLab, withCluster } from './served-cluster.ts';
+import { type Asking, call, type Printed } from './questions.ts';
 
 const STATES: Readonly<Record<MachineChange, readonly [state: string, next: string]>> = {
   switchOff: ['is switched off', 'Within 50 s its node is NotReady, and 300 s later its pods are evicted'],
@@ -14,13 +13,8 @@ const STATES: Readonly<Record<MachineChange, readonly [state: string, next: stri
   resetKubelet: ['has the kubelet settings of a new machine', 'Its kubelet starts again'],
 };
 
-/** Returns the exit code: 0 if the machine is in the wanted state. */
-export function machine(args: MachineArguments, output: Output): Promise<0 | 1> {
-  const { node, change } = args;
-  return withCluster(args, output, async (client) => {
-    const { isChanged } = await callLab(client, 'setMachine', { machine: node, change });
-    const [state, next] = STATES[change];
-    output.out(isChanged ? `${node} ${state}. ${next}.` : `${node} ${state} already.`);
-    return 0;
-  });
+export function* machine({ node, change }: MachineArguments): Asking<Printed> {
+  const { isChanged } = yield* call('setMachine', { machine: node, change });
+  const [state, next] = STATES[change];
+  return { lines: [isChanged ? `${node} ${state}. ${next}.` : `${node} ${state} already.`], exitCode: 0 };
 }

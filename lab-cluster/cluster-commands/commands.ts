@@ -1,0 +1,20 @@
+// The commands of `kubelab` that act on a running cluster.
+import type { ClusterCommand } from './arguments.ts';
+import { component } from './component.ts';
+import { machine } from './machine.ts';
+import { packet } from './packet.ts';
+import type { Asking, Printed } from './questions.ts';
+import { why } from './why.ts';
+
+export function beginCommand(args: ClusterCommand): Asking<Printed> {
+  switch (args.command) {
+    case 'why':
+      return why(args);
+    case 'packet':
+      return packet(args);
+    case 'machine':
+      return machine(args);
+    case 'component':
+      return component(args);
+  }
+}

@@ -1,0 +1,53 @@
+// The help texts of the commands that act on a running cluster.
+
+const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the first file of KUBECONFIG, or ~/.kube/config)
+  --context NAME     context in the kubeconfig (default: the current one)`;
+
+const WHY_USAGE = `kubelab why KIND/NAME [--namespace NAME] [--kubeconfig FILE] [--context NAME]
+
+Says in one sentence why an object is not as you want it, then the facts behind it and what you can do. The cluster must run on
+this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
+
+  KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
+  --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
+${CLUSTER_FLAGS}
+
+Exits with 0 if the object exists, otherwise with 1.`;
+
+const PACKET_USAGE = `kubelab packet KIND/NAME [--from SENDER] [--port N] [--namespace NAME] [--kubeconfig FILE] [--context NAME]
+
+Sends a packet through the cluster of "kubelab serve". Prints each place that it passes with the rule that matched, then the
+addresses and what assigned them.
+
+  KIND/NAME          a Service or a pod, for example service/web or pod/shop/web-0
+  --from SENDER      pod/NAME, pod/NAMESPACE/NAME, node/NAME or outside (default: outside)
+  --port N           port of the Service or pod (default: its first one)
+  --namespace NAME   namespace of both ends, also -n (default: default)
+${CLUSTER_FLAGS}
+
+Exits with 0 if a server answered, otherwise with 1.`;
+
+const MACHINE_USAGE = `kubelab machine NODE ACTION [--kubeconfig FILE] [--context NAME]
+
+Changes the machine of a node in the cluster of "kubelab serve". Watch what follows with: kubectl get nodes --watch
+
+  NODE               for example node-1
+  ACTION             off, on                switch it off, which ends all its containers, or on again
+                     unplug, plug-in        cut its network while its containers keep running, or connect it again
+                     fill-disk, free-disk   fill its disk, so that it evicts pods, or remove these files again
+                     reset-kubelet          restore /var/lib/kubelet/config.yaml and start the kubelet
+${CLUSTER_FLAGS}
+
+Exits with 0 if the machine is in that state afterwards, otherwise with 1.`;
+
+const COMPONENT_USAGE = `kubelab component NAME stop|start [--kubeconfig FILE] [--context NAME]
+
+Ends the process of a component at once, or starts it again. A new process knows only what etcd and its machine's disk hold.
+
+  NAME               for example kube-scheduler, kube-controller-manager, etcd, kubelet/node-1, containerd/node-1
+${CLUSTER_FLAGS}
+
+If the component runs in a container, the kubelet restarts it by itself.
+Exits with 0 if the component is in that state afterwards, otherwise with 1.`;
+
+export const CLUSTER_USAGE = { why: WHY_USAGE, packet: PACKET_USAGE, machine: MACHINE_USAGE, component: COMPONENT_USAGE } as const;

@@ -1,0 +1,81 @@
+// The program `kubelab` of the simulated shell: the commands that act on a running cluster.
+import { isClusterCommand, parseClusterCommand } from '../../cluster-commands/arguments.ts';
+import { beginCommand } from '../../cluster-commands/commands.ts';
+import type { Page, Question } from '../../cluster-commands/questions.ts';
+import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
+import { checkMachineName, setComponent } from '../../lab/components.ts';
+import { packetAction } from '../../lab/packet-action.ts';
+import type { Task } from '../../sim/sim.ts';
+import { Promised } from '../../sim/task.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Process } from '../../unix/program.ts';
+import { defineTool, type Tool } from '../../unix/tool.ts';
+import type { ComputerLink } from '../computer-link.ts';
+
+const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
+
+  kubelab why KIND/NAME              says why an object is not as you want it
+  kubelab packet KIND/NAME           sends a packet to a Service or pod, and prints its path
+  kubelab machine NODE ACTION        switches a machine off, unplugs it or fills its disk, and brings it back
+  kubelab component NAME stop|start  stops a component, such as kube-scheduler, or starts it again
+
+"kubelab COMMAND --help" has the details.`;
+
+export function createKubelab(link: ComputerLink): Tool {
+  return defineTool({
+    names: ['kubelab'],
+    folder: '/usr/local/bin',
+    *run(process) {
+      const args = process.argv.slice(1).map(toText);
+      const [name = 'help', ...rest] = args;
+      if (name === 'help' || args.includes('--help') || args.includes('-h')) {
+        const topic = name === 'help' ? (rest[0] ?? '') : name;
+        yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OVERVIEW}\n`));
+        return 0;
+      }
+      if (!isClusterCommand(name))
+        return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
+      const parsed = parseClusterCommand(name, rest);
+      if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
+      try {
+        const command = beginCommand(parsed);
+        let step = command.next();
+        while (step.done !== true) step = command.next(yield* answer(link, step.value));
+        yield* process.print(toBytes(step.value.lines.map((line) => `${line}\n`).join('')));
+        return step.value.exitCode;
+      } catch (error) {
+        return yield* fail(process, error instanceof Error ? error.message : String(error));
+      }
+    },
+  });
+}
+
+/** No question passes the API server. So the commands work while it is down, and can start it again. */
+function* answer(link: ComputerLink, question: Question): Task<unknown> {
+  const { cluster } = link;
+  if ('path' in question) {
+    const { code, body } = cluster.read({ method: 'GET', path: question.path });
+    return { code, text: JSON.stringify(body) } satisfies Page;
+  }
+  switch (question.method) {
+    case 'why':
+      return cluster.why(question.params.object);
+    case 'setComponent':
+      return setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault));
+    case 'setMachine':
+      checkMachineName(cluster.parts, question.params.machine);
+      return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };
+    case 'packet': {
+      const done = new Promised<unknown>();
+      link.act(packetAction(question.params), (walk) => done.settle(walk));
+      const walk = yield* done.wait();
+      if (walk instanceof Error) throw walk;
+      return walk;
+    }
+  }
+}
+
+function* fail(process: Process, problem: string): Task<number> {
+  yield* process.complain(toBytes(`error: ${problem}\n`));
+  return 1;
+}

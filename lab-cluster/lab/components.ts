@@ -1,0 +1,46 @@
+// Stops and starts components and machines by the names that users type, and explains a wrong name.
+import { nearestName } from '../api/shared/names/nearest-name.ts';
+import type { ClusterParts, Input } from './cluster-types.ts';
+
+export type Fault = Extract<Input, { readonly type: 'kill' | 'restart' | 'machine' }>;
+
+export interface ComponentOutcome {
+  /** False if the process was in the wanted state already. */
+  readonly isChanged: boolean;
+  /** The kubelet restarts it. */
+  readonly isSupervised: boolean;
+}
+
+/** These processes simulate the world around the cluster. */
+const NO_COMPONENTS: readonly string[] = ['kubectl', 'internet'];
+const MOST_LISTED = 12;
+
+/** Throws an error if the process does not exist, or cannot be started. */
+export function setComponent(
+  { kernel }: ClusterParts,
+  { process, isRunning }: { readonly process: string; readonly isRunning: boolean },
+  apply: (fault: Fault) => boolean,
+): ComponentOutcome {
+  const components = kernel.processes().filter(({ name }) => !NO_COMPONENTS.includes(name));
+  const found = components.find(({ name }) => name === process);
+  if (found === undefined) {
+    const names = components.map(({ name }) => name);
+    throw new Error(`no component is named "${process}". ${suggestion(process, names)}`);
+  }
+  const { up, isSupervised, machine } = found;
+  if (isRunning && !kernel.isOn(machine)) throw new Error(`${process} cannot start, because ${machine.name} is switched off`);
+  if (isRunning && !up && isSupervised) throw new Error(`${process} is in a container, which the kubelet restarts after a while`);
+  return { isChanged: up !== isRunning && apply({ type: isRunning ? 'restart' : 'kill', process }), isSupervised };
+}
+
+/** Throws an error unless the name is that of a worker or of the control plane. */
+export function checkMachineName({ machines }: ClusterParts, machine: string): void {
+  if (![machines.controlPlane, ...machines.workers].some(({ name }) => name === machine))
+    throw new Error(`no machine is named "${machine}"`);
+}
+
+function suggestion(process: string, names: readonly string[]): string {
+  const near = names.find((name) => name.startsWith(`${process}/`) || name === `kube-${process}`) ?? nearestName(process, names);
+  if (near !== undefined) return `Did you mean ${near}?`;
+  return `The cluster has ${names.slice(0, MOST_LISTED).join(', ')}${names.length > MOST_LISTED ? ' and more' : ''}`;
+}
