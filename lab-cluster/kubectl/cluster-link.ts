@@ -28,6 +28,13 @@ export interface SessionLink {
   close(): void;
 }
 
+export interface RealForward {
+  /** Opens a port-forward session. */
+  readonly request: ApiRequest;
+  readonly local: number;
+  readonly remote: number;
+}
+
 export interface ClusterLink {
   /** The date in the cluster, in milliseconds since 1970. */
   readonly dateMs: number;
@@ -37,4 +44,6 @@ export interface ClusterLink {
   open(request: ApiRequest, receiver: StreamReceiver): () => void;
   /** Sends a request for exec, attach or port-forward, which opens a session. */
   connect(request: ApiRequest, receiver: SessionReceiver): SessionLink;
+  /** Also forwards a port of the real computer, if the link can. `opened` gets its number. The returned function closes it. */
+  forwardRealPort?(forward: RealForward, opened: (port: number) => void): () => void;
 }
