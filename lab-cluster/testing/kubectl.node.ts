@@ -1,14 +1,18 @@
 // `npm run kubectl`: runs a scripted session with each kubectl on this computer, each against a new cluster.
 // Flags: --version 1.33 (only this version).
+// With --compare it compares our kubectl with a stock kubectl 1.34 instead. Flags: --only GROUP, --match TEXT (only these commands).
 import process from 'node:process';
 import { findKubectl } from './kubectl.ts';
+import { compareWithStock } from './kubectl-comparison/compare.ts';
 import { compareRecorded } from './kubectl-recorded.ts';
 import { runSession } from './kubectl-session/run-session.ts';
 import { session } from './kubectl-session/session.ts';
 
+const flag = (name: string): string => (process.argv.includes(name) ? (process.argv[process.argv.indexOf(name) + 1] ?? '') : '');
+if (process.argv.includes('--compare')) process.exit(await compareWithStock(flag('--only'), flag('--match')));
+
 const VERSIONS = ['1.27', '1.30', '1.33'];
-const at = process.argv.indexOf('--version');
-const wanted = at < 0 ? VERSIONS : [process.argv[at + 1] ?? ''];
+const wanted = flag('--version') === '' ? VERSIONS : [flag('--version')];
 
 // The versions run in parallel, each with its own cluster.
 const totals = await Promise.all(wanted.map((version) => runVersion(version)));
