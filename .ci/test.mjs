@@ -22,6 +22,7 @@ await script('long simulations', ['soak.mjs', '--slice']);
 if (built) await script('kills', ['kills.mjs', '--slice']);
 const obstacle = await timed('VS Code', () => vscodeObstacle());
 if (browser) await script('determinism', ['determinism.mjs']);
+if (browser) await script('cluster view', ['view.mjs']);
 if (built) {
   const packaged = await script('package', ['package.mjs', '--built', '--check']);
   if (packaged) await vscodeSuite();

@@ -14,6 +14,8 @@ export type ViewMethod =
   | 'episodes'
   | 'episode'
   | 'spans'
+  | 'requests'
+  | 'flows'
   | 'explain'
   | 'packet'
   | 'activity'
@@ -41,6 +43,10 @@ export type ObjectCommand =
   | 'followLogs'
   | 'forwardPort'
   | 'openService'
+  | 'scale'
+  | 'restartWorkload'
+  | 'undoRollout'
+  | 'editObject'
   | 'sendPacketFrom'
   | 'switchMachine'
   | 'plugMachine'
@@ -54,7 +60,7 @@ export type FromView =
   | { readonly type: 'call'; readonly id: number; readonly method: ViewMethod; readonly params: LabMethods[ViewMethod]['params'] }
   /** Actions that only the editor can do. `object` is `plural/namespace/name`. */
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
-  /** Runs a command of the extension on a pod, on a ready pod of a workload or Service, or on the machine of a node. */
+  /** Runs a command of the extension on an object. */
   | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand }
   /** Opens the file that the object was applied from, at its line. */
   | { readonly type: 'openSource'; readonly object: string; readonly line: number }
@@ -79,6 +85,7 @@ export type ToView =
    */
   | { readonly type: 'showEpisode'; readonly episode: Episode; readonly others?: readonly Episode[] }
   | { readonly type: 'select'; readonly object: string; readonly explanation: Explanation }
+  | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }
   /** The user has sent a request from a shell or from this computer. The view shows its path unless it shows something else. */
   | { readonly type: 'packetSeen'; readonly walk: PacketWalk };

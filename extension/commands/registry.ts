@@ -35,6 +35,7 @@ import { sendPacketFrom } from './send-packet-from.ts';
 import { serve } from './serve.ts';
 import { showCoverage } from './show-coverage.ts';
 import { showForwards } from './show-forwards.ts';
+import { showRequests } from './show-requests.ts';
 import { showTrace } from './show-trace.ts';
 import { skip } from './skip.ts';
 import { speed } from './speed.ts';
@@ -54,6 +55,7 @@ export const commands: readonly Command[] = [
   reset,
   openClusterView,
   showTrace,
+  showRequests,
   applyFile,
   applySelection,
   applyDocument,

@@ -29,6 +29,8 @@ const allowed: ReadonlySet<string> = new Set<ViewMethod>([
   'episodes',
   'episode',
   'spans',
+  'requests',
+  'flows',
   'explain',
   'packet',
   'activity',
@@ -43,6 +45,10 @@ const objectCommands: ReadonlySet<string> = new Set<ObjectCommand>([
   'followLogs',
   'forwardPort',
   'openService',
+  'scale',
+  'restartWorkload',
+  'undoRollout',
+  'editObject',
   'sendPacketFrom',
   'switchMachine',
   'plugMachine',
@@ -137,6 +143,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   async select(object: string): Promise<void> {
     this.#deliver({ type: 'select', object, explanation: await this.#lab.call('explain', { object }) });
+  }
+
+  /** Opens the list of past requests with the focus in its search field. */
+  showRequests(search: string): void {
+    this.#deliver({ type: 'showRequests', search });
+    this.show();
   }
 
   showPacket(walk: PacketWalk): void {

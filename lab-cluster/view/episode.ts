@@ -94,6 +94,7 @@ const SESSIONS: Readonly<Record<string, string>> = {
 export function episodeTitle({ verb, object }: SpanRow): string {
   if (object === '') return verb;
   const { plural, name, subresource } = parseObject(object);
+  if (subresource === 'eviction' || subresource === 'binding') return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
   if (verb === 'connect' && plural === 'pods') return `${SESSIONS[subresource] ?? 'connect to'} Pod ${name}`;
   return verb === 'send' ? `send a packet to ${objectTitle(object)}` : `${verb} ${objectTitle(object)}`;
 }

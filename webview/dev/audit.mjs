@@ -30,7 +30,10 @@ export function overlapsOnPage() {
     ...document.querySelectorAll('.map *, .upright *, .lanes *, .transport *, .answer *, .trace-line *, .stage-head *, .loops *'),
   ].filter(
     (element) =>
-      element.childElementCount === 0 && element.textContent.trim() !== '' && !element.closest('.screen-reader') && !element.closest('svg'),
+      element.childElementCount === 0 &&
+      element.textContent.trim() !== '' &&
+      !element.closest('.screen-reader, [inert]') &&
+      !element.closest('svg'),
   );
   const boxes = [];
   for (const element of leaves) {

@@ -47,7 +47,7 @@ if (live !== undefined) {
   await perform(live, (hash.get('do') ?? 'deploy').split(','));
 }
 await new Promise((resolve) => setTimeout(resolve, 700));
-Object.assign(globalThis, { view, live });
+Object.assign(globalThis, { view, live, applyTheme });
 const conductor = view.conductor;
 if (hash.has('all')) {
   conductor.setDetail('all');

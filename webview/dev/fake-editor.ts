@@ -40,6 +40,9 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
         return scene.episode;
       case 'timeline':
         return { ...scene.timeline, traceHash: '' };
+      case 'requests':
+      case 'flows':
+        return [];
       case 'spans':
         return scene.spans ?? [];
       case 'activity':

@@ -7,6 +7,8 @@ import type { EditorApi } from '../store/host-link.ts';
 export interface LiveLab extends EditorApi {
   call<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']>;
   send(message: ToView): void;
+  /** The commands that the view asked the extension to run, as `command object`. */
+  readonly commands: readonly string[];
 }
 
 export function createLiveLab(workerUrl: string): LiveLab {
@@ -15,6 +17,7 @@ export function createLiveLab(workerUrl: string): LiveLab {
   let lastId = 0;
   let state: LabState | null = null;
   let ready = false;
+  const commands: string[] = [];
   const send = (message: ToView) => dispatchEvent(new MessageEvent('message', { data: message }));
 
   worker.onmessage = (event: MessageEvent<LabMessage>) => {
@@ -47,12 +50,15 @@ export function createLiveLab(workerUrl: string): LiveLab {
   return {
     call,
     send,
+    commands,
     postMessage(message: FromView) {
       if (message.type === 'ready') {
         ready = true;
         send({ type: 'state', state });
       } else if (message.type === 'startCluster') {
         void call('start', { workers: 3 });
+      } else if (message.type === 'enter') {
+        commands.push(`${message.command} ${message.object}`);
       } else if (message.type === 'call') {
         call(message.method, message.params).then(
           (result) => send({ type: 'result', id: message.id, result }),
@@ -143,6 +149,12 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         break;
       case 'scale':
         await lab.call('api', scaleRequest('web', Number(argument)));
+        break;
+      case 'roll':
+        await lab.call('api', {
+          ...scaleRequest('web', 0),
+          body: { spec: { minReadySeconds: 500, template: { metadata: { annotations: { run: '2' } } } } },
+        });
         break;
       case 'idle':
         await lab.call('runToIdle', { limitMs: 120_000 });

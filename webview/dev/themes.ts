@@ -29,9 +29,10 @@ const wideFonts = { '--vscode-font-family': '"DejaVu Sans"', '--vscode-editor-fo
 /** `stretch` makes the letters of the UI font larger, so that the view can be tested with wide fonts. */
 export async function applyTheme(name: string, stretch: number, wide: boolean): Promise<void> {
   const kind = kinds[name] ?? 'vscode-dark';
-  document.body.classList.add(kind);
+  document.body.className = kind;
   document.body.dataset['vscodeThemeKind'] = kind;
   const root = document.documentElement.style;
+  root.cssText = '';
   for (const [variable, value] of Object.entries({ ...fonts, ...(wide ? wideFonts : {}) })) {
     root.setProperty(variable, value);
   }

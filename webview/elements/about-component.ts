@@ -1,24 +1,34 @@
-// What the explanation shows about a selected component: the resources that it watches, and how to kill or restart its process.
+// What the explanation shows about a selected component: its data flow, and how to kill or restart its process.
 import { html, nothing } from 'lit';
 import type { UserActions } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { button } from '../theme/toolkit.ts';
 import { type Part, section } from './inspector-parts.ts';
+import { flowOf } from '../store/data-flow.ts';
+import { controllerTitle } from '../store/places.ts';
+import { flowList } from './flow-list.ts';
+
+const manager = 'kube-controller-manager';
 
 export function aboutComponent(view: ViewData, component: string, actions: UserActions): readonly Part[] {
-  return [watches(view, component), processActions(view, component, actions)];
+  return [processActions(view, component, actions), dataFlow(view, component), controllersOf(view, component, actions)];
 }
 
-function watches({ picture }: ViewData, component: string): Part {
-  const rows = picture.components;
-  if (component === 'more') {
-    const controllers = rows.find((row) => row.name === 'kube-controller-manager')?.controllers ?? [];
-    return section('Controllers in this process', html`<p class="note">${controllers.map(({ name }) => name).join(', ')}</p>`);
+function dataFlow(view: ViewData, component: string): Part {
+  const lines = flowOf(view, component);
+  return lines.length === 0 ? nothing : section('Data flow', flowList(lines));
+}
+
+/** The picture has a row for only a few controllers. */
+function controllersOf({ picture }: ViewData, component: string, actions: UserActions): Part {
+  if (component !== 'more' && component !== manager) {
+    return nothing;
   }
-  const row = rows.find((candidate) => candidate.name === component);
-  const controller = rows.flatMap((candidate) => candidate.controllers).find((candidate) => candidate.name === component);
-  const watched = row?.watches.length ? row.watches : (controller?.watches ?? []);
-  return watched.length === 0 ? nothing : section('Watches', html`<p class="note monospace">${watched.join(', ')}</p>`);
+  const controllers = picture.components.find((row) => row.name === manager)?.controllers ?? [];
+  const links = controllers.map(
+    ({ name }) => html`<button class="link" @click=${() => actions.selectComponent(name)}>${controllerTitle(name)}</button>`,
+  );
+  return section('Controllers in this process', html`<div class="links">${links}</div>`);
 }
 
 /** Users can kill any process, because all lasting state is in etcd. */

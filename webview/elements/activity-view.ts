@@ -31,10 +31,10 @@ export class ActivityView extends ViewElement {
     const lanes = layoutLanes(this.activity?.lanes ?? [], this.height - lanesTop);
     const scrolled = (event: Event) => (this.top = (event.currentTarget as HTMLElement).scrollTop);
     const { x0 } = axisEnds(this.width);
-    return html`<div class="trace" role="group" aria-label="Activity of the last 60 seconds" tabindex="0">
+    return html`<div class="trace" role="group" aria-label="Activity of the last 60 seconds">
       <div class="title" .style=${`width:${x0 - 12}px;height:${traceHead}px`}>Activity, last 60 s</div>
       ${this.#axis()}
-      <div class="lanes" @scroll=${scrolled} .style=${`top:${lanesTop}px;height:${lanes.viewHeight}px`}>${this.#sheet(lanes)}</div>
+      <div class="lanes" tabindex="0" role="group" aria-label="Components" @scroll=${scrolled} .style=${`top:${lanesTop}px;height:${lanes.viewHeight}px`}>${this.#sheet(lanes)}</div>
       ${hiddenLanes(lanes, this.top, (top) => this.lanes?.scrollTo({ top }))}
       ${lanes.lanes.length === 0 ? html`<div class="quiet muted">No component has worked in this time.</div>` : nothing}
     </div>`;
@@ -69,7 +69,7 @@ export class ActivityView extends ViewElement {
 
 /** Only whole lanes are in sight. If some are not, there is a line that says how many. */
 function layoutLanes(lanes: readonly ActivityLane[], height: number): Lanes {
-  const laneHeight = Math.max(14, Math.min(18, Math.floor((height - 6) / Math.max(1, lanes.length))));
+  const laneHeight = Math.max(16, Math.min(18, Math.floor((height - 6) / Math.max(1, lanes.length))));
   const lanesHeight = lanes.length * laneHeight;
   const room = lanesHeight <= height - 4 ? height - 4 : height - noteHeight;
   return { lanes, lanesTop, laneHeight, lanesHeight, viewHeight: Math.max(1, Math.floor(room / laneHeight)) * laneHeight };
@@ -77,7 +77,7 @@ function layoutLanes(lanes: readonly ActivityLane[], height: number): Lanes {
 
 /** Seconds ago. A narrow axis has no mark beside "now". */
 function marks(width: number): readonly number[] {
-  const hasRoom = width / 6 >= wideFont.width('\u221210 snow', 11) + 10;
+  const hasRoom = width / 6 >= wideFont.width('\u221210 snow', 12) + 10;
   return [60, 50, 40, 30, 20, ...(hasRoom ? [10] : []), 0];
 }
 

@@ -113,7 +113,7 @@ addStyles(`
 .answer .navigation .number{min-width:78px;text-align:center}
 .answer .answer-buttons .toolkit-icon{width:24px;height:24px}
 .answer .answer-buttons .toolkit-icon::part(control){padding:4px 0}
-.text-button{display:flex;align-items:center;gap:4px;height:24px;padding:0 4px;color:var(--acct);white-space:nowrap}
+.text-button{font-size:13px;display:flex;align-items:center;gap:4px;height:24px;padding:0 4px;color:var(--acct);white-space:nowrap}
 .text-button:hover{text-decoration:underline}
 .text-button.on{background:var(--pressed);color:var(--fg);border-radius:4px;outline:1px solid var(--ring);outline-offset:-1px}
 .answer .actions{gap:4px;flex-wrap:nowrap}
@@ -125,11 +125,12 @@ addStyles(`
 .answer.side{grid-template-columns:16px minmax(0,1fr);padding-bottom:8px}
 .answer.side p{min-height:57px}
 .answer.side .answer-buttons{grid-row:1;grid-column:1/-1;flex-direction:row-reverse;margin:-4px 0 4px;min-height:24px}
-.answer-facts{margin:6px 0 0;grid-column:2/-1;display:grid;grid-template-columns:62px minmax(0,1fr);font-size:12px;line-height:16px;gap:7px 12px;padding-top:3px}
+.answer-facts{margin:6px 0 0;grid-column:2/-1;display:grid;grid-template-columns:66px minmax(0,1fr);line-height:17px;gap:7px 12px;padding-top:3px}
 .answer-facts dt{color:var(--mute)}
 .answer-facts dd{margin:0;overflow:hidden;display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow-wrap:anywhere}
 .answer-facts .monospace{font-size:12px}
-.repair{color:var(--acct);text-align:left}
+.answer-facts dd:has(.repair){display:block;overflow:visible}
+.repair{min-height:24px;margin:-3px 0;color:var(--acct);text-align:left}
 .repair:hover{text-decoration:underline}
 .tall .answer-facts{grid-column:1/-1;margin-left:28px}
 .side .answer-facts{grid-column:1/-1;line-height:17px;gap:6px 8px;margin-top:8px}

@@ -1,6 +1,6 @@
 // The parts of the cluster's explanation in the same order for every subject: causes, tables, changes, command and role.
 import { nothing } from 'lit';
-import type { Explanation } from '../../lab-cluster/index.ts';
+import type { Explanation, Reason } from '../../lab-cluster/index.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { progress } from '../theme/toolkit.ts';
@@ -25,8 +25,13 @@ export function explainedColumns(
     return [own, []];
   }
   const { scheduler, chain, isolation, pipeline, reasons, diff, command, why } = explanation;
+  const open = ({ text, span, object }: Reason) => {
+    if (object !== undefined) actions.selectObject(object);
+    else if (span > 0) actions.selectCause(span, text);
+    else actions.showRequests(explanation.title);
+  };
   return [
-    [reasonsPart(reasons, isTrouble, actions.selectCause), nextPart(why?.next ?? ''), ...own, commandPart(command, actions.copy)],
+    [reasonsPart(reasons, isTrouble, open), nextPart(why?.next ?? ''), ...own, commandPart(command, actions.copy)],
     [
       schedulerPart(scheduler, width < 340 ? 'narrow' : 'wide'),
       chainPart(chain),

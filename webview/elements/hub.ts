@@ -11,7 +11,7 @@ export function hub({ geometry, path, hubDown }: SidewaysModel, selected: string
   const isSelected = selected === 'kube-apiserver';
   const classes = `hub ${hubDown ? 'off' : ''} ${isCurrent ? 'current' : ''} ${isSelected ? 'selected' : ''}`;
   return html`<button class=${classes} tabindex="-1" data-col="1" data-y="14" data-component="kube-apiserver"
-    aria-label="API server${hubDown ? ', down' : ''}" .style=${boxStyle(geometry.hub)}>
+    .style=${boxStyle(geometry.hub)}>
     <span class="title">
       ${geometry.slim && isCurrent ? nothing : icon('api')}
       <span class="ellipsis">API server</span>
@@ -58,8 +58,8 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .hub{border-width:2px}
 .slot.reversed{flex-direction:row-reverse}
 .slot.lit{color:var(--fg)}
 .slot.current{color:var(--acct);font-weight:600}
-.step-number{font-style:normal;min-width:14px;height:14px;line-height:14px;border-radius:7px;padding:0 3px;font-size:10px;text-align:center;box-shadow:inset 0 0 0 1px var(--acc1);color:var(--fg);font-weight:600;font-variant-numeric:tabular-nums;flex:none}
+.step-number{font-style:normal;min-width:16px;height:16px;line-height:16px;border-radius:8px;padding:0 3px;font-size:12px;text-align:center;box-shadow:inset 0 0 0 1px var(--acc1);color:var(--fg);font-weight:600;font-variant-numeric:tabular-nums;flex:none}
 .current .step-number,.step-number.on{background:var(--acct);color:var(--bg);box-shadow:none}
-body[data-vscode-theme-kind^=vscode-high-contrast] .step-number{font-size:11px;font-weight:700;min-width:16px;height:16px;line-height:16px;border-radius:8px}
+body[data-vscode-theme-kind^=vscode-high-contrast] .step-number{font-weight:700}
 body[data-vscode-theme-kind^=vscode-high-contrast] .slot.current span{text-decoration:underline;text-underline-offset:3px}
 `);

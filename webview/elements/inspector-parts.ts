@@ -1,8 +1,8 @@
 // The parts of the explanation that many subjects use. A part without content is left out.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DiffLine, Explanation } from '../../lab-cluster/index.ts';
+import type { DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
 import type { Telling } from '../store/view-data.ts';
-import { sentence, withShortNames } from '../store/format.ts';
+import { begun, sentence, withShortNames } from '../store/format.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { iconButton, segments } from '../theme/toolkit.ts';
@@ -10,7 +10,7 @@ import { iconButton, segments } from '../theme/toolkit.ts';
 export type Part = TemplateResult | symbol;
 
 export function section(title: string, body: unknown): TemplateResult {
-  return html`<section class="section">${title === '' ? nothing : html`<h3 class="heading">${title}</h3>`}${body}</section>`;
+  return html`<section class="section">${title === '' ? nothing : html`<h2 class="heading">${title}</h2>`}${body}</section>`;
 }
 
 /** A sentence, with names and addresses in the font of the editor. */
@@ -38,17 +38,16 @@ export function pipelinePart(pipeline: Explanation['pipeline']): Part {
 const brokenWords = /\b(down|killed?|failed|NotReady|unreachable|crash\w*|no heartbeat)\b/i;
 
 /** The causes from the first to the nearest. With `isTrouble`, the first failure and the nearest cause have colours. */
-export function reasonsPart(reasons: Explanation['reasons'], isTrouble: boolean, open: (span: number, text: string) => void): Part {
+export function reasonsPart(reasons: readonly Reason[], isTrouble: boolean, open: (reason: Reason) => void): Part {
   if (reasons.length === 0) {
     return nothing;
   }
   const ordered = [...reasons].reverse();
   const root = ordered.findIndex((reason) => brokenWords.test(reason.text));
   const toneOf = (index: number) => (!isTrouble ? '' : index === root ? 'on root' : index === ordered.length - 1 ? 'on last' : '');
-  const items = ordered.map(({ text, span }, index) => {
-    const words = prose(withShortNames(text));
-    const link = html`<button class="why" @click=${() => open(span, text)}>${words}</button>`;
-    return html`<li class=${toneOf(index)}>${span > 0 ? link : html`<span>${words}</span>`}</li>`;
+  const items = ordered.map((reason, index) => {
+    const words = prose(begun(withShortNames(reason.text), []));
+    return html`<li class=${toneOf(index)}><button class="why" @click=${() => open(reason)}>${words}</button></li>`;
   });
   return section('Because', html`<ol class="steps chain">${items}</ol>`);
 }
@@ -72,7 +71,7 @@ export function diffPart(diff: readonly DiffLine[]): Part {
 /** Spaces are visible in the code, so there are none between these tags. */
 function diffLine({ mark, text }: DiffLine): TemplateResult {
   const change = mark === '+' ? 'added' : mark === '-' ? 'removed' : '';
-  return html`<div class=${change}><i aria-label=${change === '' ? nothing : change}>${mark}</i>${text}</div>`;
+  return html`<div class=${change}><i role=${change === '' ? nothing : 'img'} aria-label=${change === '' ? nothing : change}>${mark}</i>${text}</div>`;
 }
 
 export function commandPart(command: string, copy: (text: string) => void): Part {
@@ -106,7 +105,7 @@ export function rolePart({ tellings }: Explanation, telling: Telling, pick: (tel
 addStyles(`
 .section+.section{margin-top:14px}
 .section>.heading{margin:0 0 4px;display:flex;align-items:center;gap:6px}
-.code{font:11px/16px var(--mono);white-space:pre;overflow:hidden;border-radius:4px;background:var(--tint);border:1px solid var(--bd);padding:6px 0}
+.code{font:12px/16px var(--mono);white-space:pre;overflow:hidden;border-radius:4px;background:var(--tint);border:1px solid var(--bd);padding:6px 0}
 .code div{padding:0 8px 0 20px;position:relative;overflow:hidden;text-overflow:ellipsis}
 .code i{position:absolute;left:8px;font-style:normal}
 .code .added{background:var(--vscode-diffEditor-insertedLineBackground)}
@@ -114,10 +113,10 @@ addStyles(`
 body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed){font-weight:600;background:none;border-left:4px solid var(--ok);padding-left:16px}
 body[data-vscode-theme-kind^=vscode-high-contrast] .code .removed{border-left:4px dotted var(--bad)}
 body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed) i{left:4px}
-.command-line{display:flex;align-items:flex-start;gap:4px;background:var(--tint);border:1px solid var(--bd);border-radius:4px;padding:0 0 0 8px;font:11px/16px var(--mono)}
+.command-line{display:flex;align-items:flex-start;gap:4px;background:var(--tint);border:1px solid var(--bd);border-radius:4px;padding:0 0 0 8px;font:12px/16px var(--mono)}
 .command-line>span{flex:1;padding:6px 0;overflow-wrap:anywhere}
 .steps{list-style:none;margin:0;padding:0}
-.steps li{display:grid;grid-template-columns:20px minmax(0,1fr);position:relative;padding-bottom:8px;font-size:12px;line-height:16px;overflow-wrap:anywhere}
+.steps li{display:grid;grid-template-columns:20px minmax(0,1fr);position:relative;padding-bottom:8px;overflow-wrap:anywhere}
 .steps li::before{content:"";position:absolute;left:6.5px;top:14px;bottom:-2px;width:1px;background:var(--quiet)}
 .steps li:last-child::before{display:none}
 .steps li::after{content:"";position:absolute;left:3px;top:4px;width:8px;height:8px;border-radius:50%;background:var(--bg);border:1.5px solid var(--work)}
@@ -125,9 +124,10 @@ body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .remov
 .steps li.root{--c:var(--bad)}
 .steps li.last{--c:var(--warn)}
 .steps li>*{grid-column:2}
+.steps .why{min-height:24px;margin:-4px 0;padding:4px 0;color:var(--acct)}
 .steps .why:hover{text-decoration:underline}
 .section .section+.note{margin-top:6px}
 .sentence+.note{margin-top:2px}
-.sentence{font-size:13px;line-height:18px;margin:0}
-.telling{margin:6px 0 0;line-height:17px}
+.sentence{margin:0}
+.telling{margin:6px 0 0}
 `);

@@ -161,7 +161,7 @@ function percentText(share: number): string {
 }
 
 addStyles(`
-.inspector table{border-collapse:collapse;width:100%;font-size:11px;line-height:16px}
+.inspector table{border-collapse:collapse;width:100%}
 .inspector th{font-weight:400;color:var(--mute);text-align:right;padding:2px 0 2px 6px;white-space:nowrap}
 .inspector :is(th,td):first-child{text-align:left;padding-left:0}
 .inspector td{text-wrap:pretty;padding:2px 0 2px 6px;text-align:right;font-variant-numeric:tabular-nums;border-top:1px solid var(--line)}

@@ -27,7 +27,7 @@ export class InspectorElement extends ViewElement {
 
   protected override render() {
     const place = this.shape === 'side' ? 'side' : 'below';
-    return html`<div class="inspector ${place} ${this.showsExplanation ? 'opened' : ''}" role="complementary" aria-label="Explanation">
+    return html`<div class="inspector ${place} ${this.showsExplanation ? 'opened' : ''}" role="region" aria-label=${this.shape === undefined ? 'Further explanation' : 'Explanation'}>
       ${this.shape === undefined ? nothing : this.#answer(this.shape)}
       ${this.showsExplanation ? this.#explanation() : nothing}
     </div>`;
@@ -53,7 +53,7 @@ export class InspectorElement extends ViewElement {
     const { state, conductor, width, canExplain } = this;
     const [first, second] = explanationColumns(state, { actions: conductor, width, canExplain });
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
-    return html`<div class="explanation ${width >= 560 ? 'wide' : ''}" @scroll=${keepScroll}>
+    return html`<div class="explanation ${width >= 560 ? 'wide' : ''}" tabindex="0" role="group" aria-label="Details" @scroll=${keepScroll}>
       <div>${first}</div>
       <div>${second}</div>
     </div>`;
@@ -70,7 +70,7 @@ kl-inspector{display:block;min-width:0;overflow:clip}
 .inspector.side{border-left:1px solid var(--line)}
 .inspector.below{border-bottom:1px solid var(--line)}
 .side .answer{border-bottom:1px solid var(--line)}
-.explanation{flex:1;min-height:0;overflow:auto;padding:10px 12px 16px;scrollbar-width:thin}
+.explanation{font-size:var(--body);line-height:1.35;outline-offset:-2px;flex:1;min-height:0;overflow:auto;padding:10px 12px 16px;scrollbar-width:thin}
 .below .explanation{padding-left:40px}
 .explanation>div+div .section:first-child{margin-top:14px}
 .explanation>div:empty+div .section:first-child{margin-top:0}
@@ -80,6 +80,7 @@ kl-inspector{display:block;min-width:0;overflow:clip}
 .explanation{mask-image:linear-gradient(#000 calc(100% - 14px),transparent)}
 body[data-vscode-theme-kind^=vscode-high-contrast] .explanation{mask-image:none}
 .actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center}
-.inspector .note{margin:0;font-size:11px;line-height:16px;overflow-wrap:anywhere}
-.inspector .note.monospace{font-size:11px}
+.inspector .note{margin:0;overflow-wrap:anywhere}
+.explanation :is(.monospace,.heading,.note,.keys,table,.code,.command-line,kbd){font-size:var(--small);line-height:1.35}
+.links{display:flex;flex-wrap:wrap;gap:0 12px}
 `);

@@ -22,14 +22,14 @@ function leftRow(row: LeftRow, model: SidewaysModel, selected: string): Template
   const y = geometry.leftY.get(key) ?? 0;
   const isClient = key === 'kubectl';
   const indent = isClient ? 0 : sub ? 24 : 4;
-  const height = isClient ? 36 : geometry.leftRow - 2;
+  const height = isClient ? 36 : Math.max(24, geometry.leftRow - 2);
   const lit = model.path.get(key);
   const tone = key === 'kube-controller-manager' || lit === undefined ? '' : lit.current ? 'current' : 'lit';
   const classes = `row ${sub ? 'indented' : ''} ${tone} ${up ? '' : 'off'} ${selected === key ? 'selected' : ''}`;
   const style = boxStyle({ x: geometry.left.x + indent, y: isClient ? y - 18 : y - height / 2, w: geometry.left.w - indent, h: height });
   const name = isClient ? html`You<br><span class="monospace muted">kubectl</span>` : label;
   return html`<button class=${classes} tabindex="-1" data-col="0" data-y=${y} data-component=${key}
-    aria-label="${label}${up ? '' : ', down'}" .style=${style}>
+    aria-description=${up ? nothing : 'down'} .style=${style}>
     ${sub ? nothing : icon(placeIcon(kind))}
     <span class="ellipsis grow">${name}</span>
   </button>`;
@@ -48,7 +48,7 @@ function memberRow(member: EtcdMemberRow, index: number, geometry: StageGeometry
   const top = 4 + index * geometry.etcdRow;
   const middle = geometry.etcd.y + top + geometry.etcdRow / 2;
   return html`<button class="member ${isDown ? 'muted' : ''}" tabindex="-1" data-col="0" data-y=${middle} data-component=${name}
-    aria-label="${name}, ${role}, term ${term}, revision ${member.index}" .style=${`top:${top}px;height:${geometry.etcdRow}px`}>
+    aria-description="${name}, ${role}, term ${term}, revision ${member.index}" .style=${`top:${top}px;height:${geometry.etcdRow}px`}>
     ${index === 0 ? icon('store') : html`<span class="icon-gap"></span>`}
     <span class="monospace name">${name}</span>
     ${roleMark(role)}

@@ -2,7 +2,7 @@
 import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
-import type { LoopRow } from '../../lab-cluster/index.ts';
+import type { LoopRow, PodRow } from '../../lab-cluster/index.ts';
 import { type Font, wideFont } from '../layout/font.ts';
 import { loopWord } from '../layout/loop-word.ts';
 import { loopsOnPage } from '../layout/loop-pages.ts';
@@ -11,6 +11,7 @@ import { count } from '../store/format.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { ViewElement } from './view-element.ts';
+import { isWarmingUp, rollouts } from '../store/pods.ts';
 
 const radius = 8;
 const full = 2 * Math.PI * radius;
@@ -18,6 +19,7 @@ const full = 2 * Math.PI * radius;
 @customElement('kl-loops')
 export class LoopsStrip extends ViewElement {
   @property({ attribute: false }) loops: readonly LoopRow[] = [];
+  @property({ attribute: false }) pods: ReadonlyMap<string, PodRow> = new Map();
   /** The strip is 44 px high instead of 40. */
   @property({ type: Boolean }) tall = false;
   @property({ type: Number }) width = 0;
@@ -31,11 +33,13 @@ export class LoopsStrip extends ViewElement {
     if (this.loops.length === 0) {
       return html`<div class="loops none muted ${this.tall ? 'tall' : ''}">No workloads yet</div>`;
     }
-    const { shown, widths, hidden } = loopsOnPage(this.loops, this.width, this.page, this.font);
+    const rolling = rollouts(this.pods.values());
+    const all = this.loops.map((loop) => ({ ...loop, rollout: rolling.get(loop.key) }));
+    const { shown, widths, hidden } = loopsOnPage(all, this.width, this.page, this.font);
     const loops = repeat(
       shown,
       (loop) => loop.key,
-      (loop, index) => this.#loop(loop, widths[index] ?? 0),
+      (loop, index) => this.#loop(loop, widths[index] ?? 0, loop.rollout),
     );
     const next = html`<button class="loop rest muted" title="Show the next workloads" @click=${() => this.page++}>
       ${count(hidden)} more
@@ -50,27 +54,29 @@ export class LoopsStrip extends ViewElement {
     const room = Math.min(260, this.width / this.loops.length) - 56;
     return (
       this.tall &&
-      this.loops.every(({ name, actual, desired }) => this.font.width(`${name} ${count(actual)}/${count(desired)}`, 12) <= room)
+      this.loops.every(({ name, actual, desired }) => this.font.width(`${name} ${count(actual)}/${count(desired)}`, 13) <= room)
     );
   }
 
-  #loop(loop: LoopRow, width: number) {
+  #loop(loop: LoopRow, width: number, rollout: string | undefined) {
     const { name, kind, actual, desired, health, healthReason, reason } = loop;
     const broken = health === 'broken';
     const object = loopObject(loop);
     const numbers = `${count(actual)}/${count(desired)}`;
     const beside = this.#isRoomy() ? '' : numbers;
-    const word = broken ? healthReason : loopWord(loop, { width, fontSize: this.tall ? 12 : 11, font: this.font, beside });
+    const isCalm = isWarmingUp(loop);
+    const usual = loopWord(isCalm ? { ...loop, reason: 'starting' } : loop, { width, fontSize: 12, font: this.font, beside });
+    const word = broken ? healthReason : (rollout ?? usual);
     const state = word === '' || word === kind ? health : word;
     const lines =
-      broken || this.#isRoomy()
+      broken || rollout !== undefined || this.#isRoomy()
         ? twoLines(html`${name} <span class="number">${numbers}</span>`, state)
         : twoLines(name, html`<span class="number"><span class="strong">${numbers}</span>&ensp;${word}</span>`);
-    const why = [broken ? healthReason : '', reason].filter((text) => text !== '').join(', ');
+    const why = [broken ? healthReason : '', rollout ?? '', reason].filter((text) => text !== '').join(', ');
     const label = `${kind} ${name}: wants ${desired}, has ${actual}${why === '' ? '' : `, ${why}`}`;
     const shape = html`<svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">${ring(desired, actual)}</svg>`;
-    return html`<button class="loop ${broken ? 'bad' : ''} ${this.selected === object ? 'selected' : ''}" data-object=${object}
-      title=${why} aria-label=${label} .style=${`width:${width}px`}>
+    return html`<button class="loop ${broken ? 'bad' : ''} ${isCalm ? 'calm' : ''} ${this.selected === object ? 'selected' : ''}" data-object=${object}
+      title=${why} aria-description=${label} .style=${`width:${width}px`}>
       ${broken ? icon('warning', 'bad') : shape}
       <span class="grow">${lines}</span>
     </button>`;
@@ -117,19 +123,19 @@ addStyles(`
 kl-loops{display:block;min-width:0}
 .loops{display:flex;height:40px;border-top:1px solid var(--line);padding:0 4px;overflow:hidden}
 .loops.tall{height:44px}
-.loops.tall .first-line,.loops.tall .second-line{font-size:12px;line-height:16px}
 .loop .icon{width:20px;height:20px}
 .loop.bad .second-line{color:var(--bad)}
 body[data-vscode-theme-kind^=vscode-high-contrast] .loop.bad .second-line{color:var(--fg)}
-.loops.none{align-items:center;padding:0 12px;font-size:11px}
+.loops.none{align-items:center;padding:0 12px;font-size:12px}
 .loop{flex:0 1 auto;min-width:0;display:flex;align-items:center;gap:8px;padding:0 8px;border-radius:4px}
 .loop.rest{flex:0 0 72px;min-width:0;justify-content:center;font-size:12px}
 .loop:hover{background:var(--hover)}
 .loop.selected{outline:var(--focus) solid var(--vscode-focusBorder);outline-offset:-2px}
 .loop svg{flex:none;fill:none}
 .loop .first-line,.loop .second-line{display:block}
-.loop .first-line{line-height:15px}
-.loop .second-line{font-size:11px;line-height:14px;color:var(--mute)}
+.loop .first-line{font-size:13px;line-height:17px}
+.loop.calm .gap{stroke:var(--work)}
+.loop .second-line{font-size:12px;line-height:16px;color:var(--mute)}
 .loop .strong{color:var(--fg)}
 .loop .done{stroke:var(--work);stroke-width:3}
 .loop .rest{stroke:var(--quiet);stroke-width:2}

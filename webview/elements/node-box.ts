@@ -98,7 +98,7 @@ export class NodeElement extends ViewElement {
       ${icon('warning', `size-14 ${down ? 'bad' : ''}`)}<span class="ellipsis">${stateWords({ ...room, state })}</span>
     </span>`;
     return html`<button class="node-header" tabindex="-1" data-col="3" data-y=${this.box.y + 12} data-object="nodes/${name}"
-      aria-label="${name}, ${state}">
+      >
       ${icon('node')}<b class="ellipsis">${name}</b>
       ${hasWarning ? warning : html`<span class="screen-reader">Ready</span>`}
       <span class="grow"></span>
@@ -128,7 +128,7 @@ export class NodeElement extends ViewElement {
     const process = name === 'runtime' ? row.runtime : name;
     const state = this.agents.split(',')[index] ?? '';
     const middle = [box.proxyY, box.kubeletY, box.runtimeY][index] ?? 0;
-    const height = this.compact ? 10 : this.rowHeight;
+    const height = this.rowHeight;
     const style = `top:${middle - box.y - height / 2}px;width:${this.strip}px;height:${height}px`;
     if (this.compact) {
       return nothing;
@@ -145,12 +145,11 @@ export class NodeElement extends ViewElement {
     const style = `left:${this.podX}px;top:${26 + index * this.rowHeight}px;height:${this.rowHeight}px`;
     const middle = this.box.y + 26 + (index + 0.5) * this.rowHeight;
     const title = `${podLabel(pod)}${pod.reason === '' ? '' : `. ${pod.reason}`}`;
-    const label = shorten(shortPodName(pod), this.#nameRoom);
+    const label = shorten(shortPodName(pod), this.#nameRoom - (pod.version === undefined || this.#nameRoom < 13 ? 0 : 5));
     const words = this.#wordsBeside(pod, label);
     const hasAddress = words === '' && this.wide && podWords(pod) === '' && pod.ip.length * monoWidth <= this.#roomBeside(label);
     const aside = hasAddress ? html`<span class="monospace">${pod.ip}</span>` : words;
-    return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${middle} data-object=${object} aria-label=${podLabel(pod)}
-      title=${title} .style=${style}>
+    return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${middle} data-object=${object} aria-description=${podLabel(pod)} title=${title} .style=${style}>
       <i class="tick ${this.tickOf(pod.namespace)}"></i>${podGlyph(pod, followed, this.#glyphWidth)}<span class="name">${label}</span>
       ${aside === '' ? nothing : html`<span class="pod-state">${aside}</span>`}
     </button>`;
@@ -159,7 +158,9 @@ export class NodeElement extends ViewElement {
   /** The longest text about its state that has room. The glyph shows the state too. */
   #wordsBeside(pod: PodRow, label: string): string {
     const room = this.#roomBeside(label);
-    const wishes = this.wide ? [podWords(pod), podShortWords(pod)] : [podShortWords(pod)];
+    const states = this.wide ? [podWords(pod), podShortWords(pod)] : [podShortWords(pod)];
+    const { version } = pod;
+    const wishes = version === undefined ? states : [...states.map((words) => (words === '' ? version : `${version}, ${words}`)), version];
     return wishes.find((words) => this.font.width(words, 12) <= room) ?? '';
   }
 
@@ -189,7 +190,7 @@ export class NodeElement extends ViewElement {
         const classes = `glyph-pod ${followed ? 'followed' : ''} ${this.selected === object ? 'selected' : ''}`;
         const style = `left:${left + x}px;top:${26 + y}px`;
         const label = podLabel(pod);
-        return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${this.box.y + 35 + y} data-x=${x} data-object=${object}
+        return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${this.box.y + 38 + y} data-x=${x} data-object=${object}
           aria-label=${label} title=${label} .style=${style}>${podGlyph(pod, followed, 14)}</button>`;
       },
     );
@@ -217,12 +218,12 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .gauge i{background:none;outl
 .agent.current{color:var(--fg);background:var(--acc0)}
 .pod{position:absolute;right:6px;display:flex;align-items:center;gap:4px;font-size:12px;white-space:nowrap;border-radius:3px;padding:0 2px;min-width:0}
 .slim .pod{right:1px;gap:3px;padding:0 1px}
-.pod .tick{align-self:center;height:calc(100% - 6px)}
+.pod .tick{align-self:center;height:16px}
 .pod .name{font-family:var(--mono);font-size:12px;flex:none;max-width:calc(100% - 26px);overflow:hidden;text-overflow:ellipsis}
 .pod .pod-state{margin-left:auto;color:var(--mute);overflow:hidden;text-overflow:ellipsis;flex:0 1 auto;min-width:0}
 .pod.followed,.glyph-pod.followed{background:var(--acc0)}
 .pod.terminating .name{text-decoration:line-through;color:var(--mute)}
-.glyph-pod{position:absolute;width:16px;height:16px;padding:1px;border-radius:3px;overflow:hidden}
+.glyph-pod{position:absolute;width:24px;height:24px;padding:5px;border-radius:3px;overflow:hidden}
 .agent:hover,.pod:hover,.glyph-pod:hover,.node .node-header:hover{background:var(--hover)}
 .pod.selected,.glyph-pod.selected{outline:var(--focus) solid var(--vscode-focusBorder);outline-offset:-1px}
 body[data-vscode-theme-kind^=vscode-high-contrast] :is(.pod.followed,.agent.current,.glyph-pod.followed){outline:2px solid var(--acc);outline-offset:-1px}

@@ -90,6 +90,8 @@ const keys = [
   ['F', 'follow'],
   ['B', 'bookmark'],
   ['T', 'text'],
+  ['M', 'menu'],
+  ['/', 'past requests'],
 ] as const;
 
 /** The key W has no effect where the explanation is always open. */
@@ -102,9 +104,9 @@ export function keysPart(canExplain: boolean): TemplateResult {
 addStyles(`
 .facts td:first-child{color:var(--mute);width:96px}
 .inspector .facts td:last-child{text-align:left}
-.keys{margin:0;font-size:11px;line-height:17px;display:flex;flex-wrap:wrap;gap:0 12px}
+.keys{margin:0;font-size:12px;line-height:17px;display:flex;flex-wrap:wrap;gap:0 12px}
 .keys span{white-space:nowrap}
 .needs td:first-child{white-space:nowrap;max-width:150px;overflow:hidden;text-overflow:ellipsis}
 .refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}
-kbd{font:11px/16px var(--mono);color:var(--fg)}
+kbd{font:12px/16px var(--mono);color:var(--fg)}
 `);

@@ -1,10 +1,10 @@
 // The glyph of a pod: the outline is the pod, the squares inside are its containers. Only a Ready pod has filled squares.
 import { html, svg, type TemplateResult } from 'lit';
 import type { PodRow } from '../../lab-cluster/index.ts';
-import { podLook } from '../store/pods.ts';
+import { isWarmingUp, podLook } from '../store/pods.ts';
 import { addStyles } from '../theme/styles.ts';
 
-/** A followed pod is blue. The glyph has at most two containers. */
+/** A followed pod is blue. During a rollout, an old pod is round and a new one has sharp corners. The glyph has at most two containers. */
 export function podGlyph(pod: PodRow, followed: boolean, box = 22): TemplateResult {
   const look = podLook(pod);
   const dots = look === 'pending' ? [] : pod.containers.slice(0, 2);
@@ -23,7 +23,7 @@ export function podGlyph(pod: PodRow, followed: boolean, box = 22): TemplateResu
             : followed
               ? 'followed'
               : '';
-  return html`<svg class="pod-glyph ${tone} ${followed ? 'blue' : ''}" width=${box} height="14"
+  return html`<svg class="pod-glyph ${tone} ${followed ? 'blue' : ''} ${pod.version ?? ''} ${isWarmingUp(pod) ? 'calm' : ''}" width=${box} height="14"
     viewBox="0 0 ${Math.max(box, width)} 14" aria-hidden="true">
     <rect class="shell" x=".75" y=".75" width=${width - 1.5} height="12.5" rx="4"></rect>
     ${dots.map((dot, index) =>
@@ -62,4 +62,8 @@ addStyles(`
 .pod-glyph.unready .shell{stroke:var(--warn)}
 .pod-glyph.terminating{stroke:var(--mute);color:var(--mute)}
 .pod-glyph.crash{stroke:var(--bad)}
+.pod-glyph.calm,.pod-glyph.calm .shell{stroke:var(--work)}
+.pod-glyph.old rect{rx:7px}
+.pod-glyph.new{color:var(--fg)}
+.pod-glyph.new rect{rx:0}
 `);

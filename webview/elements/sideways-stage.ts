@@ -76,6 +76,7 @@ export class SidewaysStage extends ViewElement {
     const head = stageHead({
       namespaces: picture.namespaces.filter((name) => this.#inUse(name)),
       packet: walk !== undefined,
+      hasRollout: [...picture.pods.values()].some(({ version }) => version !== undefined),
       width: geometry.width,
       font: model.font,
       outside: outside.form === 'head' && route?.fromOutside === true ? outside : undefined,
@@ -159,16 +160,16 @@ export class SidewaysStage extends ViewElement {
     const box = { x: geometry.nodesX + 8, y: trayY, w: geometry.nodesWidth - 8 };
     const heading = html`<span class="heading">Unscheduled</span>`;
     const first = pending[0];
-    if (first === undefined && trayY + 34 > geometry.height) {
-      return html`<div class="tray" .style=${boxStyle({ ...box, h: 18 })}>
+    if (first === undefined && trayY + 40 > geometry.height) {
+      return html`<div class="tray" .style=${boxStyle({ ...box, h: 24 })}>
         <div class="line">${heading}<span class="muted">none</span></div>
       </div>`;
     }
     // A slim tray has room for the pods below the heading, or for the pods without a heading.
-    const isTall = slim && trayHeight >= 50;
+    const isTall = slim && trayHeight >= 64;
     const hasHeading = !slim || isTall || first === undefined;
     const room = Math.max(1, Math.floor((geometry.nodesWidth - (slim ? 8 : 110)) / 130));
-    const pods = pending.slice(0, room).map((pod, index) => this.#pendingPod(pod, index, trayY + (isTall ? 18 : 0)));
+    const pods = pending.slice(0, room).map((pod, index) => this.#pendingPod(pod, index, trayY + (isTall ? 24 : 0)));
     // The heading has the number of all pods if they are below it. Beside the pods, it is the number of the others.
     const all = plural(pending.length, 'pod');
     const others = html`<span class="muted count" title="${all} without a node">${isTall ? all : `+${pending.length - room}`}</span>`;
@@ -188,7 +189,7 @@ export class SidewaysStage extends ViewElement {
     const followed = this.followed === object;
     const classes = `pod inline ${followed ? 'followed' : ''} ${this.selected === object ? 'selected' : ''}`;
     return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${y + 9} data-x=${index * 100} data-object=${object}
-      aria-label=${podLabel(pod)} title="${podLabel(pod)}. ${pod.reason}">
+      aria-description=${podLabel(pod)} title="${podLabel(pod)}. ${pod.reason}">
       <i class="tick ${this.#tickOf(pod.namespace)}"></i>
       ${podGlyph(pod, followed, pod.containers.length > 1 ? 22 : 14)}
       <span class="name">${shortPodName(pod)}</span>
@@ -215,10 +216,10 @@ kl-sideways :is(.monospace,.heading){font-size:12px}
 kl-node{display:block}
 .map{position:absolute;inset:28px 0 0 0}
 .tray{position:absolute;font-size:12px}
-.tray .line{display:flex;align-items:center;gap:8px;height:18px;overflow:hidden}
+.tray .line{display:flex;align-items:center;gap:8px;height:24px;overflow:hidden}
 .tray .muted{line-height:15px}
 .tray .count{flex:none}
-.pod.inline{position:static;height:18px;flex:0 1 auto;max-width:100%}
+.pod.inline{position:static;height:24px;flex:0 1 auto;max-width:100%}
 .tray.slim .pod.inline{padding:0 2px;gap:4px}
 .tray.slim .line{gap:4px}
 .tray .heading{flex:none}

@@ -63,7 +63,9 @@ export function stageLines(model: SidewaysModel): MessageLines {
 
 export function stageEdges(model: SidewaysModel): SVGTemplateResult {
   const { geometry } = model;
-  const edges = model.edges.map((edge) => (edge.broken ? brokenEdge(edge, geometry) : wholeEdge(edge, model)));
+  const edges = model.edges.map(
+    (edge) => svg`<g data-edge=${edge.key}>${edge.broken ? brokenEdge(edge, geometry) : wholeEdge(edge, model)}</g>`,
+  );
   return svg`${edges}${etcdLine(model)}${runtimeLines(model)}`;
 }
 

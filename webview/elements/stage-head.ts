@@ -20,6 +20,8 @@ export function tickClass(namespaces: readonly string[], namespace: string): str
 export interface HeadOptions {
   readonly namespaces: readonly string[];
   readonly packet: boolean;
+  /** Some pods have an old version. */
+  readonly hasRollout: boolean;
   readonly width: number;
   readonly font: Font;
   /** Internet client and load balancer, if they are in this line because there is no column for them. */
@@ -28,17 +30,21 @@ export interface HeadOptions {
 
 const control: readonly LegendMark[] = ['request', 'response', 'watch event'];
 
+const versions: readonly LegendMark[] = ['old version', 'new version'];
+
 const shapes: Readonly<Record<LegendMark, SVGTemplateResult>> = {
   request: svg`<path d="M0 5h16" class="stroked"/><path d="M22 5l-6-3.5v7z" class="filled"/>`,
   response: svg`<path d="M0 5h15" class="stroked"/><circle cx="18" cy="5" r="3" class="stroked thick"/>`,
   'watch event': svg`<path d="M0 5h14" class="stroked dots"/><path d="M14 5l4-4 4 4-4 4z" class="filled"/>`,
+  'old version': svg`<circle cx="17" cy="5" r="4.5" class="filled"/>`,
+  'new version': svg`<rect x="13" y=".5" width="9" height="9" class="new"/>`,
   packet: svg`<path d="M0 5h22" class="packet"/><rect x="7" y="1" width="8" height="8" class="packet-mark"/>`,
 };
 
 export function stageHead(options: HeadOptions): TemplateResult {
-  const { namespaces, packet, width, font, outside } = options;
+  const { namespaces, packet, hasRollout, width, font, outside } = options;
   // A packet in this line does not pass the control plane, whose marks then need no legend.
-  const marks = outside !== undefined ? [] : packet ? [...control, 'packet' as const] : control;
+  const marks = outside !== undefined ? [] : packet ? [...control, 'packet' as const] : hasRollout ? versions : control;
   const { namespaces: room, legend } = headParts(width, namespaces, marks, font, outside === undefined ? 0 : width - outside.clientX);
   const rest = room === 0 ? plural(namespaces.length, 'namespace') : `${namespaces.length - room} more`;
   return html`<div class="stage-head">
@@ -58,13 +64,13 @@ function key(width: number, shape: SVGTemplateResult, label: string): TemplateRe
 
 /** With tiles: how many pods are in each state. */
 export function tilesHead(nodes: number, pods: ReadonlyMap<string, PodRow>, chosen: string, width: number): TemplateResult {
-  const counts = { ready: 0, chosen: 0, starting: 0, notReady: 0, broken: 0, terminating: 0 };
+  const counts = { ready: 0, chosen: 0, starting: 0, notReady: 0, broken: 0, terminating: 0, old: 0, new: 0 };
   for (const pod of pods.values()) {
     const look = podLook(pod);
     if (look === 'broken' || look === 'terminating' || look === 'notReady') {
       counts[look]++;
     } else if (look === 'ready' || look === 'ended') {
-      counts[chosen !== '' && pod.workload === chosen ? 'chosen' : 'ready']++;
+      counts[pod.version ?? (chosen !== '' && pod.workload === chosen ? 'chosen' : 'ready')]++;
     } else {
       counts.starting++;
     }
@@ -78,6 +84,7 @@ export function tilesHead(nodes: number, pods: ReadonlyMap<string, PodRow>, chos
     <span class="grow"></span>
     <span class="legend">
       ${item(counts.ready, square('filled'), 'ready')}${item(counts.chosen, square('chosen'), nameOf(chosen))}
+      ${item(counts.old, svg`<circle class="filled" cx="5" cy="5" r="4"/>`, 'old')}${item(counts.new, square('new'), 'new')}
       ${item(counts.starting, square('start'), 'starting')}${item(counts.notReady, square('start'), 'not ready')}
       ${item(counts.broken, cross, 'failing')}
       ${width < 640 ? nothing : item(counts.terminating, square('terminating'), 'terminating')}
@@ -100,4 +107,5 @@ addStyles(`
 .legend .start{stroke:var(--warn);stroke-width:1.3}
 .legend .crash{stroke:var(--bad);stroke-width:1.6}
 .legend .terminating{stroke:var(--mute);stroke-dasharray:1.5 1.5}
+.legend .new{fill:var(--fg)}
 `);

@@ -1,13 +1,13 @@
 // The text view: the content of the picture as text, for screen readers and for users who prefer text.
 import { html, nothing, type TemplateResult } from 'lit';
-import { customElement, property } from 'lit/decorators.js';
-import type { LoopRow, NodeRow } from '../../lab-cluster/index.ts';
+import { customElement, property, state as stateProperty } from 'lit/decorators.js';
+import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { factTitles } from '../store/facts.ts';
 import { placeOf } from '../store/places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
-import { podLabel, podLook } from '../store/pods.ts';
+import { podLabel, podLook, podObject, rollouts } from '../store/pods.ts';
 import { shownSteps } from '../store/numbered-steps.ts';
 import { lastRefusal, stateText, waitingClients } from '../store/cluster-state.ts';
 import { actionText, actorOf } from '../store/step-text.ts';
@@ -15,10 +15,11 @@ import type { RequestStep } from '../store/request-steps.ts';
 import { pictureOf } from '../store/subject.ts';
 import { isPast, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
-import { begun, count, percent, plural, sentence } from '../store/format.ts';
+import { begun, count, nameOf, percent, plural, sentence } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { ScrollMemory } from './scroll-memory.ts';
 import { ViewElement } from './view-element.ts';
+import { loopObject } from '../store/loops.ts';
 
 const mostPods = 40;
 
@@ -27,7 +28,13 @@ export class TextView extends ViewElement {
   @property({ attribute: false }) state!: ViewState;
   @property({ attribute: false }) conductor!: Conductor;
 
+  /** The nodes whose pods are all listed. */
+  @stateProperty() private opened: readonly string[] = [];
   readonly #scroll = new ScrollMemory('text');
+
+  #open(node: string): void {
+    this.opened = [...this.opened, node];
+  }
 
   protected override updated(): void {
     this.#scroll.restore(this.querySelector('.text-view'), 'text', this.state);
@@ -35,15 +42,19 @@ export class TextView extends ViewElement {
 
   protected override render() {
     const { state, conductor } = this;
+    const { picture } = state;
+    const rolling = rollouts(picture.pods.values());
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
     return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster in words" @scroll=${keepScroll}>
       ${now(state)}${isPast(state) ? nothing : requests(state)}${this.#steps()}${packet(state)}
       <h2>Workloads</h2>
-      <ul>${state.picture.loops.map(workload)}</ul>
+      <ul>${picture.loops.map((loop) => workload(loop, rolling.get(loop.key)))}</ul>
+      <h2>Services</h2>
+      <ul>${picture.services.map(service)}</ul>
       <h2>Nodes</h2>
-      <ul>${state.picture.nodes.map((row) => node(row, state.picture))}</ul>
+      <ul>${picture.nodes.map((row) => node(row, picture, this.opened.includes(row.name) ? undefined : () => this.#open(row.name)))}</ul>
       <h2>Control plane</h2>
-      <ul>${controlPlane(state.picture).map((text) => html`<li>${text}</li>`)}</ul>
+      <ul>${controlPlane(picture)}</ul>
     </div>`;
   }
 
@@ -69,7 +80,9 @@ function now(state: ViewState): TemplateResult {
   const place = isPast(state) ? 'in the past' : lab?.paused === true ? 'live and paused' : 'live';
   const pods = pending.length === 0 ? 'Every pod has a node.' : `${plural(pending.length, 'pod')} unscheduled.`;
   const text = `Virtual time ${shownClock(state)}, revision ${count(picture.revision)}, ${place}.`;
-  const items = pending.slice(0, mostPods).map((pod) => html`<li>${pod.name}: ${pod.reason || 'waiting for the scheduler'}</li>`);
+  const items = pending
+    .slice(0, mostPods)
+    .map((pod) => html`<li>${objectLink(podObject(pod))}: ${pod.reason || 'waiting for the scheduler'}</li>`);
   const marks = bookmarks.map((mark) => `revision ${count(mark.revision)}`).join(', ');
   return html`<h2>Now</h2>
     <p>${text} ${overviewText(picture)} ${stateText(state)} ${pods}</p>
@@ -117,21 +130,45 @@ function packet(state: ViewState): TemplateResult | typeof nothing {
   return html`<h2>Packet “${walk.title}”</h2><p>${walk.verdict}</p><ol>${items}</ol>`;
 }
 
-function workload({ name, kind, namespace, desired, actual, health, healthReason, reason }: LoopRow): TemplateResult {
-  const problem = health === 'broken' ? html`, <b class="bad">${healthReason}</b>` : '';
-  const rest = `${reason === '' ? '' : `, ${reason}`}.`;
-  return html`<li>${name} (${kind}, namespace ${namespace}): wants ${desired}, has ${actual}${problem}${rest}</li>`;
+/** A click selects the object, as in the picture, and it has the same menu. */
+function objectLink(object: string): TemplateResult {
+  return html`<button class="link" data-object=${object}>${nameOf(object)}</button>`;
 }
 
-function node({ name, state, cpuMilli, memoryBytes }: NodeRow, picture: Picture): TemplateResult {
+function workload(loop: LoopRow, rollout: string | undefined): TemplateResult {
+  const { kind, namespace, desired, actual, health, healthReason, reason } = loop;
+  const problem = health === 'broken' ? html`, <b class="bad">${healthReason}</b>` : '';
+  const rest = `${reason === '' ? '' : `, ${reason}`}.${rollout === undefined ? '' : ` Pods: ${rollout}.`}`;
+  return html`<li>${objectLink(loopObject(loop))} (${kind}, namespace ${namespace}): wants ${desired}, has ${actual}${problem}${rest}</li>`;
+}
+
+function service({ namespace, name, type, clusterIp, externalIp, readyEndpoints }: ServiceRow): TemplateResult {
+  const facts = [clusterIp, externalIp, plural(readyEndpoints, 'ready endpoint')].filter((fact) => fact !== '').join(', ');
+  return html`<li>${objectLink(`services/${namespace}/${name}`)} (${type}, namespace ${namespace}): ${facts}.</li>`;
+}
+
+/** With `listAll`, a long list has only the pods that are not ready, and a button for the others. */
+function node(
+  { name, state, runtime, cpuMilli, memoryBytes }: NodeRow,
+  picture: Picture,
+  listAll: (() => void) | undefined,
+): TemplateResult {
   const cpu = percent(cpuMilli.requested, cpuMilli.allocatable);
   const memory = percent(memoryBytes.requested, memoryBytes.allocatable);
-  const text = `${name}, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.`;
+  const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${downOn(picture, name)}`;
+  const agents = ['kubelet', runtime, 'kube-proxy'].map((agent) => html` ${componentLink(`${agent}/${name}`, agent)}`);
   const pods = podsOn(picture, name);
-  const shown = pods.length > mostPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, mostPods) : pods;
-  const items = shown.map((pod) => html`<li>${podLabel(pod)}${pod.ip === '' ? '' : `, ${pod.ip}`}</li>`);
+  const shown = listAll && pods.length > mostPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, mostPods) : pods;
+  const items = shown.map(
+    (pod) => html`<li>${objectLink(podObject(pod))}${podLabel(pod).slice(pod.name.length)}${pod.ip === '' ? '' : `, ${pod.ip}`}</li>`,
+  );
   const rest = pods.length - shown.length;
-  return html`<li>${text}${downOn(picture, name)}<ul>${items}${rest > 0 ? html`<li>${plural(rest, 'other pod')}</li>` : nothing}</ul></li>`;
+  const more = html`<li><button class="link" @click=${listAll}>${plural(rest, 'other pod')}</button></li>`;
+  return html`<li>${objectLink(`nodes/${name}`)}${text} Agents:${agents}<ul>${items}${rest > 0 ? more : nothing}</ul></li>`;
+}
+
+function componentLink(component: string, title: string): TemplateResult {
+  return html`<button class="link" data-component=${component}>${title}</button>`;
 }
 
 function downOn(picture: Picture, node: string): string {
@@ -139,26 +176,28 @@ function downOn(picture: Picture, node: string): string {
   return down.length === 0 ? '' : ` Down: ${down.join(', ')}.`;
 }
 
-function controlPlane({ etcd, components }: Picture): readonly string[] {
-  const processes = components.filter((row) => placeOf(row.name).node === '' && !row.name.startsWith('etcd'));
+function controlPlane(picture: Picture): readonly TemplateResult[] {
+  const processes = picture.components.filter((row) => placeOf(row.name).node === '' && !row.name.startsWith('etcd'));
   return [
-    ...etcd.map(({ name, role, term, index }) => `${name}: ${role}, term ${term}, revision ${count(index)}.`),
+    ...picture.etcd.map(
+      ({ name, role, term, index }) => html`<li>${componentLink(name, name)}: ${role}, term ${term}, revision ${count(index)}.</li>`,
+    ),
     ...processes.map(({ name, up, watches }) => {
       const watched = watches.length === 0 ? '' : `, watches ${watches.join(', ')}`;
-      return `${placeOf(name).title}: ${up ? 'running' : 'down'}${watched}.`;
+      return html`<li>${componentLink(name, placeOf(name).title)}: ${up ? 'running' : 'down'}${watched}.</li>`;
     }),
   ];
 }
 
 addStyles(`
 kl-text{display:block;position:relative;overflow:clip}
-.text-view{position:absolute;inset:0;overflow:auto;padding:12px 20px 20px;line-height:18px;scrollbar-width:thin}
+.text-view{position:absolute;inset:0;overflow:auto;padding:12px 20px 20px;font-size:var(--body);line-height:24px;scrollbar-width:thin}
 .text-view>*{max-width:720px}
-.text-view h2{font-size:13px;line-height:18px;margin:12px 0 4px}
+.text-view h2{font-size:inherit;margin:12px 0 4px}
 .text-view h2:first-child{margin-top:0}
 .text-view p,.text-view ol,.text-view ul{margin:0}
 .text-view ol,.text-view ul{padding-left:24px}
-.text-view li{margin:2px 0;overflow-wrap:anywhere}
+.text-view li{overflow-wrap:anywhere}
 .text-view li[aria-current]{color:var(--acct)}
 .text-view li[aria-current]::marker{font-weight:600}
 .text-view button{vertical-align:top}

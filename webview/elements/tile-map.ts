@@ -3,7 +3,7 @@ import { html, nothing, svg } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { textWidth } from '../layout/boxes.ts';
 import { type Font, wideFont } from '../layout/font.ts';
-import { layoutTiles, nodeCorner, tileAt, type TilesGeometry } from '../layout/tiles.ts';
+import { layoutTiles, nodeCorner, tileAt, tileLabelHeight, type TilesGeometry } from '../layout/tiles.ts';
 import type { NodeRow } from '../../lab-cluster/index.ts';
 import type { Activity } from '../store/activity.ts';
 import { hasCloud } from '../store/entry-place.ts';
@@ -68,7 +68,7 @@ export class TileMap extends ViewElement {
     </div>`;
     const style = boxStyle({ x: 0, y: 0, w: this.width, h: this.height });
     return html`<canvas class="absolute tiles" role="img" aria-label=${label} .style=${style}
-        @pointermove=${this.#hover} @click=${this.#click} @dblclick=${this.#open}></canvas>
+        @pointermove=${this.#hover} @contextmenu=${this.#hover} @click=${this.#click} @dblclick=${this.#open}></canvas>
       ${this.#left(geometry)}
       ${nodes.map((node, index) => this.#label(node, index, geometry))}
       <svg class="overlay" aria-hidden="true">${this.#trunks(geometry)}${this.#selection(geometry)}</svg>
@@ -144,7 +144,7 @@ export class TileMap extends ViewElement {
     const isDown = this.picture.components.some(({ name, up }) => name === 'kube-apiserver' && !up);
     const tone = isDown ? 'off' : toneAmong(this.path, ['kube-apiserver']);
     return html`<button class="hub slim ${tone}" tabindex="-1" data-col="1" data-y="10" data-component="kube-apiserver"
-      aria-label="API server${isDown ? ', down' : ''}" .style=${boxStyle({ x: hubX, y: 0, w: hubWidth, h: hubHeight })}>
+      aria-description="API server${isDown ? ', down' : ''}" .style=${boxStyle({ x: hubX, y: 0, w: hubWidth, h: hubHeight })}>
       ${icon(isDown ? 'warning' : 'api', isDown ? 'bad' : '')}API
     </button>`;
   }
@@ -170,9 +170,8 @@ export class TileMap extends ViewElement {
     const isSelected = this.selected === object;
     const classes = `tile-label ${isSelected ? 'selected' : ''} ${this.#nodeTone(node)} ${isCramped ? 'lost' : ''}`;
     const label = `${name}, ${ready ? 'Ready' : 'NotReady'}, ${podsOn(this.picture, name).length} pods`;
-    const style = boxStyle({ x, y, w: geometry.nodeWidth + Math.max(2, geometry.gapX - 6), h: 16 });
-    return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${y} data-x=${x} data-object=${object} aria-label=${label}
-      .style=${style}>
+    const style = boxStyle({ x, y, w: geometry.nodeWidth + Math.max(2, geometry.gapX - 6), h: tileLabelHeight });
+    return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${y} data-x=${x} data-object=${object} aria-description=${label} .style=${style}>
       ${ready || isCramped ? nothing : icon('warning', 'size-12 bad')}<span class="number">${short}</span>
     </button>`;
   }
@@ -184,7 +183,7 @@ export class TileMap extends ViewElement {
       { length: geometry.rows },
       (_, row) =>
         svg`<path class="strand ${this.#rowTone(row, geometry)}" .style=${`stroke-width:${thickness(rates / geometry.rows)}`}
-          d="M${x} ${row * (geometry.nodeHeight + geometry.gapY) + 8}H${geometry.gridX - 6}"/>`,
+          d="M${x} ${row * (geometry.nodeHeight + geometry.gapY) + 12}H${geometry.gridX - 6}"/>`,
     );
   }
 
@@ -237,7 +236,7 @@ export class TileMap extends ViewElement {
         continue;
       }
       const corner = nodeCorner(geometry, index);
-      context.clearRect(corner.x - 1, corner.y + 15, geometry.nodeWidth + 2, geometry.nodeHeight - 14);
+      context.clearRect(corner.x - 1, corner.y + tileLabelHeight - 1, geometry.nodeWidth + 2, geometry.nodeHeight - tileLabelHeight + 2);
       if (pods !== undefined) {
         paintNode(context, index, pods, { geometry, colors, chosen: this.chosen });
       }
@@ -251,11 +250,13 @@ export class TileMap extends ViewElement {
     return at === undefined || node === undefined ? undefined : { node, pod: podsOn(this.picture, node.name)[at.pod] };
   }
 
-  #hover(event: PointerEvent): void {
+  #hover(event: MouseEvent): void {
     const found = this.#podAt(event);
     const title = found === undefined ? '' : found.pod === undefined ? found.node.name : podLabel(found.pod);
     if (this.canvas !== null && this.canvas.title !== title) {
       this.canvas.title = title;
+      // The menu of objects reads this.
+      this.canvas.dataset['pointed'] = found?.pod === undefined ? '' : podObject(found.pod);
     }
   }
 

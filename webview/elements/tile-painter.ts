@@ -6,6 +6,7 @@ import { podLook } from '../store/pods.ts';
 export interface TileColors {
   readonly ready: string;
   readonly chosen: string;
+  readonly newVersion: string;
   readonly starting: string;
   readonly broken: string;
   readonly terminating: string;
@@ -23,6 +24,7 @@ export function readTileColors(): TileColors {
   const colors = {
     ready: read(highContrast ? 'var(--fg)' : 'color-mix(in srgb,var(--fg) 34%,var(--bg))'),
     chosen: read('var(--acc1)'),
+    newVersion: read('var(--fg)'),
     starting: read('var(--warn)'),
     broken: read('var(--bad)'),
     terminating: read('var(--mute)'),
@@ -52,7 +54,7 @@ export function paintNode(context: CanvasRenderingContext2D, index: number, pods
       continue;
     }
     const look = podLook(pod);
-    if ((look === 'ready' || look === 'ended') && (paint.chosen === '' || pod.workload !== paint.chosen)) {
+    if ((look === 'ready' || look === 'ended') && pod.version === undefined && (paint.chosen === '' || pod.workload !== paint.chosen)) {
       context.fillRect(
         corner.x + (at % geometry.across) * geometry.cell,
         top + Math.floor(at / geometry.across) * geometry.cell,
@@ -72,19 +74,20 @@ export function paintNode(context: CanvasRenderingContext2D, index: number, pods
         corner.x + (at % geometry.across) * geometry.cell,
         top + Math.floor(at / geometry.across) * geometry.cell,
         size,
-        colors,
+        paint,
       );
     }
   }
 }
 
-function paintSpecial(context: CanvasRenderingContext2D, pod: PodRow, x: number, y: number, size: number, colors: TileColors): void {
+function paintSpecial(context: CanvasRenderingContext2D, pod: PodRow, x: number, y: number, size: number, paint: TilePaint): void {
+  const { colors, chosen } = paint;
   const look = podLook(pod);
   switch (look) {
     case 'ready':
     case 'ended':
-      context.fillStyle = colors.chosen;
-      context.fillRect(x, y, size, size);
+      context.fillStyle = pod.workload === chosen ? colors.chosen : pod.version === 'new' ? colors.newVersion : colors.ready;
+      context.fill(tileShape(pod, x, y, size));
       return;
     case 'broken':
       context.strokeStyle = colors.broken;
@@ -103,7 +106,18 @@ function paintSpecial(context: CanvasRenderingContext2D, pod: PodRow, x: number,
       context.lineWidth = 1.2;
       context.strokeStyle = look === 'terminating' ? colors.terminating : colors.starting;
       context.setLineDash(look === 'terminating' ? [1.5, 1.5] : []);
-      context.strokeRect(x + 0.6, y + 0.6, Math.max(1, size - 1.2), Math.max(1, size - 1.2));
+      context.stroke(tileShape(pod, x + 0.6, y + 0.6, Math.max(1, size - 1.2)));
       context.setLineDash([]);
   }
+}
+
+/** A pod of an old version is round. It is also smaller, because a tiny circle looks like a square. */
+function tileShape({ version }: PodRow, x: number, y: number, size: number): Path2D {
+  const shape = new Path2D();
+  if (version === 'old') {
+    shape.arc(x + size / 2, y + size / 2, size * 0.42, 0, 2 * Math.PI);
+  } else {
+    shape.rect(x, y, size, size);
+  }
+  return shape;
 }

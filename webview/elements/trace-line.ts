@@ -75,12 +75,14 @@ export class TraceLine extends ViewElement {
   /** The steps that matter have longer ticks. */
   #ticks(steps: readonly RequestStep[]) {
     const matter = new Set(stepsThatMatter(this.state.trace).map((step) => step.step));
-    const ticks = steps.map((step) => {
-      const classes = `${this.#look(step)} ${matter.has(step.step) ? 'key' : ''}`;
-      const go = () => this.conductor.goToStep(step.number);
-      return html`<button class=${classes} tabindex="-1" aria-label="Step ${step.number}" @click=${go}></button>`;
-    });
-    return html`<span class="ticks" .style=${`width:${steps.length * 5}px`}>${ticks}</span>`;
+    const ticks = steps.map((step) => html`<i class="${this.#look(step)} ${matter.has(step.step) ? 'key' : ''}"></i>`);
+    const go = ({ clientX, currentTarget }: MouseEvent) => {
+      const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
+      this.conductor.goToStep(Math.min(steps.length, Math.floor(((clientX - left) / width) * steps.length) + 1));
+    };
+    // The arrow keys of the view move this slider.
+    return html`<span class="ticks" role="slider" tabindex="0" aria-label="Step" aria-valuemin="1" aria-valuemax=${steps.length}
+      aria-valuenow=${pictureOf(this.state).step} .style=${`width:${steps.length * 5}px`} @click=${go}>${ticks}</span>`;
   }
 
   #look({ number }: RequestStep): string {
@@ -95,16 +97,16 @@ kl-trace-line{display:block;min-width:0}
 .trace-line .play-button{flex:none}
 .dots{display:flex;align-items:center;flex:none;margin-left:-4px}
 .dots button{width:26px;height:26px;display:grid;place-items:center;position:relative;margin-right:8px}
-.dots button+button::before{content:"";position:absolute;right:22px;width:16px;height:1px;background:var(--quiet)}
+.dots button+button::before{content:"";position:absolute;right:23px;width:14px;height:1px;background:var(--quiet)}
 .dots button:is(.on,.current)::before{background:var(--acc1)}
-.dots i{width:18px;height:18px;border-radius:50%;border:1px solid var(--quiet);font:600 10px/16px var(--vscode-font-family);text-align:center;color:var(--mute);font-variant-numeric:tabular-nums}
+.dots i{width:20px;height:20px;border-radius:50%;border:1px solid var(--quiet);font:600 12px/18px var(--vscode-font-family);text-align:center;color:var(--mute);font-variant-numeric:tabular-nums}
 .dots .on i{border-color:var(--acc1);color:var(--fg)}
-.dots .current i{background:var(--acc);border-color:var(--acc);color:var(--bg)}
-.ticks{display:flex;align-items:center;height:24px;flex:0 1 auto;min-width:0}
+.dots .current i{background:var(--acct);border-color:var(--acct);color:var(--bg)}
+.ticks{cursor:pointer;display:flex;align-items:center;height:24px;flex:0 1 auto;min-width:0}
 .ticks~.grow{flex:0 1 0}
 .ticks~.toolkit-segments{margin-left:auto}
-.ticks button{flex:1 1 0;min-width:0;height:24px;display:grid;place-items:center}
-.ticks button::before{content:"";width:2px;max-width:100%;height:8px;background:var(--quiet)}
+.ticks i{flex:1 1 0;min-width:0;height:24px;display:grid;place-items:center}
+.ticks i::before{content:"";width:2px;max-width:100%;height:8px;background:var(--quiet)}
 .ticks .key::before{height:14px}
 .ticks .on::before{background:var(--acc1)}
 .ticks .current::before{background:var(--acc);height:20px;width:3px}

@@ -128,7 +128,7 @@ export class TraceView extends ViewElement {
     const pick = (event: MouseEvent) => this.#pick(event, geometry);
     const name = (event: PointerEvent) => this.#name(event, geometry);
     return html`${this.#axis(geometry)}
-      <div class="lanes" @scroll=${scrolled} .style=${`top:${lanesTop}px;height:${viewHeight}px`}>
+      <div class="lanes" tabindex=${lanesHeight > viewHeight ? 0 : nothing} role="group" aria-label="Lanes" @scroll=${scrolled} .style=${`top:${lanesTop}px;height:${viewHeight}px`}>
         <div class="sheet" .style=${`height:${lanesHeight}px`} @click=${pick} @pointermove=${name}>
           ${trace.lanes.map((lane, index) => this.#lane(lane, index, geometry))}
           <svg width=${this.width} height=${lanesHeight} aria-hidden="true">
@@ -251,7 +251,8 @@ export class TraceView extends ViewElement {
 
   #keys(event: KeyboardEvent): void {
     const { trace } = this;
-    if (trace === undefined || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) {
+    // While the lanes have the focus, these keys scroll them.
+    if (trace === undefined || event.target === this.lanes || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) {
       return;
     }
     event.preventDefault();
@@ -289,10 +290,10 @@ kl-trace{display:block;min-width:0;overflow:clip}
 .trace{position:relative;height:100%;border-top:1px solid var(--line);overflow:clip}
 .trace:focus-visible{outline-offset:-2px}
 .trace svg{position:absolute;left:0;fill:none;overflow:hidden}
-.trace svg text{font:11px var(--vscode-font-family);fill:var(--mute);font-variant-numeric:tabular-nums}
-.trace svg text.revision{font-size:10px}
-.trace .title{position:absolute;left:12px;top:0;display:flex;flex-direction:column;justify-content:center;font-size:11px;line-height:15px;color:var(--fg);white-space:nowrap;z-index:1}
-.trace .note{position:absolute;left:12px;font-size:11px;line-height:14px;white-space:nowrap}
+.trace svg text{font:12px var(--vscode-font-family);fill:var(--mute);font-variant-numeric:tabular-nums}
+.trace svg text.revision{font-size:12px}
+.trace .title{position:absolute;left:12px;top:0;display:flex;flex-direction:column;justify-content:center;font-size:12px;line-height:15px;color:var(--fg);white-space:nowrap;z-index:1}
+.trace .note{position:absolute;left:12px;font-size:12px;line-height:14px;white-space:nowrap}
 .trace .note:hover{text-decoration:underline}
 .trace .scrubber{top:0;cursor:ew-resize;touch-action:none}
 .trace .axis{top:28px}
@@ -304,10 +305,10 @@ kl-trace{display:block;min-width:0;overflow:clip}
 .trace .flag{fill:var(--fg)}
 .trace .thumb{fill:var(--acc)}
 .trace .thumb-line{stroke:var(--acc);stroke-width:2}
-.trace .quiet{position:absolute;left:12px;right:12px;top:40px;font-size:11px}
-.lanes{position:absolute;left:0;right:0;overflow-x:hidden;overflow-y:auto;scrollbar-width:none}
+.trace .quiet{position:absolute;left:12px;right:12px;top:52px;font-size:12px}
+.lanes{outline-offset:-1px;position:absolute;left:0;right:0;overflow-x:hidden;overflow-y:auto;scrollbar-width:none}
 .sheet{position:relative;cursor:pointer}
-.lane{position:absolute;left:0;right:0;display:flex;align-items:center;font-size:11px;line-height:14px;color:var(--mute);white-space:nowrap;padding-left:12px}
+.lane{position:absolute;left:0;right:0;display:flex;align-items:center;font-size:12px;line-height:14px;color:var(--mute);white-space:nowrap;padding-left:12px}
 .lane.band{background:var(--tint)}
 .lane.current{background:var(--acc0);color:var(--fg);font-weight:600}
 body[data-vscode-theme-kind^=vscode-high-contrast] .lane.current{outline:2px solid var(--acc);outline-offset:-2px}

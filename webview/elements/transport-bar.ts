@@ -109,7 +109,10 @@ export class TransportBar extends ViewElement {
           disabled: off,
         })
       : nothing;
-    return html`<span class="group">${text}<kl-more .conductor=${act} .disabled=${off} .past=${this.past}
+    const requests = transportParts(this.width).requests
+      ? iconButton({ label: 'Past requests (/)', content: icon('history'), act: () => act.showRequests(), disabled: off })
+      : nothing;
+    return html`<span class="group">${requests}${text}<kl-more .conductor=${act} .disabled=${off} .past=${this.past}
       .textView=${this.textView} .canExplain=${this.canExplain}></kl-more></span>`;
   }
 
@@ -134,7 +137,7 @@ export class TransportBar extends ViewElement {
 
 addStyles(`
 kl-transport{display:block;min-width:0}
-.transport{display:flex;align-items:center;height:36px;padding:0 8px;gap:8px;border-bottom:1px solid var(--line);white-space:nowrap;min-width:0}
+.transport{font-size:13px;display:flex;align-items:center;height:36px;padding:0 8px;gap:8px;border-bottom:1px solid var(--line);white-space:nowrap;min-width:0}
 @media (max-width:359px){.transport{gap:3px;padding:0 4px}}
 .transport.past{background:var(--past0);box-shadow:inset 3px 0 0 var(--past)}
 body[data-vscode-theme-kind^=vscode-high-contrast] .transport.past{border:1px dashed var(--past)}
@@ -145,7 +148,7 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .transport.past{border:1px da
 .transport .age{min-width:0}
 .transport .age b{font-weight:600}
 .play-button{display:flex;align-items:center;gap:6px;height:26px;padding:0 10px 0 8px;border-radius:4px;background:var(--pressed);outline:1px solid var(--bd);outline-offset:-1px;flex:none;white-space:nowrap}
-.transport .play-button{min-width:114px}
+.transport .play-button{min-width:122px}
 .play-button:hover{background:var(--outline)}
 .play-button[disabled]{opacity:.5;cursor:default}
 .dot{width:8px;height:8px;border-radius:50%;background:var(--ok);flex:none}

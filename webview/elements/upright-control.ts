@@ -37,9 +37,8 @@ function client(one: UprightClient, box: Box | undefined, selected: string): Tem
   }
   const { key, name, up, lit } = one;
   const [first, second] = name;
-  const label = `${first} ${second}${up ? '' : ', down'}`;
   return html`<button class="upright-client ${toneOf(lit)} ${selected === key ? 'selected' : ''}" tabindex="-1" data-at=${spot(box)}
-    data-component=${key} aria-label=${label} .style=${boxStyle(box)}>
+    data-component=${key} .style=${boxStyle(box)}>
     <b class="ellipsis">${first}</b>
     ${up ? html`<span class="ellipsis">${second}</span>` : html`<span class="upright-verdict">down</span>`}
   </button>`;
@@ -144,7 +143,7 @@ function etcd(model: UprightModel, selected: string): TemplateResult {
   const verdict = html`<span class="upright-verdict">${fits('no quorum') ? 'no quorum' : 'lost'}</span>`;
   const number = html`<span class="number">${fits(`revision ${count(revision)}`) ? 'revision ' : ''}${count(revision)}</span>`;
   return html`<button class="upright-client upright-etcd ${toneOf(state.lit)} ${isSelected ? 'selected' : ''}" tabindex="-1"
-    data-at=${spot(box)} data-component=${leader?.name ?? 'etcd'} aria-label=${label} title=${title} .style=${boxStyle(box)}>
+    data-at=${spot(box)} data-component=${leader?.name ?? 'etcd'} aria-description=${label} title=${title} .style=${boxStyle(box)}>
     <span class="upright-name">etcd${members.length > 1 ? memberMarks(members) : nothing}</span>
     ${box.h < 36 ? nothing : state.quorumLost ? verdict : number}
   </button>`;
@@ -184,7 +183,7 @@ addStyles(`
 .upright-port.lit{color:var(--fg)}
 .upright-port.current{color:var(--acct);font-weight:600}
 .upright-folded{text-align:right}
-.step-number.upright-number{display:inline-block;font-size:11px;min-width:16px;height:16px;line-height:16px;border-radius:8px;margin-right:4px;vertical-align:top}
+.step-number.upright-number{display:inline-block;font-size:12px;min-width:16px;height:16px;line-height:16px;border-radius:8px;margin-right:4px;vertical-align:top}
 .upright-title .upright-number{margin:0}
 body{--badt:color-mix(in srgb,var(--bad) 88%,var(--fg))}
 body[data-vscode-theme-kind^=vscode-high-contrast] .upright-client.current{outline:2px solid var(--acc);outline-offset:-2px}

@@ -91,9 +91,10 @@ export function uprightLines(model: UprightModel): MessageLines {
 }
 
 export function uprightEdges(model: UprightModel): SVGTemplateResult {
-  const edges = edgesOf(model).map((edge) =>
-    edge.strands === 'one' ? sharedEdge(edge, model) : edge.broken ? brokenEdge(edge) : wholeEdge(edge, model),
-  );
+  const edges = edgesOf(model).map((edge) => {
+    const lines = edge.strands === 'one' ? sharedEdge(edge, model) : edge.broken ? brokenEdge(edge) : wholeEdge(edge, model);
+    return svg`<g data-edge=${edge.places[0] ?? ''}>${lines}</g>`;
+  });
   return svg`${edges}${etcdLine(model)}`;
 }
 

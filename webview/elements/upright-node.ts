@@ -36,11 +36,9 @@ export function nodeBox(column: NodeColumn, box: UprightNode, model: UprightMode
 function nodeHeader(column: NodeColumn, box: UprightNode, model: UprightModel): TemplateResult {
   const { row, down } = column;
   const facts = nodeFacts(column);
-  const label = `${row.name}, ${row.state}${down ? '' : `, ${facts}`}`;
   const title = `${row.name}: ${row.state}. ${memory(row)}`;
   const shownFacts = html`<span class="number ellipsis ${down ? 'upright-verdict' : ''}">${facts}</span>`;
-  return html`<button class="upright-header" tabindex="-1" data-at=${spot(box.header)} data-object="nodes/${row.name}" aria-label=${label}
-    title=${title} .style=${within(box.header, box)}>
+  return html`<button class="upright-header" tabindex="-1" data-at=${spot(box.header)} data-object="nodes/${row.name}" title=${title} .style=${within(box.header, box)}>
     <span class="upright-line">${down ? icon('warning', 'bad') : icon('node')}<b class="ellipsis">${row.name}</b></span>
     ${hasRoomForFacts(row.name, facts, box, model) ? shownFacts : nothing}
   </button>`;
@@ -88,7 +86,7 @@ function podLine(pod: UprightPod, line: PodLine, node: UprightNode, model: Uprig
   ].join(' ');
   const title = `${podLabel(row)}${row.reason === '' ? '' : `. ${row.reason}`}`;
   const name = podName(row, line.w - besideName, isOnlyOne(row, model));
-  return html`<button class=${classes} tabindex="-1" data-at=${spot(line)} data-object=${object} aria-label=${podLabel(row)}
+  return html`<button class=${classes} tabindex="-1" data-at=${spot(line)} data-object=${object} aria-description=${podLabel(row)}
     title=${title} .style=${within(line, node)}>
     ${podGlyph(row, pod.followed && !pod.broken, 14)}<span class="name">${name}</span>
     ${line.lines === 2 ? html`<span class="upright-words ellipsis">${pod.words}</span>` : nothing}
@@ -103,9 +101,9 @@ function isOnlyOne(pod: PodRow, { input }: UprightModel): boolean {
 function podTiles({ pods, row }: NodeColumn, block: TileBlock, node: UprightNode, model: UprightModel): TemplateResult {
   const rows = block.pods.flatMap((index) => pods[index]?.row ?? []);
   const text = tilesText(rows, wordsRoom(block, model), model.input.font);
-  const all = rows.map((pod) => ({ object: podObject(pod), look: podLook(pod), label: podLabel(pod) }));
+  const all = rows.map((pod) => ({ object: podObject(pod), look: podLook(pod), label: podLabel(pod), version: pod.version }));
   return html`<button class="upright-tiles" tabindex="-1" data-at=${spot(block)} data-object="nodes/${row.name}"
-    aria-label="${text} on ${row.name}" .style=${within(block, node)}>
+    aria-description="on ${row.name}" .style=${within(block, node)}>
     ${tiles(all, block)}<span class="number">${text}</span>
   </button>`;
 }
@@ -119,6 +117,7 @@ interface Tile {
   readonly object: string;
   readonly look: ReturnType<typeof podLook>;
   readonly label: string;
+  readonly version?: PodRow['version'];
 }
 
 function tiles(all: readonly Tile[], block: TileBlock): TemplateResult {
@@ -126,10 +125,10 @@ function tiles(all: readonly Tile[], block: TileBlock): TemplateResult {
   const size = pitch - (pitch > 8 ? 3 : pitch > 5 ? 2 : 1);
   const shown = all.slice(0, across * Math.floor(tilesHeight / pitch));
   const marks = shown.map((tile, index) => tileMark(tile, (index % across) * pitch, Math.floor(index / across) * pitch, size));
-  return html`<svg width=${across * pitch} height=${tilesHeight}>${marks}</svg>`;
+  return html`<svg aria-hidden="true" width=${across * pitch} height=${tilesHeight}>${marks}</svg>`;
 }
 
-function tileMark({ object, look, label }: Tile, x: number, y: number, size: number): SVGTemplateResult {
+function tileMark({ object, look, label, version }: Tile, x: number, y: number, size: number): SVGTemplateResult {
   const title = svg`<title>${label}</title>`;
   if (look === 'broken') {
     const cross = `M${x + 1} ${y + 1}l${size - 2} ${size - 2}m0 ${2 - size}l${2 - size} ${size - 2}`;
@@ -139,7 +138,7 @@ function tileMark({ object, look, label }: Tile, x: number, y: number, size: num
   const isFilled = look === 'ready' || look === 'ended';
   const inset = isFilled ? 0 : 0.5;
   const side = size - 2 * inset;
-  return svg`<rect class=${isFilled ? 'ready' : look} data-object=${object} x=${x + inset} y=${y + inset} width=${side} height=${side}
+  return svg`<rect class="${isFilled ? 'ready' : look} ${version ?? ''}" data-object=${object} x=${x + inset} y=${y + inset} width=${side} height=${side}
     rx="1.5">${title}</rect>`;
 }
 
@@ -181,7 +180,7 @@ function restNode(node: NodeRow | undefined, line: PodLine, box: UprightNode): T
     return nothing;
   }
   const { name, state, ready } = node;
-  return html`<button class="upright-pod" tabindex="-1" data-at=${spot(line)} data-object="nodes/${name}" aria-label="${name}, ${state}"
+  return html`<button class="upright-pod" tabindex="-1" data-at=${spot(line)} data-object="nodes/${name}" aria-description=${state}
     .style=${within(line, box)}>
     ${icon('node', `size-14 ${ready === 'True' ? '' : 'bad'}`)}<span class="ellipsis">${name}</span>
   </button>`;
@@ -225,9 +224,11 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .upright-node.down{background
 button.upright-header:hover,button.upright-pod:hover,button.upright-tiles:hover{background:var(--hover)}
 body[data-vscode-theme-kind^=vscode-high-contrast] :is(.upright-pod.followed,.upright-agent.current){outline:2px solid var(--acc);outline-offset:-2px}
 body[data-vscode-theme-kind^=vscode-high-contrast] .upright-pod.packet-end{background:var(--bg);outline:2px solid var(--data);outline-offset:-2px}
-.upright-tiles{position:absolute;display:block;padding:0 4px;font-size:12px;line-height:18px;color:var(--mute);white-space:nowrap;text-align:left;border-radius:4px}
+.upright-tiles{min-height:24px;position:absolute;display:block;padding:0 4px;font-size:12px;line-height:18px;color:var(--mute);white-space:nowrap;text-align:left;border-radius:4px}
 .upright-tiles svg{display:block;fill:none}
 .upright-tiles .ready{fill:var(--work)}
+.upright-tiles .ready.new{fill:var(--fg);rx:0}
+.upright-tiles .old{rx:6px;transform-box:fill-box;transform-origin:center;scale:.85}
 .upright-tiles :is(.starting,.pending,.notReady){stroke:var(--warn)}
 .upright-tiles .terminating{stroke:var(--mute);stroke-dasharray:2 1.5}
 .upright-tiles .broken{stroke:var(--bad);stroke-width:1.6}

@@ -114,7 +114,7 @@ export class UprightStage extends ViewElement {
     const { row, object, followed, selected } = pod;
     const label = podLabel(row);
     return html`<button class="upright-pod ${followed ? 'followed' : ''} ${selected ? 'selected' : ''}" tabindex="-1" data-at=${spot(box)}
-      data-object=${object} aria-label=${label} title="${label}${row.reason === '' ? '' : `. ${row.reason}`}">
+      data-object=${object} aria-description=${label} title="${label}${row.reason === '' ? '' : `. ${row.reason}`}">
       ${podGlyph(row, followed, 14)}<span class="name">${podName(row, 140, false)}</span>
     </button>`;
   }

@@ -5,6 +5,19 @@ export abstract class ViewElement extends LitElement {
   protected override createRenderRoot(): HTMLElement {
     return this;
   }
+
+  #listening = new AbortController();
+
+  /** Listens to the whole page until this element is removed. */
+  protected listen<Type extends keyof DocumentEventMap>(type: Type, listener: (event: DocumentEventMap[Type]) => unknown): void {
+    document.addEventListener(type, listener, { signal: this.#listening.signal });
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#listening.abort();
+    this.#listening = new AbortController();
+  }
 }
 
 /** True if the system or the editor asks for fewer animations. */

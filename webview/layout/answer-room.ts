@@ -46,7 +46,7 @@ function wrappedLines(text: string, room: number, font: Font): number {
 /** Lines of the three facts beyond one line each, for the step that needs most. `facts` has the texts of each step. */
 export function extraFactLines(facts: readonly (readonly string[])[], width: number, font: Font): number {
   const room = (width - besideFact) * 0.94;
-  const linesOf = (text: string) => Math.min(mostFactLines, Math.max(1, Math.ceil(font.width(text, 12) / room)));
+  const linesOf = (text: string) => Math.min(mostFactLines, Math.max(1, Math.ceil(font.width(text, 13) / room)));
   const extra = facts.map((texts) => texts.reduce((sum, text) => sum + linesOf(text) - 1, 0));
   return Math.min(mostExtraFactLines, Math.max(0, ...extra));
 }

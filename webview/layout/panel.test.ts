@@ -93,3 +93,17 @@ describe('the rows of the panel', () => {
     expect(layout(900, 700).belowHeight).toBe(0);
   });
 });
+
+describe('a picture with too little room for its named pods', () => {
+  const form = (stageLeast: number, part: Partial<PanelInput> = {}) => layout(700, 640, { canTurn: true, stageLeast, ...part }).form;
+
+  it('is upright, unless that would leave out nodes', () => {
+    expect([form(460), form(470), form(470, { canTurn: false })]).toEqual(['sideways', 'upright', 'sideways']);
+  });
+
+  it('stays upright during a replay, and until there is room for two more pods', () => {
+    const wasUpright = true;
+    const forms = [form(460, { wasUpright }), form(400, { wasUpright, isPast: true }), form(400, { wasUpright })];
+    expect(forms).toEqual(['upright', 'upright', 'sideways']);
+  });
+});

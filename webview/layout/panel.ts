@@ -27,6 +27,10 @@ export interface PanelInput {
   readonly lanes: number;
   /** The least height of the sideways picture with named pods, if it is known. */
   readonly stageLeast?: number | undefined;
+  /** The picture may become upright if its named pods have too little room sideways. */
+  readonly canTurn?: boolean;
+  readonly wasUpright?: boolean;
+  readonly isPast?: boolean;
   /** False while no cluster runs. Then there is no answer, and there are no workloads and no trace. */
   readonly running: boolean;
   /** Lines of the longest answer. */
@@ -75,17 +79,19 @@ const lineHeight = 40;
 const answerLine = 19;
 /** Lower panels show neither facts nor workloads. */
 const factsFrom = 560;
-const factLine = 16;
-const factsOf = ({ extraLines = 0, hasRepair = false }: PanelInput) => 76 + extraLines * factLine + (hasRepair ? 23 : 0);
+const factLine = 17;
+const factsOf = ({ extraLines = 0, hasRepair = false }: PanelInput) => 79 + extraLines * factLine + (hasRepair ? 26 : 0);
 /** Height of an opened trace. Further lanes scroll. */
 const openTraceHeight = 188;
 /** A trace with less room shows too few lanes. It becomes one line. */
-const leastTrace = 100;
+const leastTrace = 124;
 /** If the picture would be lower than this, the opened part gets all of its room. */
 const leastPicture = 200;
 /** The same beside an answer of many lines. */
 const leastBesideAnswer = 160;
-const usualSideways = { least: 370, most: 430 };
+const usualSideways = { least: 384, most: 620 };
+/** The upright picture becomes sideways again only with room for two more pods, so that a rolling update does not turn it back and forth. */
+const spareRows = 48;
 
 function leastSideways({ stageLeast = 0 }: PanelInput): number {
   return clamp(usualSideways.least, stageLeast, usualSideways.most);
@@ -122,12 +128,26 @@ function formAndRows(input: PanelInput, room: number): Heights & Pick<PanelLayou
     return { form, ...startRows(side, room) };
   }
   if (side) {
-    return { form, ...besideRows(input, room) };
+    const rows = besideRows(input, room);
+    return { form: isCrowded(input, room - rows.loopsHeight - lineHeight) ? 'upright' : form, ...rows };
   }
   const rows = form === 'sideways' ? stackedRows(input, room) : undefined;
   // Beside an open explanation, only the upright picture has room.
   const isTooLow = input.isExplained && rows !== undefined && rows.stageHeight > 0 && rows.stageHeight < leastSideways(input);
-  return rows === undefined || isTooLow ? { form: 'upright', ...uprightRows(input, room) } : { form, ...rows };
+  return rows === undefined || isTooLow || isCrowded(input, room - stackedAround)
+    ? { form: 'upright', ...uprightRows(input, room) }
+    : { form, ...rows };
+}
+
+/** Height of the usual answer, the workloads and the trace as one line. */
+const stackedAround = 58 + 40 + lineHeight;
+
+/** True if only the upright picture can name the pods in this height. A replay, which shows fewer pods, keeps the form. */
+function isCrowded({ canTurn = false, wasUpright = false, isPast = false, stageLeast }: PanelInput, height: number): boolean {
+  if (!canTurn || stageLeast === undefined) {
+    return false;
+  }
+  return stageLeast > height || (wasUpright && (isPast || stageLeast + spareRows > height));
 }
 
 const nothing: Heights = {

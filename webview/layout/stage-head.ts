@@ -1,7 +1,7 @@
 // Chooses what has room in the line above the sideways picture: namespaces at the left, the legend at the right.
 import type { Font } from './font.ts';
 
-export type LegendMark = 'request' | 'response' | 'watch event' | 'packet';
+export type LegendMark = 'request' | 'response' | 'watch event' | 'packet' | 'old version' | 'new version';
 
 export interface HeadParts {
   /** Number of namespaces with a name. The others are counted. */

@@ -142,7 +142,7 @@ describe('ports of the same kind', () => {
 describe('levels of detail', () => {
   it('shows names for few pods, glyphs for more, tiles for many', () => {
     expect(modelOf(written.ordinary, 1000, 0).level).toBe('names');
-    expect(modelOf(written.middle, 1000, 0).level).toBe('glyphs');
+    expect(modelOf(written.middle, 1400, 0).level).toBe('glyphs');
     expect(modelOf(written.manyScene(50, 40), 1000, 0).level).toBe('tiles');
   });
 
@@ -152,7 +152,7 @@ describe('levels of detail', () => {
       const scene = written.manyScene(3, count);
       const picture = applyDelta(emptyPicture, { ...(scene.live ?? written.ordinary.live), reset: true } as never);
       const input = { picture, trace: undefined, steps: [], step: 0, packet: false, form: 'sideways' } as const;
-      return model({ ...input, width: 704, height: 531, font: wideFont }).level;
+      return model({ ...input, width: 704, height: 620, font: wideFont }).level;
     };
     expect([at(6), at(7), at(6), at(5)]).toEqual(['names', 'glyphs', 'glyphs', 'names']);
   });

@@ -76,20 +76,21 @@ export interface StageGeometry {
   readonly outside: HeadOutside | ColumnOutside;
 }
 
-export const glyphCell = 16;
+export const glyphCell = 24;
 const pad = 12;
 const headHeight = 26;
 const nodeFoot = 6;
 const hubToEtcd = 14;
-const leastRow = 16;
+/** Every row is a target for the mouse. */
+const rowHeight = 24;
 /** Three agents, and if there is room one spare row, so that another pod does not move the nodes below. */
 const agentRows = 3;
 const usualRows = 4;
 /** Top of the first row of the control plane. */
 const leftTop = 60 + 26;
-const leastLeftRow = 20;
+const leastLeftRow = rowHeight;
 /** Heading and reason. A slim picture also has a line for the pods between them if there is room. */
-const trayHeights = { usual: 34, slim: 50 };
+const trayHeights = { usual: 40, slim: 64 };
 
 export function columnsOf(width: number) {
   const wide = width >= 920;
@@ -121,8 +122,8 @@ export function layoutStage(input: StageInput): StageGeometry {
   const words = Math.ceil((input.font ?? wideFont).width('kube-proxy', 12));
   const strip = Math.max(columns.slim ? 0 : columns.strip, words + 8);
   const nodeLayout = layoutNodes(input, { bottom, tray: columns.tray, x: nodesX, w: nodesWidth, podX: strip + columns.podGap });
-  const trayY = nodeLayout.end + (height < 400 ? 4 : 8);
-  const etcdRow = clamp(16, nodeLayout.rowHeight, 22);
+  const trayY = nodeLayout.end + (height < 560 ? 4 : 8);
+  const etcdRow = rowHeight;
   const etcdHeight = Math.max(1, input.etcdMembers) * etcdRow + 8;
   const etcd: Box = { x: pad, y: bottom - 4 - etcdHeight, w: hubEnd - pad, h: etcdHeight };
   const left = layoutLeft(input, etcd.y);
@@ -203,17 +204,14 @@ interface NodeArea {
 /** If there is too little room, the agents lose their names before the glyphs become too small. */
 function layoutNodes(input: StageInput, area: NodeArea): NodeRows {
   const { bottom, tray, x, w, podX } = area;
-  const gap = input.height < 400 ? 8 : 12;
+  const gap = input.height < 560 ? 8 : 12;
   const room = bottom - tray - 6 - Math.max(0, input.nodes.length - 1) * gap;
   if (!input.glyphs) {
     const rowsWith = (least: number) => input.nodes.reduce((sum, node) => sum + Math.max(least, node.pods), 0);
     const rowsRoom = room - input.nodes.length * (headHeight + nodeFoot);
-    const least = rowsWith(usualRows) * leastRow <= rowsRoom ? usualRows : agentRows;
-    const rowHeight = clamp(leastRow, Math.floor(rowsRoom / Math.max(1, rowsWith(least))), 24);
+    const least = rowsWith(usualRows) * rowHeight <= rowsRoom ? usualRows : agentRows;
     return stack(input, { x, w, gap, rowHeight, compact: false, body: (pods) => Math.max(least, pods) * rowHeight });
   }
-  const perNode = room / Math.max(1, input.nodes.length);
-  const rowHeight = clamp(leastRow, Math.floor((perNode - headHeight - nodeFoot) / agentRows), 20);
   const whole = stack(input, {
     x,
     w,
@@ -237,7 +235,7 @@ interface Stacking {
 }
 
 function stack(input: StageInput, how: Stacking): NodeRows {
-  const { x, w, gap, rowHeight, compact } = how;
+  const { x, w, gap, rowHeight: row, compact } = how;
   const nodes: NodeBox[] = [];
   let y = 0;
   for (const { name, pods } of input.nodes) {
@@ -249,9 +247,9 @@ function stack(input: StageInput, how: Stacking): NodeRows {
       y,
       w,
       h,
-      proxyY: top + rowHeight * 0.5,
-      kubeletY: top + rowHeight * 1.5,
-      runtimeY: top + rowHeight * (compact ? 1.5 : 2.5),
+      proxyY: top + row * 0.5,
+      kubeletY: top + row * 1.5,
+      runtimeY: top + row * (compact ? 1.5 : 2.5),
     });
     y += h + gap;
   }
@@ -282,10 +280,10 @@ export function leastStageHeight(input: Pick<StageInput, 'width' | 'nodes' | 'et
   const { nodes } = input;
   const rowsOf = (pods: number) => Math.max(agentRows, pods);
   const rows = nodes.reduce((sum, node) => sum + rowsOf(node.pods), 0);
-  const boxes = rows * leastRow + nodes.length * (headHeight + nodeFoot) + Math.max(0, nodes.length - 1) * 8;
-  const belowHub = hubToEtcd + Math.max(1, input.etcdMembers) * leastRow + 8 + 12;
+  const boxes = rows * rowHeight + nodes.length * (headHeight + nodeFoot) + Math.max(0, nodes.length - 1) * 8;
+  const belowHub = hubToEtcd + Math.max(1, input.etcdMembers) * rowHeight + 8 + 12;
   // The line of the last kubelet must reach the API server.
-  const lastPort = boxes - nodeFoot - (rowsOf(nodes.at(-1)?.pods ?? 0) - 2) * leastRow;
+  const lastPort = boxes - nodeFoot - (rowsOf(nodes.at(-1)?.pods ?? 0) - 2) * rowHeight;
   const left = leftTop + 16 + (input.controllers.length + 3) * leastLeftRow;
   return Math.max(boxes + 8 + columnsOf(input.width).tray, lastPort + belowHub, left + belowHub);
 }

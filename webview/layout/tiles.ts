@@ -32,9 +32,9 @@ export interface TilesGeometry {
 }
 
 const pad = 12;
-export const tileLabelHeight = 16;
+export const tileLabelHeight = 24;
 const minGapX = 10;
-const minGapY = 8;
+const minGapY = 4;
 const minCell = 4;
 const maxCell = 12;
 

@@ -8,7 +8,7 @@ const fits = (text: string) => wideFont.width(text, 11) <= room;
 
 describe('names at the left of the trace', () => {
   it('break a title into two lines between words', () => {
-    expect(titleLines('apply Deployment web', room, wideFont)).toEqual(['apply Deployment', 'web']);
+    expect(titleLines('apply Deployment web', 1.1 * room, wideFont)).toEqual(['apply Deployment', 'web']);
     expect(titleLines('kill kubelet/node-1', 2 * room, wideFont)).toEqual(['kill kubelet/node-1']);
   });
 

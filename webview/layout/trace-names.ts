@@ -2,7 +2,7 @@
 import { shorten } from '../store/format.ts';
 import type { Font } from './font.ts';
 
-const size = 11;
+const size = 12;
 
 /** The first line has as many words as fit. The second one has the rest, shortened in the middle. */
 export function titleLines(title: string, room: number, font: Font): readonly string[] {

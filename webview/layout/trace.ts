@@ -9,8 +9,8 @@ export const traceHead = 28;
 export const axisHeight = 18;
 const belowLanes = 6;
 /** Height of the line that says how many lanes are out of sight. */
-export const noteHeight = 14;
-const leastLane = 14;
+export const noteHeight = 24;
+const leastLane = 16;
 
 export interface PlacedBar {
   readonly bar: Bar;
@@ -93,7 +93,7 @@ export function layoutTrace(trace: TraceModel, width: number, height: number, no
   };
 }
 
-const labelSize = 11;
+const labelSize = 12;
 const beside = 4;
 /** Least distance between labels, so that two numbers do not look like one. */
 const apart = 5;

@@ -6,11 +6,13 @@ export interface TransportParts {
   readonly clock: boolean;
   /** The button *+10 s*. */
   readonly skip: boolean;
+  /** The button *Past requests*. */
+  readonly requests: boolean;
   /** The revision, undo and the text view; in the past, *Fork from here*. */
   readonly extras: boolean;
 }
 
 /** The menu *More* has everything that is left out. */
 export function transportParts(width: number): TransportParts {
-  return { segments: width >= 760, clock: width >= 480, skip: width >= 360, extras: width >= 640 };
+  return { segments: width >= 800, clock: width >= 500, skip: width >= 380, requests: width >= 420, extras: width >= 680 };
 }

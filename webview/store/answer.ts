@@ -1,5 +1,5 @@
 // The answer: one sentence about what happened, its place among its neighbours, and what the user can do from there.
-import type { PacketOrder } from '../../lab-cluster/index.ts';
+import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
 
@@ -37,6 +37,8 @@ export type Offer =
   | { readonly label: string; readonly packet: PacketOrder }
   /** `open` is a Service that the browser of the user's computer reaches. */
   | { readonly label: string; readonly open: Page }
+  /** `trace` is a step that the view shows with its causes and effects. */
+  | { readonly label: string; readonly trace: SpanId }
   /** `restart` is the name of a process. */
   | { readonly label: string; readonly restart: string };
 

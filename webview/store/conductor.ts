@@ -1,12 +1,14 @@
 // The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of the state.
-import type { Episode, Micros, PacketOrder, PacketWalk, SpanId } from '../../lab-cluster/index.ts';
+import type { Episode, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Selection } from '../subjects/registry.ts';
-import { clockText, type ObjectCommand, type ToView } from '../protocol.ts';
-import { buildTrace } from './build-trace.ts';
+import type { ObjectCommand, ToView } from '../protocol.ts';
 import { CursorMover } from './cursor-mover.ts';
+import { createFlowLoader } from './data-flow.ts';
+import { episodeAbout, mostEventful, spanLimit, stepOfRoot } from './episodes.ts';
 import { createExplainer } from './explainer.ts';
+import { bookmark, forkHere, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { createPlayer } from './player.ts';
 import { Poller } from './poller.ts';
@@ -16,15 +18,11 @@ import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
 import { shownSteps, stepNumbered, stepsThatMatter } from './numbered-steps.ts';
 import { actionText, actorOf } from './step-text.ts';
-import { shownStep, mainSteps } from './request-steps.ts';
+import { shownStep } from './request-steps.ts';
 import { pictureOf, selectionOf } from './subject.ts';
 import type { UserActions } from './user-actions.ts';
 import { isPast, type Scroll, type Telling, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
-import { forkMeans } from './format.ts';
-
-/** How many of the newest requests are searched for the selected object. */
-const episodesSearched = 20;
 
 export class Conductor implements UserActions {
   readonly #store: ViewStore;
@@ -34,6 +32,8 @@ export class Conductor implements UserActions {
   readonly #player: ReturnType<typeof createPlayer>;
   readonly #cursor: CursorMover;
   #phase = '';
+  /** Updates what the view knows about the writes of components. */
+  readonly loadFlows: () => void;
 
   constructor(store: ViewStore, host: HostLink) {
     this.#store = store;
@@ -42,6 +42,7 @@ export class Conductor implements UserActions {
     this.#poller = new Poller(store, host);
     this.#player = createPlayer(store, (step) => this.#showStep(step), this.returnToLive);
     this.#cursor = new CursorMover(store, host, this.#fail);
+    this.loadFlows = createFlowLoader(host, (flows) => store.dispatch({ do: 'flows', flows }));
     saveChanges(store, host);
     store.subscribe(() => {
       this.#cursor.refresh();
@@ -80,6 +81,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'services', ports: message.ports });
       case 'packetSeen':
         return this.#store.dispatch({ do: 'packetSeen', walk: message.walk });
+      case 'showRequests':
+        return this.showRequests(message.search);
       case 'showPacket':
         return this.#showPacket(message.walk);
       default:
@@ -199,7 +202,10 @@ export class Conductor implements UserActions {
   };
 
   readonly selectObject = (object: string): void => this.select({ kind: 'object', object });
-  readonly selectComponent = (component: string): void => this.select({ kind: 'component', component });
+  readonly selectComponent = (component: string): void => {
+    this.loadFlows();
+    this.select({ kind: 'component', component });
+  };
   readonly selectCause = (span: SpanId, text: string): void => this.select({ kind: 'cause', span, text });
 
   /** Closes the selection, or else returns to the live cluster. */
@@ -212,36 +218,9 @@ export class Conductor implements UserActions {
     }
   };
 
-  /** Goes back to the instant before the last request or action of a user. */
-  readonly undo = (): void => {
-    this.#host
-      .call('episodes', { limit: 1 })
-      .then(([newest]) => {
-        if (newest !== undefined) {
-          this.#rewindTo(Math.max(0, newest.startUs - 1));
-          this.#announce(`Undone: ${newest.title}`);
-        }
-      })
-      .catch(this.#fail);
-  };
-
-  readonly forkHere = (): void => {
-    const { goal } = this.#store.state;
-    if (goal.at === 'past') {
-      const { picture, lab } = this.#store.state;
-      this.#rewindTo(goal.timeUs);
-      this.#announce(forkMeans(picture.revision, lab?.revision ?? picture.revision));
-    }
-  };
-
-  readonly bookmark = (): void => {
-    const { picture, goal } = this.#store.state;
-    this.#store.dispatch({
-      do: 'bookmark',
-      bookmark: { revision: picture.revision, timeUs: goal.at === 'past' ? goal.timeUs : picture.timeUs },
-    });
-    this.#announce(`Bookmark at revision ${picture.revision}, ${clockText(picture.timeUs, true)}`);
-  };
+  readonly undo = (): void => void undo(this.#history).catch(this.#fail);
+  readonly forkHere = (): void => void forkHere(this.#history).catch(this.#fail);
+  readonly bookmark = (): void => bookmark(this.#history);
 
   readonly nextBookmark = (direction: 1 | -1): void => {
     const { bookmarks, picture, goal } = this.#store.state;
@@ -258,9 +237,35 @@ export class Conductor implements UserActions {
     if (selection?.kind !== 'object') {
       return this.goToStep(shownSteps(this.#store.state).length);
     }
-    this.#findEpisode(selection.object)
+    episodeAbout(this.#host, selection.object)
       .then((episode) => (episode === undefined ? this.#announce('No request in the trace touched it') : this.#follow(episode, false)))
       .catch(this.#fail);
+  };
+
+  readonly showTrace = (root: SpanId): void => {
+    this.#host
+      .call('episode', { root, limit: spanLimit })
+      .then((episode) => {
+        if (episode.spans.length === 0) throw new Error('The trace no longer contains this step.');
+        this.setDetail('story');
+        this.#follow(episode, false);
+        const { trace } = this.#store.state;
+        if (trace !== undefined) this.goToTraceStep(stepOfRoot(episode, trace));
+      })
+      .catch(this.#fail);
+  };
+
+  readonly showRequests = (search?: string): void => {
+    this.#player.stop();
+    this.#store.dispatch({ do: 'requests', isOpen: true, search });
+  };
+  readonly closeRequests = (): void => this.#store.dispatch({ do: 'requests', isOpen: false });
+  readonly findRequests = (search: string, limit: number): Promise<readonly PastRequest[]> =>
+    this.#host.call('requests', { search, limit }).catch((error) => (this.#fail(error), []));
+
+  readonly explain = (object: string): void => {
+    this.selectObject(object);
+    this.#store.dispatch({ do: 'explain', on: true });
   };
 
   /** Opens and closes the explanation. */
@@ -275,6 +280,8 @@ export class Conductor implements UserActions {
   readonly accept = (offer: Offer): void => {
     if ('packet' in offer) {
       this.sendPacket(offer.packet);
+    } else if ('trace' in offer) {
+      this.showTrace(offer.trace);
     } else if ('open' in offer) {
       this.enter(offer.open.object, 'openService');
     } else {
@@ -364,36 +371,19 @@ export class Conductor implements UserActions {
     }
   }
 
-  async #findEpisode(object: string): Promise<Episode | undefined> {
-    for (const { root } of await this.#host.call('episodes', { limit: episodesSearched })) {
-      const episode = await this.#host.call('episode', { root });
-      if (episode.spans.some((span) => span.object === object || span.object.startsWith(`${object}/`))) {
-        return episode;
-      }
-    }
-    return undefined;
+  get #history(): History {
+    return { store: this.#store, host: this.#host, rewind: (timeUs) => this.#rewindTo(timeUs) };
   }
 
-  #rewindTo(timeUs: Micros): void {
+  async #rewindTo(timeUs: Micros): Promise<void> {
     this.#player.stop();
-    this.#host
-      .call('rewind', { timeUs })
-      .then((state) => {
-        this.#takeLab(state);
-        this.#poller.forget();
-        this.#store.dispatch({ do: 'rewound', timeUs });
-        this.#cursor.renew();
-      })
-      .catch(this.#fail);
+    this.#takeLab(await this.#host.call('rewind', { timeUs }));
+    this.#poller.forget();
+    this.#store.dispatch({ do: 'rewound', timeUs });
+    this.#cursor.renew();
   }
 
   #announce(text: string): void {
     this.#store.dispatch({ do: 'announce', text });
   }
-}
-
-/** The request with the most steps that matter. Among equals it is the newest, which is the first. */
-function mostEventful(episodes: readonly Episode[]): Episode | undefined {
-  const lengths = episodes.map((episode) => mainSteps(buildTrace(episode)).length);
-  return episodes[lengths.indexOf(Math.max(...lengths))];
 }

@@ -2,7 +2,7 @@
 import { type Answer, plainAnswer } from './answer.ts';
 import { isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
-import { podObject } from './pods.ts';
+import { podObject, rollouts } from './pods.ts';
 import { stepsThatMatter } from './numbered-steps.ts';
 import { stepText } from './step-text.ts';
 import type { TraceModel } from './trace-model.ts';
@@ -15,6 +15,11 @@ const newsUs = 60_000_000;
 export function outcomeAnswer({ lab, picture, trace }: ViewData): Answer {
   const own = picture.loops.filter((loop) => !isSystem(loop));
   const waiting = own.find(({ health }) => health === 'waiting');
+  const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) => own.some(({ key }) => key === workload));
+  if (rollout !== undefined && (waiting === undefined || waiting.key === rollout[0])) {
+    const text = `**${nameOf(rollout[0])}** is in a rollout: ${rollout[1]}. Pods of the old version are round.`;
+    return { ...plainAnswer, icon: 'clock', text, place: 'Now' };
+  }
   if (waiting !== undefined) {
     return { ...plainAnswer, icon: 'clock', text: progressText(waiting.name, waiting.actual, waiting.desired), place: 'Now' };
   }

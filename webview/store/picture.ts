@@ -130,6 +130,7 @@ function samePod(a: PodRow, b: PodRow | undefined): boolean {
     a.terminating === b.terminating &&
     a.restarts === b.restarts &&
     a.ip === b.ip &&
+    a.version === b.version &&
     a.reason === b.reason &&
     a.containers.length === b.containers.length &&
     a.containers.every((dot, index) => dot.state === b.containers[index]?.state)

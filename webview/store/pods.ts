@@ -1,5 +1,6 @@
 // The state of a pod in one word, for names, glyphs, tiles and texts alike.
 import type { PodRow } from '../../lab-cluster/index.ts';
+import { isSystem } from './loops.ts';
 
 export type PodLook = 'ready' | 'starting' | 'pending' | 'broken' | 'terminating' | 'ended' | 'notReady';
 
@@ -30,7 +31,7 @@ export function podWords(pod: PodRow): string {
     case 'terminating':
       return 'Terminating';
     case 'notReady':
-      return pod.status === 'Running' ? 'Not ready' : pod.status;
+      return pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
     case 'starting':
       return pod.status === 'Pending' ? 'Bound, not started' : pod.status;
     case 'broken':
@@ -49,7 +50,7 @@ export function podShortWords(pod: PodRow): string {
     case 'starting':
       return pod.status === 'Pending' ? 'bound' : pod.status === 'ContainerCreating' ? 'starting' : pod.status;
     case 'notReady':
-      return 'not ready';
+      return isWarmingUp(pod) ? 'starting' : 'not ready';
     case 'ready':
     case 'terminating':
     case 'pending':
@@ -62,7 +63,25 @@ export function podShortWords(pod: PodRow): string {
 export function podLabel(pod: PodRow): string {
   const ready = pod.containers.filter((dot) => dot.state === 'ready').length;
   const words = podWords(pod);
-  return `${pod.name}, ${ready} of ${pod.containers.length} containers ready${words === '' ? '' : `, ${words}`}`;
+  const version = pod.version === undefined ? '' : `, ${pod.version} version`;
+  return `${pod.name}, ${ready} of ${pod.containers.length} containers ready${words === '' ? '' : `, ${words}`}${version}`;
+}
+
+/** A part of the cluster that starts normally, such as the metrics server in its first 20 s. It must not draw the user's eye. */
+export function isWarmingUp(part: Pick<PodRow, 'namespace' | 'health'>): boolean {
+  return isSystem(part) && part.health === 'waiting';
+}
+
+/** `2 old, 1 new` for each workload in a rollout. */
+export function rollouts(pods: Iterable<PodRow>): ReadonlyMap<string, string> {
+  const counts = new Map<string, { old: number; new: number }>();
+  for (const { workload, version } of pods) {
+    if (version === undefined) continue;
+    const known = counts.get(workload) ?? { old: 0, new: 0 };
+    known[version]++;
+    counts.set(workload, known);
+  }
+  return new Map([...counts].map(([workload, amounts]) => [workload, `${amounts.old} old, ${amounts.new} new`]));
 }
 
 export function podObject(pod: Pick<PodRow, 'namespace' | 'name'>): string {

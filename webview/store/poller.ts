@@ -5,12 +5,11 @@ import { binCount, binUs, lanesOfActivity } from './activity.ts';
 import type { HostLink } from './host-link.ts';
 import { pictureOf } from './subject.ts';
 import type { ViewStore } from './view-store.ts';
+import { spanLimit } from './episodes.ts';
 
 const shortestPauseMs = 250;
 /** Timeline and activity are longer lists that change little, so they are updated less often. */
 const longPauseMs = 1000;
-/** A request with more spans is cut short, because users cannot follow so many steps and they take time in the extension host. */
-const spanLimit = 600;
 
 export class Poller {
   readonly #store: ViewStore;

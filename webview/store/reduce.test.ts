@@ -86,6 +86,11 @@ describe('a packet', () => {
     expect(reduce(traced, { do: 'episode', episode: { ...episode, root: 950 } }).subject.kind).toBe('cluster-now');
   });
 
+  it('replaces a selected object when the user sends it from a shell', () => {
+    const selected = reduce(running(), { do: 'select', selection: pod });
+    expect(reduce(selected, { do: 'packetSeen', walk }).subject).toEqual({ kind: 'packet', walk });
+  });
+
   it('stays in the picture during the replay of its steps, and is the subject again after it', () => {
     const step = reduce(traced, { do: 'step', step: 1 });
     expect(pictureOf(step)).toMatchObject({ step: 1, walk });

@@ -34,6 +34,8 @@ export type Action =
   | { readonly do: 'rewound'; readonly timeUs: Micros }
   | { readonly do: 'level'; readonly level: Level }
   | { readonly do: 'activity'; readonly activity: Activity }
+  | { readonly do: 'flows'; readonly flows: ViewState['flows'] }
+  | { readonly do: 'requests'; readonly isOpen: boolean; readonly search?: string | undefined }
   | { readonly do: 'textView'; readonly on: boolean }
   | { readonly do: 'explain'; readonly on: boolean }
   | { readonly do: 'traceOpen'; readonly on: boolean }
@@ -43,7 +45,7 @@ export type Action =
   | { readonly do: 'problem'; readonly text: string }
   | { readonly do: 'sources'; readonly sources: ViewState['sources'] }
   | { readonly do: 'services'; readonly ports: ViewState['localPorts'] }
-  /** A packet that the view did not send. It does not replace what the user looks at. */
+  /** A packet that the view did not send. It replaces a selection, but not the past. */
   | { readonly do: 'packetSeen'; readonly walk: PacketWalk }
   | { readonly do: 'restore'; readonly part: Partial<ViewState> };
 
@@ -56,9 +58,9 @@ export function reduce(state: ViewState, action: Action): ViewState {
     case 'episode':
       return applyEpisode(state, buildTrace(action.episode));
     case 'scene':
-      return withSubject(state, action.scene);
+      return withSubject(withoutRequests(state), action.scene);
     case 'step':
-      return applyStep(state, action.step, action.timeUs);
+      return applyStep(withoutRequests(state), action.step, action.timeUs);
     case 'live':
       return withSubject(state, liveScene(state));
     case 'detail':
@@ -66,7 +68,7 @@ export function reduce(state: ViewState, action: Action): ViewState {
     case 'playing':
       return { ...state, playing: action.playing };
     case 'select':
-      return select(state, action.selection);
+      return select(withoutRequests(state), action.selection);
     case 'explained':
       return { ...state, explained: action.key, explanation: action.explanation };
     case 'timeline':
@@ -81,14 +83,18 @@ export function reduce(state: ViewState, action: Action): ViewState {
       return state.level === action.level ? state : { ...state, level: action.level };
     case 'activity':
       return { ...state, activity: action.activity };
+    case 'flows':
+      return { ...state, flows: action.flows };
+    case 'requests':
+      return { ...state, requests: { isOpen: action.isOpen, search: action.search ?? state.requests.search } };
     case 'sources':
       return { ...state, sources: action.sources };
     case 'services':
       return { ...state, localPorts: action.ports };
     case 'packetSeen':
-      return isShowingNow(state) ? withScene(state, { kind: 'packet', walk: action.walk }) : state;
+      return isShowingNow(state) ? withSubject(state, { kind: 'packet', walk: action.walk }) : state;
     case 'textView':
-      return { ...state, textView: action.on };
+      return { ...withoutRequests(state), textView: action.on };
     case 'explain':
       return { ...state, isExplained: action.on };
     case 'traceOpen':
@@ -112,6 +118,11 @@ export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
 function withSubject(state: ViewState, subject: Subject): ViewState {
   const { at, step } = pictureOf({ subject });
   return { ...state, subject, goal: at, playing: state.playing && step > 0 };
+}
+
+/** The list of past requests would hide what the user wants to see. */
+function withoutRequests(state: ViewState): ViewState {
+  return state.requests.isOpen ? { ...state, requests: { ...state.requests, isOpen: false } } : state;
 }
 
 /** Keeps a selection. */

@@ -11,8 +11,12 @@ export interface UserActions {
   selectCause(span: SpanId, text: string): void;
   /** Shows a step by its number in the whole trace. */
   goToTraceStep(number: number): void;
+  /** Shows a step with its causes and effects in the trace. */
+  showTrace(span: SpanId): void;
+  /** Opens the list of past requests. Without a search, it keeps the last one. */
+  showRequests(search?: string): void;
   openYaml(object: string): void;
-  /** Opens a shell or log of the object's pod, forwards its port, or changes the machine of a node. */
+  /** Runs a command of the extension on the object. */
   enter(object: string, command: ObjectCommand): void;
   openSample(): void;
   copy(text: string): void;

@@ -1,5 +1,5 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
-import type { Explanation, Micros } from '../../lab-cluster/index.ts';
+import type { Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { clockText, labClock, type Source } from '../protocol.ts';
 import type { Level } from '../layout/level.ts';
@@ -49,7 +49,11 @@ export interface ViewData {
   /** Level of detail on screen. With tiles, the trace shows the activity of all components instead of one request. */
   readonly level: Level;
   readonly activity: Activity | undefined;
+  /** What components have written. It is loaded when the user asks for a data flow. */
+  readonly flows: readonly FlowRow[];
   readonly textView: boolean;
+  /** The list of past requests replaces the picture. Its search stays while it is closed. */
+  readonly requests: { readonly isOpen: boolean; readonly search: string };
   /** The user opened the explanation: causes, tables and the command. */
   readonly isExplained: boolean;
   /** The user opened the trace, in a panel that shows it as one line otherwise. */
@@ -83,7 +87,9 @@ export const initialData: ViewData = {
   bookmarks: [],
   level: 'names',
   activity: undefined,
+  flows: [],
   textView: false,
+  requests: { isOpen: false, search: '' },
   isExplained: false,
   isTraceOpen: false,
   telling: 'plain',

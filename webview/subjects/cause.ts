@@ -18,9 +18,10 @@ export const cause = defineSelection<CauseSubject>({
   selected: () => '',
   key: ({ span }) => `span ${span}`,
   question: ({ span }) => ({ span }),
-  answer: ({ text }, _, explanation) => ({
+  answer: ({ text, span }, _, explanation) => ({
     ...plainAnswer,
     icon: 'clock',
+    offer: { label: 'Show its trace', trace: span },
     text: sentence(withShortNames(text)),
     saw: factText(explanation?.saw ?? '', []),
     decided: factText(explanation?.decided ?? '', []),

@@ -25,6 +25,7 @@ const shapes = {
   previous: svg`<path d="M10 3.5 5.5 8l4.5 4.5"/>`,
   next: svg`<path d="M6 3.5 10.5 8 6 12.5"/>`,
   clock: svg`<circle cx="8" cy="8" r="6"/><path d="M8 4.5V8l2.5 1.5"/>`,
+  history: svg`<path d="M2 3.5h12M2 7.5h4M2 11.5h3.5M12.4 11.9l2.1 2.1"/><circle cx="10.5" cy="10" r="2.7"/>`,
   pod: svg`<rect x="2" y="2" width="12" height="12" rx="4"/><rect x="5.5" y="5.5" width="5" height="5" rx="1" fill="currentColor" stroke="none"/>`,
   check: svg`<path d="m3 8.5 3.2 3.2L13 4.8"/>`,
   down: svg`<path d="M3.5 6 8 10.5 12.5 6"/>`,

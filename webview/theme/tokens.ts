@@ -24,6 +24,7 @@ body{
   --past0:color-mix(in srgb,var(--past) 12%,var(--bg));
   --hover:var(--vscode-toolbar-hoverBackground,transparent);
   --num:var(--mute);--mono:var(--vscode-editor-font-family,monospace);--bd:transparent;--focus:1px;--ring:transparent;
+  --body:var(--vscode-font-size,13px);--small:max(12px,var(--body) - 1px);
   padding:0;background:var(--bg);color:var(--fg);font:12px/16px var(--vscode-font-family,sans-serif);overflow:clip;
   -webkit-font-smoothing:antialiased}
 body[data-vscode-theme-kind^=vscode-high-contrast]{
@@ -33,18 +34,18 @@ body[data-vscode-theme-kind^=vscode-high-contrast]{
   --num:var(--fg);--focus:2px;--ring:var(--vscode-contrastActiveBorder,var(--vscode-focusBorder))}
 button{font:inherit;color:inherit;background:none;border:0;padding:0;margin:0;cursor:pointer;text-align:inherit}
 :focus-visible{outline:var(--focus) solid var(--vscode-focusBorder);outline-offset:1px}
-.monospace{font-family:var(--mono);font-size:11px}
+.monospace{font-family:var(--mono);font-size:12px}
 .number{font-variant-numeric:tabular-nums}
 .muted{color:var(--mute)}
 .ellipsis{overflow:hidden;text-overflow:ellipsis;white-space:nowrap}
-.heading{font-size:11px;line-height:16px;color:var(--mute);font-weight:600}
+.heading{font-size:12px;line-height:16px;color:var(--mute);font-weight:600}
 .absolute{position:absolute}
 .icon{width:16px;height:16px;flex:none;fill:none;stroke:currentColor;stroke-width:1.2;stroke-linecap:round;stroke-linejoin:round;display:block}
 .icon.size-14{width:14px;height:14px}
 .icon.size-12{width:12px;height:12px}
 .icon.bad{color:var(--bad)}
-.screen-reader{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
+.screen-reader{position:absolute;margin:0;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
 .grow{flex:1 1 auto;min-width:0}
-.link{color:var(--acct)}
+.link{color:var(--acct);min-height:24px;min-width:24px}
 .link:hover{text-decoration:underline}
 `);

@@ -27,10 +27,15 @@ export interface IconButtonOptions {
 }
 
 export function iconButton(options: IconButtonOptions): TemplateResult {
-  const pressed = options.pressed === undefined ? nothing : String(options.pressed);
-  return html`<vscode-button class="toolkit-icon ${options.wide === true ? 'wide' : ''} ${options.pressed === true ? 'on' : ''}"
-    appearance="icon" title=${options.label} aria-label=${options.label} aria-pressed=${pressed}
-    ?disabled=${options.disabled === true} @click=${options.act}>${options.content}</vscode-button>`;
+  const { label, content, act, pressed, disabled = false } = options;
+  // The toolkit has no button with a state.
+  if (pressed !== undefined) {
+    return html`<button class="toolkit-icon ${pressed ? 'on' : ''}" title=${label} aria-label=${label} aria-pressed=${pressed}
+      ?disabled=${disabled} @click=${act}>${content}</button>`;
+  }
+  const name = typeof content === 'string' ? `${content}: ${label}` : label;
+  return html`<vscode-button class="toolkit-icon ${options.wide === true ? 'wide' : ''}" appearance="icon" title=${label}
+    aria-label=${name} ?disabled=${disabled} @click=${act}>${content}</vscode-button>`;
 }
 
 export interface Choice {
@@ -75,26 +80,28 @@ export function progress(label: string): TemplateResult {
 }
 
 addStyles(`
-.toolkit-button{height:24px;font-size:12px;white-space:nowrap;border-radius:2px;flex:none}
-.toolkit-button::part(control){padding:3px 10px;line-height:16px;font:12px/16px var(--vscode-font-family)}
+.toolkit-button{height:24px;font-size:13px;white-space:nowrap;border-radius:2px;flex:none}
+.toolkit-button::part(control){padding:3px 10px;line-height:16px;font:13px/16px var(--vscode-font-family)}
 .toolkit-button.second{background:none;color:var(--fg);border:1px solid color-mix(in srgb,var(--fg) 32%,var(--bg))}
 .toolkit-button.second::part(control){padding:2px 9px;color:var(--fg);background:none}
 .toolkit-icon{width:28px;height:28px;flex:none;border-radius:4px;color:var(--fg)}
-.toolkit-icon.wide{width:42px}
-.toolkit-icon::part(control){width:100%;height:100%;padding:5px 0;font:11px/16px var(--mono);color:var(--fg);white-space:nowrap}
+.toolkit-icon.wide{width:46px}
+button.toolkit-icon{display:grid;place-items:center}
+button.toolkit-icon:hover{background:var(--hover)}
+button.toolkit-icon.on:focus-visible{outline:var(--focus) solid var(--vscode-focusBorder)}
+.toolkit-icon::part(control){width:100%;height:100%;padding:5px 0;font:12px/16px var(--mono);color:var(--fg);white-space:nowrap}
 .toolkit-icon::part(content){display:flex;justify-content:center;align-items:center}
 .toolkit-icon.on{background:var(--tint2);outline:1px solid var(--bd)}
 .toolkit-icon[disabled]{opacity:.4}
-.toolkit-segments{display:flex;height:24px;padding:2px;border-radius:4px;background:var(--tint);border:1px solid var(--bd);flex:none;width:max-content}
+.toolkit-segments{display:flex;height:24px;border-radius:4px;background:var(--tint);outline:1px solid var(--bd);flex:none;width:max-content}
 .toolkit-segments::part(positioning-region){display:flex;flex-direction:row;flex-wrap:nowrap;gap:0}
-.toolkit-segments vscode-radio{margin:0;padding:0 8px;height:20px;border-radius:2px;font-size:11px;line-height:20px;color:var(--mute);cursor:pointer;display:flex;align-items:center}
+.toolkit-segments vscode-radio{transition:none;margin:0;padding:0 8px;height:24px;border-radius:4px;font-size:12px;line-height:20px;color:var(--mute);cursor:pointer;display:flex;align-items:center}
 .toolkit-segments vscode-radio::part(control){display:none}
-.toolkit-segments vscode-radio::part(label){margin:0;padding:0;font:11px/20px var(--vscode-font-family);color:inherit;cursor:pointer}
+.toolkit-segments vscode-radio::part(label){margin:0;padding:0;font:12px/20px var(--vscode-font-family);color:inherit;cursor:pointer}
 .toolkit-segments vscode-radio[aria-checked=true]{background:var(--pressed);color:var(--fg);outline:1px solid var(--ring);outline-offset:-1px}
 .toolkit-segments vscode-radio:focus-visible{outline:var(--focus) solid var(--vscode-focusBorder)}
-body[data-vscode-theme-kind^=vscode-high-contrast] .toolkit-segments{padding:1px}
-.toolkit-menu{height:24px;min-width:72px;width:72px;flex:none;font-size:11px}
-.toolkit-menu::part(control){padding:1px 4px 1px 8px;font:11px/20px var(--vscode-font-family);min-height:22px}
+.toolkit-menu{height:24px;min-width:72px;width:72px;flex:none;font-size:12px}
+.toolkit-menu::part(control){padding:1px 4px 1px 8px;font:12px/20px var(--vscode-font-family);min-height:22px}
 .toolkit-menu::part(selected-value){overflow:visible;text-overflow:clip}
 .toolkit-menu::part(indicator){margin-inline-start:4px;flex:none}
 .toolkit-progress{display:flex;gap:8px;align-items:center}

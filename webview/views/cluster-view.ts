@@ -4,10 +4,13 @@ import { customElement, query, state } from 'lit/decorators.js';
 import '../elements/activity-view.ts';
 import type { ClusterStage } from '../elements/cluster-stage.ts';
 import '../elements/cluster-stage.ts';
+import '../elements/flow-card.ts';
 import { ghostStage } from '../elements/ghost-stage.ts';
 import '../elements/inspector.ts';
 import '../elements/loops-strip.ts';
+import '../elements/object-menu.ts';
 import { replayChoice } from '../elements/replay-choice.ts';
+import '../elements/request-list.ts';
 import { startPanel } from '../elements/start-panel.ts';
 import '../elements/text-view.ts';
 import '../elements/trace-line.ts';
@@ -63,6 +66,7 @@ export class ClusterView extends ViewElement {
     ) => this.#model({ picture, trace, steps, step, packet, form, width, height, font }),
   );
   #canExplain = false;
+  #wasUpright = false;
   #shownStep = '';
   #shownSteps: { readonly root: number; readonly steps: number } = { root: 0, steps: 0 };
   #unsubscribe: (() => void) | undefined;
@@ -112,13 +116,17 @@ export class ClusterView extends ViewElement {
     const { step, walk } = pictureOf(view);
     const tiles = view.level === 'tiles' && step === 0 && walk === undefined;
     const panel = this.#layout(view, running, tiles);
+    this.#wasUpright = panel.form === 'upright';
     // Elsewhere the explanation is always on screen.
     this.#canExplain = !panel.side && panel.belowHeight === 0;
     const style = `width:${this.width}px;grid-template-columns:${panel.columns};grid-template-rows:${panel.rows}`;
     return html`<main class="panel" .style=${style} @click=${this.#click} @dblclick=${this.#open} @scrub=${this.#scrub}
       @pick-object=${this.#pickObject} @open-object=${this.#openObject}>
+      <h1 class="screen-reader">Cluster</h1>
       <div class="full">${this.#transport(view, running && isPast(view))}</div>
-      ${running ? this.#running(view, panel, tiles) : this.#starting(view, panel)}
+      ${!running ? this.#starting(view, panel) : view.requests.isOpen ? this.#requests(view) : this.#running(view, panel, tiles)}
+      <kl-flow .conductor=${this.conductor} .store=${this.store} .flows=${view.flows}></kl-flow>
+      <kl-object-menu .conductor=${this.conductor} .store=${this.store}></kl-object-menu>
       ${view.problem === '' ? nothing : errorMessage(view.problem, this.conductor.closeProblem)}
       <div class="screen-reader" aria-live="polite">${view.announcement}</div>
     </main>`;
@@ -136,6 +144,10 @@ export class ClusterView extends ViewElement {
       height,
       lanes: tiles ? (view.activity?.lanes.length ?? 9) : (view.trace?.lanes.length ?? 3),
       running,
+      // The upright picture names the pods of three nodes at most.
+      canTurn: view.picture.nodes.length <= 3,
+      wasUpright: this.#wasUpright,
+      isPast: isPast(view),
       stageLeast: this.#stageLeast(view.picture, width),
       // A selection must not move the picture under the mouse.
       answerLines: selectionOf(view) === undefined ? this.#answerLines(around, width, height, measuredFont()) : 1,
@@ -163,9 +175,13 @@ export class ClusterView extends ViewElement {
       ${startPanel(view.lab, panel.side, { start: this.conductor.startCluster, sample: this.conductor.openSample })}`;
   }
 
+  #requests({ requests, lab }: ViewState) {
+    return html`<kl-requests .conductor=${this.conductor} .search=${requests.search} .news=${`${lab?.revision} ${lab?.newest}`}></kl-requests>`;
+  }
+
   #running(view: ViewState, panel: PanelLayout, tiles: boolean) {
     const selected = selectedName(view);
-    const loops = html`<kl-loops .loops=${view.picture.loops} .tall=${panel.form === 'upright'} .width=${panel.stageWidth}
+    const loops = html`<kl-loops .loops=${view.picture.loops} .pods=${view.picture.pods} .tall=${panel.form === 'upright'} .width=${panel.stageWidth}
       .selected=${selected} .font=${measuredFont()}></kl-loops>`;
     const line = html`<kl-trace-line .state=${view} .conductor=${this.conductor} .width=${panel.stageWidth}></kl-trace-line>`;
     return html`${panel.answerHeight > 0 ? this.#explanation(view, panel, false) : nothing}
@@ -341,6 +357,6 @@ kl-cluster-view{display:block;height:100%}
 .error-message{position:absolute;left:12px;right:12px;bottom:48px;z-index:6;margin:0 auto;max-width:560px;width:fit-content;display:flex;gap:8px;align-items:flex-start;padding:6px 4px 6px 10px;border-radius:4px;overflow-wrap:anywhere;background:var(--vscode-notifications-background,var(--bg));border:1px solid var(--outline)}
 .error-message>.icon{margin-top:2px}
 .error-message>span{padding:2px 0;min-width:0}
-.error-message .toolkit-icon{width:22px;height:22px}
-.error-message .toolkit-icon::part(control){padding:3px 0}
+.error-message .toolkit-icon{width:24px;height:24px}
+.error-message .toolkit-icon::part(control){padding:4px 0}
 `);

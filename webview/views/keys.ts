@@ -55,6 +55,8 @@ function actionOf(event: KeyboardEvent, conductor: Conductor, { textView, canExp
     case 't':
     case 'T':
       return () => conductor.setTextView(!textView);
+    case '/':
+      return () => conductor.showRequests();
     case 'Escape':
       return conductor.clear;
     default:

@@ -115,7 +115,7 @@ export function uprightPod(row: PodRow, { followed, selected }: Pick<NodesInput,
     followed: followed === object,
     selected: selected === object,
     broken: isBroken(row),
-    words: row.terminating ? '' : podWords(row),
+    words: row.terminating ? '' : podWords(row) || (row.version === undefined ? '' : `${row.version} version`),
   };
 }
 
@@ -157,7 +157,7 @@ const lookWords = {
 export function tilesText(pods: readonly PodRow[], width: number, font: Font): string {
   const counts = new Map<string, number>();
   for (const pod of pods) {
-    const word = lookWords[podLook(pod)];
+    const word = pod.version ?? lookWords[podLook(pod)];
     counts.set(word, (counts.get(word) ?? 0) + 1);
   }
   const parts = [...counts].sort((a, b) => b[1] - a[1]).map(([word, amount]) => `${count(amount)} ${word}`);

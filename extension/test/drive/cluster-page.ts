@@ -10,7 +10,7 @@ export function clusterPage(page: Page): Promise<Frame> {
 export function podLabels(frame: Frame, workload: string): Promise<readonly string[]> {
   return frame
     .locator(`[data-object^="pods/default/${workload}-"]`)
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label') ?? ''));
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-description') ?? pod.getAttribute('aria-label') ?? ''));
 }
 
 export function readyPods(frame: Frame, workload: string, count: number): Promise<readonly string[]> {

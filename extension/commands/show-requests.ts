@@ -1,0 +1,23 @@
+// Opens the searchable list of past requests. From a row of the explorer, it searches for the name of the object.
+import { parseNodeId } from '../views/tree-node.ts';
+import { defineCommand, when } from './command.ts';
+
+export const showRequests = defineCommand({
+  id: 'kubelab.showRequests',
+  title: 'Search Past Requests (Who Deleted My Pod?)',
+  icon: '$(history)',
+  palette: when.running,
+  menus: [
+    { menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '5_time@3' },
+    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' },
+  ],
+  async run(app, argument) {
+    if (!(await app.ensureCluster())) return;
+    app.clusterView.showRequests(nameOfRow(argument));
+  },
+});
+
+function nameOfRow(argument: unknown): string {
+  const row = typeof argument === 'string' ? parseNodeId(argument) : undefined;
+  return row?.type === 'object' ? row.ref.name : row?.type === 'node' || row?.type === 'namespace' ? row.name : '';
+}

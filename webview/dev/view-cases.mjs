@@ -1,0 +1,140 @@
+// The states of the cluster view that `npm run view` checks, and what it does in the view as a user.
+import assert from 'node:assert/strict';
+
+const running = 'state=lab&do=deploy,service,idle,pause';
+const scaledDown = 'state=lab&do=deploy,idle,scale~2,idle,pause';
+const failing = 'state=lab&do=typo,skip~20000,pause';
+const rolling = (pods) => `state=lab&do=deploy~${pods},idle,roll,skip~30000,pause`;
+const pod = '[data-object^="pods/default/web-"]';
+
+async function openMore(page) {
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'More', exact: true }).press('Enter');
+  await page.getByRole('menu').waitFor();
+}
+
+async function openMenu(page) {
+  await page.keyboard.press('Escape');
+  await page.locator(`button${pod}`).first().press('m');
+  await page.getByRole('menu').waitFor();
+}
+
+async function search(page, words) {
+  await page.keyboard.press('/');
+  await page.getByRole('textbox').fill(words);
+  await page.locator('.requests li').first().waitFor();
+}
+
+async function pointAt(page, component) {
+  await page.mouse.move(0, 0);
+  await page.locator(`[data-component="${component}"]`).hover();
+  await page.getByRole('tooltip').waitFor();
+}
+
+const answer = (page, text) => page.locator('.answer p').filter({ hasText: text }).waitFor();
+
+export const states = [
+  ...['ordinary', 'follow', 'past', 'quorum', 'middle', 'many', 'packet', 'empty', 'loading', 'failed'].map((name) => ({
+    name,
+    hash: `state=${name}`,
+  })),
+  { name: 'failure', hash: failing },
+  { name: 'explained-failure', hash: `${failing}&open=1` },
+  { name: 'explained-pod', hash: 'state=failure&open=1&select=pods/shop/api-6c5f8d9bb-h9t2x' },
+  { name: 'explained-step', hash: `${running},follow&step=4&open=1` },
+  { name: 'explained-packet', hash: 'state=packet&open=1' },
+  { name: 'all-steps', hash: 'state=lab&do=deploy,idle,pause&all=1&step=9&trace=1' },
+  { name: 'component', hash: `${running}&select=kube-controller-manager&open=1` },
+  { name: 'text', hash: running, prepare: (page) => page.evaluate(() => globalThis.view.conductor.setTextView(true)) },
+  { name: 'rollout', hash: rolling(4) },
+  { name: 'rollout-glyphs', hash: rolling(24) },
+  { name: 'rollout-tiles', hash: `${rolling(300)}&workers=12` },
+  { name: 'requests', hash: scaledDown, prepare: (page) => search(page, 'web') },
+  { name: 'data-flow', hash: running, prepare: (page) => pointAt(page, 'kubectl') },
+  { name: 'menu', hash: running, prepare: openMenu },
+  { name: 'more-menu', hash: 'state=ordinary', prepare: openMore },
+];
+
+export const uses = [
+  {
+    name: 'a search finds the controller that deleted a pod, and opens the trace at its step',
+    hash: scaledDown,
+    async use(page) {
+      await search(page, 'who deleted my pod web?');
+      await page
+        .getByRole('status')
+        .filter({ hasText: /^\d requests/ })
+        .waitFor();
+      const row = page.locator('.requests li button').last();
+      assert.match(await row.innerText(), /ReplicaSet controller: delete Pod web-.*First cause: You .* Deployment web/s);
+      await row.press('Enter');
+      await answer(page, /ReplicaSet controller.* delet/);
+      await page.keyboard.press('ArrowLeft');
+      await answer(page, /Deployment controller/);
+    },
+  },
+  {
+    name: 'every cause of a problem leads to an object, or to a step with its trace',
+    hash: failing,
+    async use(page) {
+      const causes = page.locator('.chain li');
+      await causes.first().waitFor();
+      const amount = await causes.count();
+      assert.ok(amount > 3);
+      for (let index = 0; index < amount; index++) {
+        await causes.nth(index).getByRole('button').press('Enter');
+        await page.getByRole('button', { name: /Clear selection/ }).waitFor();
+        const trace = page.getByRole('button', { name: 'Show its trace' });
+        if (await trace.isVisible()) {
+          await trace.press('Enter');
+          await page
+            .locator('.navigation')
+            .getByText(/Step \d+ of/)
+            .waitFor();
+        }
+        await page.keyboard.press('Escape');
+        await page.getByText('Problem 1 of 1').waitFor();
+      }
+    },
+  },
+  {
+    name: 'a component with the focus shows what it watches and writes',
+    hash: running,
+    async use(page) {
+      await page.locator('[data-component="kubectl"]').press('ArrowDown');
+      await page.getByRole('tooltip').filter({ hasText: 'pods/binding (create)' }).waitFor();
+      assert.match(await page.getByRole('tooltip').innerText(), /^Scheduler\s+Watches\s.*Seen by\s.*kubelet/s);
+      assert.equal(await page.locator('[data-flowing]').getAttribute('data-edge'), 'kube-scheduler');
+      await page.keyboard.press('Escape');
+      await page.getByRole('tooltip').waitFor({ state: 'detached' });
+    },
+  },
+  {
+    name: 'the menu of a pod runs commands on the pod and on its workload, and gives the focus back',
+    hash: running,
+    async use(page) {
+      const object = await page.locator(pod).first().getAttribute('data-object');
+      for (const name of ['Follow logs', 'Open a shell', 'Forward a port', 'Edit', 'Scale web', 'Restart web', 'Undo the rollout of web']) {
+        await page.locator(pod).first().click({ button: 'right' });
+        await page.getByRole('menuitem', { name }).press('Enter');
+      }
+      assert.deepEqual(await page.evaluate(() => globalThis.live.commands), [
+        ...['followLogs', 'openShell', 'forwardPort', 'editObject'].map((command) => `${command} ${object}`),
+        ...['scale', 'restartWorkload', 'undoRollout'].map((command) => `${command} deployments/default/web`),
+      ]);
+      assert.equal(await page.locator(':focus').getAttribute('data-object'), object);
+    },
+  },
+  {
+    name: 'old and new pods have different shapes and words during a rolling update',
+    hash: rolling(4),
+    async use(page) {
+      await answer(page, '3 old, 2 new');
+      const corners = (version) =>
+        page.locator(`.pod-glyph.${version} .shell`).evaluateAll((all) => all.map((it) => getComputedStyle(it).rx));
+      assert.deepEqual([await corners('old'), await corners('new')], [Array(3).fill('7px'), Array(2).fill('0px')]);
+      await page.keyboard.press('t');
+      await page.getByText('Pods: 3 old, 2 new.').waitFor();
+    },
+  },
+];

@@ -1,0 +1,78 @@
+// The menu of an object in the picture. A right click opens it, and so do the menu key and M while the object has the focus.
+import { nothing } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import type { Conductor } from '../store/conductor.ts';
+import { nameOf } from '../store/format.ts';
+import { objectChoices } from '../store/object-choices.ts';
+import type { ViewStore } from '../store/view-store.ts';
+import { addStyles } from '../theme/styles.ts';
+import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
+import { ViewElement } from './view-element.ts';
+
+interface Opened {
+  readonly object: string;
+  readonly items: readonly MenuItem[];
+  /** Gets the focus back. */
+  readonly opener: HTMLElement;
+  readonly x: number;
+  readonly y: number;
+}
+
+@customElement('kl-object-menu')
+export class ObjectMenu extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) store!: ViewStore;
+  @state() private opened: Opened | undefined;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.listen('contextmenu', (event) => this.#open(event, { x: event.clientX, y: event.clientY }));
+    this.listen('keydown', (event) => {
+      if (/^m$/i.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) this.#open(event);
+    });
+    this.listen('focusout', ({ target, relatedTarget }) => {
+      if (this.contains(target as Node) && !this.contains(relatedTarget as Node | null)) this.#hide();
+    });
+  }
+
+  protected override render() {
+    const { opened } = this;
+    return opened === undefined ? nothing : menuList(nameOf(opened.object), opened.items, () => this.#close());
+  }
+
+  protected override updated(): void {
+    const menu = this.querySelector<HTMLElement>('.menu');
+    if (menu === null || this.opened === undefined) {
+      return;
+    }
+    menu.style.left = `${Math.max(4, Math.min(this.opened.x, innerWidth - menu.offsetWidth - 4))}px`;
+    menu.style.top = `${Math.max(4, Math.min(this.opened.y, innerHeight - menu.offsetHeight - 4))}px`;
+    setOpenMenu(this);
+  }
+
+  #open(event: Event, pointer?: { readonly x: number; readonly y: number }): void {
+    const opener = (event.target as Element).closest<HTMLElement>('[data-object],[data-pointed]');
+    const object = opener?.dataset['object'] ?? opener?.dataset['pointed'] ?? '';
+    if (opener === null || object === '') {
+      return;
+    }
+    event.preventDefault();
+    const { left, bottom } = opener.getBoundingClientRect();
+    const explain = { label: 'Explain', act: () => this.conductor.explain(object) };
+    const items = [explain, ...objectChoices(this.store.state, object, this.conductor)];
+    this.opened = { object, items, opener, ...(pointer ?? { x: left, y: bottom }) };
+  }
+
+  #hide(): void {
+    this.opened = undefined;
+    setOpenMenu(undefined);
+  }
+
+  #close(): void {
+    const opener = this.opened?.opener;
+    this.#hide();
+    opener?.focus();
+  }
+}
+
+addStyles(`kl-object-menu{display:contents}`);

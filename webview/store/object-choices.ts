@@ -1,0 +1,63 @@
+// What the user can do with an object. Its menu in the picture and its buttons in the explanation both offer this list.
+import type { ObjectCommand } from '../protocol.ts';
+import { nameOf } from './format.ts';
+import { podObject } from './pods.ts';
+import type { UserActions } from './user-actions.ts';
+import type { ViewData } from './view-data.ts';
+
+export interface ObjectChoice {
+  readonly label: string;
+  readonly act: () => void;
+}
+
+type Offered = readonly [label: string, command: ObjectCommand, plurals: readonly string[]];
+
+const rolled = ['deployments', 'statefulsets', 'daemonsets'];
+const withPods = ['pods', ...rolled, 'replicasets', 'jobs', 'services'];
+const commands: readonly Offered[] = [
+  ['Follow logs', 'followLogs', withPods],
+  ['Open a shell', 'openShell', withPods],
+  ['Forward a port', 'forwardPort', withPods],
+  ['Send a packet from here', 'sendPacketFrom', ['pods', 'nodes']],
+  ['Unplug or plug in', 'plugMachine', ['nodes']],
+  ['Fill or free the disk', 'fillMachine', ['nodes']],
+];
+/** A pod offers these for its workload. */
+const workloadCommands: readonly Offered[] = [
+  ['Scale', 'scale', ['deployments', 'statefulsets', 'replicasets', 'replicationcontrollers']],
+  ['Restart', 'restartWorkload', rolled],
+  ['Undo the rollout of', 'undoRollout', rolled],
+];
+
+/** The past cannot be changed, so there the user can only read. */
+export function objectChoices(view: ViewData, object: string, actions: UserActions): readonly ObjectChoice[] {
+  return [
+    ...(view.goal.at === 'live' ? liveChoices(view, object, actions) : []),
+    { label: 'Open YAML', act: () => actions.openYaml(object) },
+    { label: 'Past requests', act: () => actions.showRequests(nameOf(object)) },
+  ];
+}
+
+function liveChoices({ picture }: ViewData, object: string, actions: UserActions): readonly ObjectChoice[] {
+  const [plural, namespace, name] = object.split('/');
+  const workload = plural === 'pods' ? [...picture.pods.values()].find((pod) => podObject(pod) === object)?.workload : object;
+  if (workload === undefined) {
+    return [];
+  }
+  const run = (label: string, command: ObjectCommand, target = object) => ({ label, act: () => actions.enter(target, command) });
+  const offered = (all: readonly Offered[], target: string) => all.filter(([, , plurals]) => plurals.includes(target.split('/')[0] ?? ''));
+  // A pod or workload offers a packet to the Service with the same name.
+  const hasService = picture.services.some((row) => row.namespace === namespace && row.name === name);
+  const packet = {
+    label: plural === 'services' ? 'Send a packet' : `Send a packet to Service ${name}`,
+    act: () => actions.sendPacket({ service: `${namespace}/${name}` }),
+  };
+  const isOff = picture.components.every(({ host, up }) => host !== nameOf(object) || !up);
+  return [
+    ...(hasService ? [packet] : []),
+    ...(plural === 'nodes' ? [run(isOff ? 'Switch on' : 'Switch off', 'switchMachine')] : []),
+    ...offered(commands, object).map(([label, command]) => run(label, command)),
+    ...offered(workloadCommands, workload).map(([label, command]) => run(`${label} ${nameOf(workload)}`, command, workload)),
+    run('Edit', 'editObject'),
+  ];
+}
