@@ -65,10 +65,8 @@ export function* handle(
   const limitUs = timeoutUs(request, target);
   const answered = yield* limitUs === undefined ? answerTo(call, server) : withTimeout(call, server, arrival.timeUs + limitUs);
   const response = encodeAnswer(request, answered.response);
-  const answer =
-    call.warnings.length === 0
-      ? { ...answered, response }
-      : { ...answered, response: { ...response, warnings: sentWarnings(call.warnings) } };
+  const sent = call.warnings.length === 0 ? response : { ...response, warnings: sentWarnings(call.warnings) };
+  const answer = sent === answered.response ? answered : { ...answered, response: sent };
   server.metrics.answered(target, request.method, answer.response.code, server.sim.clock.nowUs - arrival.timeUs);
   return observed(server, call, answer);
 }

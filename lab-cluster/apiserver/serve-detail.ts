@@ -37,10 +37,10 @@ export class ServeDetail {
   'watch cache' = '';
 
   /** Annotations that admission plugins add for the audit log. Undefined if there are none. */
-  auditAnnotations: Readonly<Record<string, string>> | undefined;
+  auditAnnotations: Record<string, string> | undefined;
 
   annotate(key: string, value: string): void {
-    this.auditAnnotations = { ...this.auditAnnotations, [key]: value };
+    (this.auditAnnotations ??= {})[key] = value;
   }
 
   pass(step: StepName, text: string): void {

@@ -11,11 +11,13 @@ import type { Outbound } from './subresources/outbound.ts';
 import type { Storage } from './storage/storage.ts';
 import type { TokenAuthority } from './authn/tokens.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
+import type { Siblings } from './write/siblings.ts';
 
 export interface Server {
   readonly sim: Sim;
   readonly storage: Storage;
   readonly cache: WatchCache;
+  readonly siblings: Siblings;
   readonly authorizers: Authorizers;
   readonly tokens: TokenAuthority;
   readonly services: ServiceAllocator;

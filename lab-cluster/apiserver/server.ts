@@ -29,6 +29,7 @@ import { noOutbound, type Outbound } from './subresources/outbound.ts';
 import { Storage } from './storage/storage.ts';
 import { TokenAuthority } from './authn/tokens.ts';
 import { WatchCache } from './storage/watch-cache.ts';
+import { Siblings } from './write/siblings.ts';
 
 export interface ApiServerOptions {
   readonly etcdAddress: string;
@@ -64,6 +65,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     sim,
     cache,
     storage: new Storage(sim, etcd, cache),
+    siblings: new Siblings(),
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),
     services: new ServiceAllocator(sim.rng),

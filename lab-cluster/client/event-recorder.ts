@@ -56,18 +56,13 @@ export function createEventRecorder(sim: Sim, client: Client, source: EventSourc
   function* sendAll(): Task<void> {
     for (let next = outgoing.shift(); next !== undefined; next = outgoing.shift()) {
       const observation = correlator.observe(next.facts, next.at, next.name);
-      if (observation !== undefined) yield* deliver(observation, next.ctx);
+      for (let attempt = 0; observation !== undefined && attempt < sendAttempts; attempt++) {
+        if ((yield* send(observation, next.ctx)) !== 'again') break;
+        // A random first wait spreads the requests of all clients after an outage.
+        yield* sleep(sim, attempt === 0 ? retryMs * sim.rng.unit() : retryMs, next.ctx.background);
+      }
     }
     sending = false;
-  }
-
-  function* deliver(observation: Observation, ctx: Context): Task<void> {
-    for (let attempt = 0; attempt < sendAttempts; attempt++) {
-      const outcome = yield* send(observation, ctx);
-      if (outcome !== 'again') return;
-      // A random first wait spreads the requests of all clients after an outage.
-      yield* sleep(sim, attempt === 0 ? retryMs * sim.rng.unit() : retryMs, ctx.background);
-    }
   }
 
   function* send(observation: Observation, ctx: Context): Task<'sent' | 'refused' | 'again'> {

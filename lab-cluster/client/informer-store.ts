@@ -35,7 +35,7 @@ export class InformerStore<T extends KubeObject> {
     if (this.#indexes.has(name)) return;
     const index: Index<T> = { values, buckets: new Map() };
     this.#indexes.set(name, index);
-    for (const [key, object] of this.#objects) enter(index, key, object);
+    for (const [key, object] of this.#objects) enter(index, key, object, values(object));
   }
 
   byIndex(name: string, value: string): readonly T[] {
@@ -65,8 +65,8 @@ export class InformerStore<T extends KubeObject> {
   }
 }
 
-function enter<T>(index: Index<T>, key: string, object: T): void {
-  for (const value of index.values(object)) {
+function enter<T>(index: Index<T>, key: string, object: T, values: readonly string[]): void {
+  for (const value of values) {
     const bucket = index.buckets.get(value);
     if (bucket === undefined) {
       index.buckets.set(value, { objects: new Map([[key, object]]), list: undefined });
@@ -88,10 +88,16 @@ function leave<T>(index: Index<T>, key: string, values: readonly string[]): void
 }
 
 function move<T>(index: Index<T>, key: string, previous: T | undefined, object: T): void {
+  const after = index.values(object);
   if (previous !== undefined) {
-    const after = index.values(object);
-    const stale = index.values(previous).filter((value) => !after.includes(value));
-    if (stale.length > 0) leave(index, key, stale);
+    const before = index.values(previous);
+    const isSame = before.length === 1 && before[0] === after[0];
+    if (!isSame && before.length > 0)
+      leave(
+        index,
+        key,
+        before.filter((value) => !after.includes(value)),
+      );
   }
-  enter(index, key, object);
+  enter(index, key, object, after);
 }

@@ -37,6 +37,8 @@ export function createInformer<T extends KubeObject>(
 /** What to do after a watch has ended: continue from the last revision, list again at once, or wait before listing again. */
 type WatchEnd = 'resume' | 'relist' | 'unreachable';
 
+const VERBS = { ADDED: 'added', MODIFIED: 'modified', DELETED: 'deleted' } as const;
+
 const backoffFirstMs = 800;
 const backoffMostMs = 30_000;
 /** After this many failed attempts (about three minutes), retries become background work, so that the cluster can be idle. */
@@ -197,7 +199,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     const { namespace, name } = event.object.metadata;
     const { trace } = this.#sim;
     const from = this.#options.background === true && !cause.background ? { span: cause.span, background: true } : cause;
-    const span = trace.start('watch', from, { object: nameOf(this.kind, namespace, name), verb: event.type.toLowerCase() });
+    const span = trace.start('watch', from, { object: nameOf(this.kind, namespace, name), verb: VERBS[event.type] });
     if (event.type === 'DELETED') this.#remove(keyOf(event.object), event.object, span);
     else this.#put(event.object, span);
     trace.end(span, { revision: Number(this.#revision) });

@@ -31,13 +31,13 @@ const patchHeaders: Readonly<Record<PatchType, NonNullable<ApiRequest['headers']
 };
 
 export function createClient(sim: Sim, transport: Transport, options: ClientOptions): Client {
-  const identified = withIdentity(transport, options);
+  const stamp = createStamp(options);
   const limiter = options.qps === undefined ? undefined : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
 
   function* call<T>(ctx: Context, verb: string, object: string, request: ApiRequest): Task<Result<T>> {
-    if (limiter !== undefined) yield* limiter.take();
+    if (limiter !== undefined && !limiter.tryTake()) yield* limiter.take();
     const span = sim.trace.start('request', ctx, { object, verb });
-    const sent = yield* identified.send(request, span);
+    const sent = yield* transport.send(stamp(request), span);
     const result = resultOf<T>(sent);
     sim.trace.end(span, spanEndOf(sent, result));
     return result;
@@ -45,7 +45,7 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
 
   return {
     name: options.name,
-    transport: identified,
+    transport: withIdentity(transport, options),
     create(ctx, kind, object) {
       const { namespace, name, generateName } = object.metadata;
       const target = nameOf(kind, namespace, name ?? `${generateName ?? ''}*`);
@@ -109,6 +109,15 @@ function nameOfObject(kind: Kind, object: KubeObject): string {
 
 /** A transport that adds the user and the user agent to every request and watch. */
 function withIdentity(transport: Transport, { name, user, userAgent = userAgentOf(name) }: ClientOptions): Transport {
+  const stamp = (request: ApiRequest): ApiRequest => ({ ...request, headers: { ...request.headers, 'user-agent': userAgent }, user });
+  return {
+    send: (request, ctx) => transport.send(stamp(request), ctx),
+    watch: (request, ctx, handlers) => transport.watch(stamp(request), ctx, handlers),
+  };
+}
+
+/** The same for typed calls, whose results have no warnings. */
+function createStamp({ name, user, userAgent = userAgentOf(name) }: ClientOptions): (request: ApiRequest) => ApiRequest {
   const plain = { 'user-agent': userAgent };
   const stamped = new Map<ApiRequest['headers'], ApiRequest['headers']>(
     Object.values(patchHeaders).map((known) => [known, { ...known, ...plain }]),
@@ -116,14 +125,10 @@ function withIdentity(transport: Transport, { name, user, userAgent = userAgentO
   const headersOf = (headers: ApiRequest['headers']): NonNullable<ApiRequest['headers']> =>
     headers === undefined ? plain : (stamped.get(headers) ?? { ...headers, ...plain });
   // All requests pass through here. Object literals are faster than spreads, because all requests then have the same layout.
-  const stamp = ({ method, path, query, headers, body }: ApiRequest): ApiRequest =>
+  return ({ method, path, query, headers, body }) =>
     query === undefined
-      ? { method, path, headers: headersOf(headers), body, user }
-      : { method, path, query, headers: headersOf(headers), body, user };
-  return {
-    send: (request, ctx) => transport.send(stamp(request), ctx),
-    watch: (request, ctx, handlers) => transport.watch(stamp(request), ctx, handlers),
-  };
+      ? { method, path, headers: headersOf(headers), body, user, ignoresWarnings: true }
+      : { method, path, query, headers: headersOf(headers), body, user, ignoresWarnings: true };
 }
 
 /** Adds apiVersion and kind. Objects that come from a list lack them. */

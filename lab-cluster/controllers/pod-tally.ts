@@ -43,6 +43,7 @@ export function createPodTally(ownerKind: string): PodTally {
 
   function count(key: string, share: Share | undefined): void {
     const previous = shares.get(key);
+    if (share === previous) return;
     if (previous !== undefined) subtract(tallies, previous);
     if (share === undefined) {
       shares.delete(key);
@@ -70,8 +71,9 @@ function shareOf(pod: Pod, previous: Share | undefined): Share | undefined {
   const owner = controllerOf(pod);
   if (owner === undefined || !isPodActive(pod)) return undefined;
   const labels = pod.metadata.labels ?? noLabels;
-  const set = previous?.labels === labels ? previous.set : textOf(labels);
-  return { owner: owner.uid, ready: isPodReady(pod), labels, set };
+  const ready = isPodReady(pod);
+  if (previous?.labels !== labels) return { owner: owner.uid, ready, labels, set: textOf(labels) };
+  return previous.owner === owner.uid && previous.ready === ready ? previous : { owner: owner.uid, ready, labels, set: previous.set };
 }
 
 function textOf(labels: Labels): string {

@@ -260,7 +260,7 @@ function podHandlers(tools: Tools<Memory>): InformerHandlers<Pod> {
       tally.update(pod, previous, ctx);
       if (pod.metadata.deletionTimestamp !== undefined) return gone(pod, ctx);
       const key = ownerKey(pod);
-      const keyBefore = ownerKey(previous);
+      const keyBefore = pod.metadata.ownerReferences === previous.metadata.ownerReferences ? key : ownerKey(previous);
       if (keyBefore !== undefined && keyBefore !== key) tools.queue.add(keyBefore, ctx);
       if (key !== undefined) return tools.queue.add(key, ctx);
       const moved = keyBefore !== undefined || pod.metadata.labels !== previous.metadata.labels;

@@ -47,7 +47,7 @@ export function watchOwnedPods<T extends Workload, Memory>(kind: Kind<T>, observ
       update(pod, previous, ctx) {
         if (pod.metadata.deletionTimestamp !== undefined) return gone(pod, ctx);
         const key = ownerKey(pod);
-        const keyBefore = ownerKey(previous);
+        const keyBefore = pod.metadata.ownerReferences === previous.metadata.ownerReferences ? key : ownerKey(previous);
         if (keyBefore !== undefined && keyBefore !== key) tools.queue.add(keyBefore, ctx);
         if (key !== undefined) return tools.queue.add(key, ctx);
         if (controllerOf(pod) !== undefined) return;

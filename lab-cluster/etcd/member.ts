@@ -150,8 +150,10 @@ class Member {
         );
         if (missing !== undefined) return leaseNotFound();
         const written = store.commit(plan.changes, nowUs, ctx);
-        for (const version of written) lessor.attach(version.key, version.lease);
-        events.push(...written);
+        for (const version of written) {
+          lessor.attach(version.key, version.lease);
+          events.push(version);
+        }
         const value: TxnResult = { succeeded: plan.succeeded, revision: store.revision, written, found: plan.found };
         return { ok: true, value };
       }

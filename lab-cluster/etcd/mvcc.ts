@@ -14,11 +14,8 @@ export interface RangeOptions {
   readonly limit?: number;
 }
 
-interface KeyHistory {
-  readonly key: string;
-  /** Oldest first; never empty. */
-  versions: KeyValue[];
-}
+/** The versions of a key, oldest first. Never empty. */
+type KeyHistory = KeyValue[];
 
 /** Writes the revision into a new value. The store calls it once, before the value can be read. */
 export type Stamp = (value: unknown, revision: number) => void;
@@ -61,7 +58,7 @@ export class MvccStore {
 
   /** The newest version of a key, or undefined when it is absent. */
   get(key: string): KeyValue | undefined {
-    const newest = this.#keys.get(key)?.versions.at(-1);
+    const newest = this.#keys.get(key)?.at(-1);
     return newest === undefined || isDeletion(newest) ? undefined : newest;
   }
 
@@ -70,7 +67,7 @@ export class MvccStore {
     const revision = options.revision ?? 0;
     const refused = revision > 0 ? this.#refuse(revision) : undefined;
     if (refused !== undefined) return { ok: false, error: refused };
-    const read = (history: KeyHistory): KeyValue | undefined => (revision > 0 ? versionAt(history, revision) : history.versions.at(-1));
+    const read = (history: KeyHistory): KeyValue | undefined => (revision > 0 ? versionAt(history, revision) : history.at(-1));
     if (end === undefined) {
       const history = this.#keys.get(start);
       const found = history === undefined ? undefined : read(history);
@@ -92,7 +89,7 @@ export class MvccStore {
   /** The newest version of every existing key, in no particular order. */
   newest(): KeyValue[] {
     const found: KeyValue[] = [];
-    for (const [, { versions }] of this.#keys.entries()) {
+    for (const [, versions] of this.#keys.entries()) {
       const version = versions.at(-1);
       if (version !== undefined && !isDeletion(version)) found.push(version);
     }
@@ -101,7 +98,7 @@ export class MvccStore {
 
   /** Fills an unused store with the keys that another store had at a revision. Older revisions count as compacted. */
   load(versions: readonly KeyValue[], revision: number, nowUs: number): void {
-    for (const version of versions) this.#keys.set(version.key, { key: version.key, versions: [version] });
+    for (const version of versions) this.#keys.set(version.key, [version]);
     this.#revision = revision;
     this.#compactRevision = revision;
     this.#firstTimed = revision;
@@ -110,7 +107,7 @@ export class MvccStore {
 
   /** All stored versions of a key, oldest first. */
   history(key: string): readonly KeyValue[] {
-    return this.#keys.get(key)?.versions ?? [];
+    return this.#keys.get(key) ?? [];
   }
 
   /** Applies the changes of one transaction as one new revision. Changes without effect create no revision. */
@@ -164,9 +161,9 @@ export class MvccStore {
     const { value, lease } = change;
     this.#stamp(value, revision);
     const history = this.#keys.get(change.key);
+    const previous = history?.at(-1);
     // All versions of a key share one string, because the key takes more memory than the rest of a version.
-    const key = history?.key ?? change.key;
-    const previous = history?.versions.at(-1);
+    const key = previous?.key ?? change.key;
     const alive = previous !== undefined && !isDeletion(previous);
     const createRevision = alive ? previous.createRevision : revision;
     const written: KeyValue = {
@@ -178,20 +175,17 @@ export class MvccStore {
       lease,
       commit,
     };
-    if (history !== undefined) history.versions.push(written);
-    else {
-      const added = { key, versions: [written] };
-      this.#keys.set(key, added);
-    }
+    if (history !== undefined) history.push(written);
+    else this.#keys.set(key, [written]);
     return written;
   }
 
   #delete(key: string, revision: number, commit: Context): KeyValue | undefined {
     const history = this.#keys.get(key);
-    const previous = history?.versions.at(-1);
+    const previous = history?.at(-1);
     if (history === undefined || previous === undefined || isDeletion(previous)) return undefined;
     const tombstone: KeyValue = {
-      key: history.key,
+      key: previous.key,
       value: undefined,
       createRevision: 0,
       modRevision: revision,
@@ -199,20 +193,19 @@ export class MvccStore {
       lease: 0,
       commit,
     };
-    history.versions.push(tombstone);
+    history.push(tombstone);
     return tombstone;
   }
 
   #prune(key: string, revision: number): void {
     const history = this.#keys.get(key);
     if (history === undefined) return;
-    const after = firstIndex(history.versions, (version) => version.modRevision > revision);
-    const last = history.versions[after - 1];
+    const after = firstIndex(history, (version) => version.modRevision > revision);
+    const last = history[after - 1];
     const keepFrom = last === undefined || isDeletion(last) ? after : after - 1;
     if (keepFrom === 0) return;
-    history.versions = history.versions.slice(keepFrom);
-    if (history.versions.length > 0) return;
-    this.#keys.delete(key);
+    if (keepFrom < history.length) this.#keys.set(key, history.slice(keepFrom));
+    else this.#keys.delete(key);
   }
 
   #refuse(revision: number): EtcdError | undefined {
@@ -226,8 +219,7 @@ export class MvccStore {
   }
 }
 
-function versionAt(history: KeyHistory, revision: number): KeyValue | undefined {
-  const { versions } = history;
+function versionAt(versions: KeyHistory, revision: number): KeyValue | undefined {
   const newest = versions.at(-1);
   if (newest !== undefined && newest.modRevision <= revision) return newest;
   return versions[firstIndex(versions, (version) => version.modRevision > revision) - 1];

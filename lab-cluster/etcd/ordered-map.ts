@@ -24,8 +24,8 @@ export class OrderedMap<V> {
   }
 
   set(key: string, value: V): void {
-    if (!this.#values.has(key)) this.#unordered.push(key);
-    this.#values.set(key, value);
+    const { size } = this.#values;
+    if (this.#values.set(key, value).size > size) this.#unordered.push(key);
   }
 
   delete(key: string): void {

@@ -8,6 +8,7 @@ import type { Machine } from '../sim/machine.ts';
 import type { Context } from '../sim/sim.ts';
 import { closeSockets } from '../unix/sockets/machine-sockets.ts';
 import type { PictureMaker } from './collect-picture.ts';
+import { Lane } from '../sim/lane.ts';
 
 /** What the disk of a machine with the change `fillDisk` has left. */
 const FREE_WHEN_FULL = 0.04;
@@ -96,7 +97,7 @@ export class Faults {
   /** The step is the cause of what a started process does, and of what is missing after the end of one. */
   #note(verb: 'kill' | 'restart', process: string, text: string, ctx: Context, isSupervised = false): Context {
     const { trace, nowUs } = this.#kernel;
-    const lane = { component: process, host: this.#pictures.hostOf(process) };
+    const lane = new Lane(process, this.#pictures.hostOf(process));
     const span = trace.start(nowUs, lane, 'life', ctx, { verb, object: process });
     trace.end(nowUs, span, { wrote: `${process} ${text}` });
     this.lifeCount++;

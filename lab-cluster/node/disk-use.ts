@@ -1,6 +1,6 @@
 // What takes up space on the disk of a node: images, the files of containers and volumes, and what is not Kubernetes'.
 import { type Machine, slot } from '../sim/machine.ts';
-import { EmptyDir, hostFiles, podVolumes } from './pod-volumes.ts';
+import { EmptyDir, hostFileBytes, podVolumes } from './pod-volumes.ts';
 import { systemsOf } from './runtime/container-systems.ts';
 import { imageStore } from './runtime/container-table.ts';
 
@@ -16,7 +16,7 @@ function otherFiles(machine: Machine): OtherFiles {
 }
 
 export function usedDiskBytes(machine: Machine): number {
-  let bytes = otherFiles(machine).bytes + hostFiles(machine).ownBytes;
+  let bytes = otherFiles(machine).bytes + hostFileBytes(machine);
   for (const { sizeBytes } of imageStore(machine).values()) bytes += sizeBytes;
   for (const system of systemsOf(machine).values()) bytes += system.root.volume.ownBytes;
   for (const volume of podVolumes(machine).values()) if (volume instanceof EmptyDir) bytes += volume.diskBytes;

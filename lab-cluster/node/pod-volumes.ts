@@ -100,16 +100,28 @@ export function hostFiles(machine: Machine): Volume {
     ])
       files.makeFolder(path, 0o755);
     files.makeFolder('/tmp', 0o1777);
-    files.writeFile('/etc/hostname', `${machine.name}\n`);
-    files.writeFile('/etc/machine-id', `${machineIdentity(machine).machineId}\n`);
-    files.writeFile('/etc/localtime', 'TZif2\nUTC0\n');
-    files.writeFile('/etc/os-release', RELEASE);
-    files.writeFile(CONFIGURATION_FILE, CONFIGURATION);
-    // kube-proxy and iptables lock it.
-    files.writeFile('/run/xtables.lock', '');
+    for (const [path, content] of firstFiles(machine)) files.writeFile(path, content);
     volume.changes = 0;
     return volume;
   });
+}
+
+function firstFiles(machine: Machine): readonly (readonly [path: string, content: Bytes])[] {
+  return [
+    ['/etc/hostname', `${machine.name}\n`],
+    ['/etc/machine-id', `${machineIdentity(machine).machineId}\n`],
+    ['/etc/localtime', 'TZif2\nUTC0\n'],
+    ['/etc/os-release', RELEASE],
+    [CONFIGURATION_FILE, CONFIGURATION],
+    // kube-proxy and iptables lock it.
+    ['/run/xtables.lock', ''],
+  ];
+}
+
+/** What the files of the machine itself take on its disk. It does not make them. */
+export function hostFileBytes(machine: Machine): number {
+  if (hasHostFiles(machine)) return hostFiles(machine).ownBytes;
+  return slot(machine.kernel, 'firstFileBytes', () => firstFiles(machine).reduce((sum, [, content]) => sum + content.length, 0));
 }
 
 /** The file system on an attached disk. It is made at the first use, and takes the whole disk. */

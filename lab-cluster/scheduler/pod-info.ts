@@ -48,11 +48,15 @@ const noTerms: readonly PodAffinityTerm[] = [];
 /** Returns the same shape for all pods with equal labels and namespace. */
 export class ShapeTable {
   readonly #shapes = new Map<string, PodShape>();
+  /** The versions of a pod, and the pods of a workload, share their labels. */
+  readonly #lastOfLabels = new WeakMap<Labels, PodShape>();
 
   shapeOf(pod: Pod): PodShape {
     const labels = pod.metadata.labels ?? {};
     const namespace = pod.metadata.namespace ?? '';
     const terminating = pod.metadata.deletionTimestamp !== undefined;
+    const last = this.#lastOfLabels.get(labels);
+    if (last?.namespace === namespace && last.terminating === terminating) return last;
     let key = terminating ? `${namespace}\n-` : namespace;
     for (const name of Object.keys(labels).sort()) key += `\n${name}=${labels[name] ?? ''}`;
     let shape = this.#shapes.get(key);
@@ -60,6 +64,7 @@ export class ShapeTable {
       shape = { namespace, labels, terminating, lastMatch: { matcher: undefined, matches: false } };
       this.#shapes.set(key, shape);
     }
+    this.#lastOfLabels.set(labels, shape);
     return shape;
   }
 }

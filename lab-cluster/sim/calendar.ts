@@ -49,8 +49,7 @@ export class Calendar {
 
   /** A date in RFC 3339, in microseconds. */
   microTimestamp(atUs: number): string {
-    const whole = new Date(this.#originAt(atUs) + Math.floor(atUs / 1_000_000) * 1000).toISOString().slice(0, 19);
-    return `${whole}.${String(atUs % 1_000_000).padStart(6, '0')}Z`;
+    return `${this.timestamp(atUs).slice(0, 19)}.${String(atUs % 1_000_000).padStart(6, '0')}Z`;
   }
 
   /** The virtual time of either form. For a skipped date it is the time at which the date was set forward. */

@@ -6,8 +6,9 @@ import { BOOTS, bootsOf, type Machine } from './machine.ts';
 import { Network, type OpenExchange } from './network.ts';
 import { type Life, type ProcessSpec, type Runnable, driveTask } from './process.ts';
 import { createRng } from './rng.ts';
-import type { Context, Micros, Now, Sim, StreamHandlers, Timer } from './sim.ts';
-import type { Lane } from './span-ring.ts';
+import type { Context, Micros, Now, Sim, StreamHandlers } from './sim.ts';
+import { Lane } from './lane.ts';
+import { ProcessClock } from './process-clock.ts';
 import { TraceStore } from './trace-store.ts';
 
 export interface KernelOptions {
@@ -88,7 +89,6 @@ export interface Kernel extends Now {
 }
 
 const OUTSIDE: Context = Object.freeze({ span: 0, background: false });
-const OUTSIDE_LANE: Lane = Object.freeze({ component: 'outside', host: 'outside' });
 const BACKGROUND_TRACE_SPANS = 16_384;
 const DEFAULT_TRACE_SPANS = 262_144;
 
@@ -114,6 +114,7 @@ class KernelState implements Kernel {
   readonly machines: Machine[] = [];
   readonly #seed: number;
   readonly #queue = new EventQueue();
+  readonly #outside = new Lane('outside', 'outside');
   readonly #network: Network;
   readonly #processes = new Map<string, ProcessEntry>();
   /** How often a process with each name has started. It outlasts the process, which a reboot may forget. */
@@ -278,7 +279,7 @@ class KernelState implements Kernel {
   }
 
   input<T>(verb: string, object: string, act: (ctx: Context) => T): T {
-    const ctx = this.trace.start(this.nowUs, OUTSIDE_LANE, 'input', OUTSIDE, { verb, object });
+    const ctx = this.trace.start(this.nowUs, this.#outside, 'input', OUTSIDE, { verb, object });
     const result = act(ctx);
     this.trace.end(this.nowUs, ctx, {});
     this.settle();
@@ -373,29 +374,15 @@ class KernelState implements Kernel {
 
   /** The simulation interface of a process, or of a named part of one. */
   #sim(life: Life, name: string, streamName: string): Sim {
-    const lane: Lane = { component: name, host: life.machine.name };
+    const lane = new Lane(name, life.machine.name);
     const latencyRng = createRng(this.#seed, `${streamName} wire`);
     const later = (next: Runnable): void => void this.#ready.push(next);
-    const { calendar } = this;
-    const now = (): Micros => this.nowUs;
     return {
       name,
       machine: life.machine,
       startedBy: life.startedBy,
       rng: createRng(this.#seed, streamName),
-      clock: {
-        get nowUs() {
-          return now();
-        },
-        calendar,
-        get timestamp() {
-          return calendar.timestamp(now());
-        },
-        after: (delayUs, background, act): Timer => {
-          if (!life.alive) return { cancel: () => {} };
-          return this.#queue.push(this.nowUs + Math.max(0, Math.round(delayUs)), life, background, act);
-        },
-      },
+      clock: new ProcessClock(this, this.#queue, life),
       net: {
         listen: (address, serve, onlyFrom) => this.#network.listen(life, address, serve, onlyFrom),
         call: (address, request, ctx, timeoutMs) => this.#network.call(life, latencyRng, address, request, ctx, timeoutMs),

@@ -12,8 +12,11 @@ export interface Machine {
 
 /** Reads a named slot of a machine's disk or kernel state. Creates it with `make` when it does not exist. */
 export function slot<T>(store: Map<string, unknown>, name: string, make: () => T): T {
-  if (!store.has(name)) store.set(name, make());
-  return store.get(name) as T;
+  const known = store.get(name);
+  if (known !== undefined) return known as T;
+  const made = make();
+  store.set(name, made);
+  return made;
 }
 
 /** Disk slot with the number of times that the machine was switched on. */

@@ -1,5 +1,6 @@
 // A ring buffer of spans, stored in columns to save memory. It grows up to a limit, then overwrites the oldest spans.
 import type { Micros, SpanEnd, SpanId, SpanKind } from './sim.ts';
+import type { Activity } from './lane.ts';
 
 /** One span as a reader gets it. `endUs` is -1 until the span ends. */
 export interface SpanRecord {
@@ -15,12 +16,6 @@ export interface SpanRecord {
   readonly end: SpanEnd;
 }
 
-/** The component that acts, and its machine. All spans of a process, or of a named part of it, share one lane. */
-export interface Lane {
-  readonly component: string;
-  readonly host: string;
-}
-
 const FIRST_CAPACITY = 4096;
 const NOTHING: SpanEnd = Object.freeze({});
 
@@ -31,8 +26,7 @@ export class SpanRing {
   #end = new Float64Array(FIRST_CAPACITY);
   #cause = new Float64Array(FIRST_CAPACITY);
   #kind = new Uint8Array(FIRST_CAPACITY);
-  readonly #lane: Lane[] = [];
-  readonly #verb: string[] = [];
+  readonly #activity: Activity[] = [];
   readonly #object: string[] = [];
   readonly #details: (SpanEnd | undefined)[] = [];
   /** Code and revision of each span, 0 if absent. Most spans end with only these two, so they need no object in `#details`. */
@@ -49,7 +43,7 @@ export class SpanRing {
     return Math.max(0, this.next - this.#capacity);
   }
 
-  append(nowUs: Micros, lane: Lane, kind: number, cause: SpanId, verb: string, object: string): number {
+  append(nowUs: Micros, activity: Activity, kind: number, cause: SpanId, object: string): number {
     if (this.next === this.#capacity && this.#capacity < this.#limit) this.#grow();
     const number = this.next++;
     const i = number % this.#capacity;
@@ -57,8 +51,7 @@ export class SpanRing {
     this.#end[i] = -1;
     this.#cause[i] = cause;
     this.#kind[i] = kind;
-    this.#lane[i] = lane;
-    this.#verb[i] = verb;
+    this.#activity[i] = activity;
     this.#object[i] = object;
     this.#details[i] = undefined;
     return number;
@@ -72,31 +65,33 @@ export class SpanRing {
     this.#end[i] = nowUs;
     this.#code[i] = fields.code ?? 0;
     this.#revision[i] = fields.revision ?? 0;
-    if (saysMore(fields)) this.#details[i] = fields;
+    if (saysMore(fields)) this.#details[i] = sharedEnd(this.#activity[i] as Activity, fields);
     return true;
   }
 
   read(number: number, id: SpanId, kinds: readonly SpanKind[]): SpanRecord | undefined {
     if (number < this.oldest || number >= this.next) return undefined;
     const i = number % this.#capacity;
-    const { component, host } = this.#lane[i] as Lane;
+    const { component, host, verb } = this.#activity[i] as Activity;
     return {
       id,
       cause: this.#cause[i] as number,
       kind: kinds[this.#kind[i] as number] as SpanKind,
       component,
       host,
-      verb: this.#verb[i] as string,
+      verb,
       object: this.#object[i] as string,
       startUs: this.#start[i] as number,
       endUs: this.#end[i] as number,
-      end: this.#details[i] ?? this.#figures(i),
+      end: this.#endOf(i),
     };
   }
 
-  #figures(i: number): SpanEnd {
+  #endOf(i: number): SpanEnd {
+    const details = this.#details[i];
     const code = this.#code[i] as number;
     const revision = this.#revision[i] as number;
+    if (details !== undefined) return (details.revision ?? 0) === revision ? details : { ...details, revision };
     return code === 0 && revision === 0 ? NOTHING : { code, revision };
   }
 
@@ -135,4 +130,18 @@ export class SpanRing {
 
 function saysMore({ did, saw, decided, wrote, detail }: SpanEnd): boolean {
   return did !== undefined || saw !== undefined || decided !== undefined || wrote !== undefined || detail !== undefined;
+}
+
+/** Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself. */
+function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
+  if (end.detail !== undefined) return end;
+  const last = activity.lastEnd;
+  if (last !== undefined && isAlike(last, end)) return last;
+  activity.lastEnd = end;
+  return end;
+}
+
+function isAlike(one: SpanEnd, other: SpanEnd): boolean {
+  const hasSameTexts = one.wrote === other.wrote && one.saw === other.saw && one.decided === other.decided && one.did === other.did;
+  return hasSameTexts && one.code === other.code && typeof one.revision === typeof other.revision;
 }

@@ -1,9 +1,10 @@
 // Tests that the trace returns the spans as they were recorded, and that its hash covers all of them.
 import { expect, test } from 'vitest';
 import { TraceStore } from './trace-store.ts';
+import { Lane } from './lane.ts';
 
 const CAUSE = { span: 0, background: false };
-const LANE = { component: 'kubelet/node-1', host: 'node-1' };
+const LANE = new Lane('kubelet/node-1', 'node-1');
 
 test('returns spans as recorded after the ring has grown and dropped the oldest', () => {
   const trace = new TraceStore(10_000, 4096);
@@ -17,7 +18,8 @@ test('returns spans as recorded after the ring has grown and dropped the oldest'
   for (const number of [2_001, 9_999, 11_997]) {
     const figures = trace.get(begun[number] as number);
     expect(figures).toMatchObject({
-      ...LANE,
+      component: 'kubelet/node-1',
+      host: 'node-1',
       kind: 'sync',
       object: `pods/default/web-${number % 5000}`,
       startUs: number,

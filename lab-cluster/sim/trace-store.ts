@@ -1,7 +1,8 @@
 // The trace: it stores the newest spans, and computes a rolling hash over all spans of the history.
 import { invariant } from './invariant.ts';
 import type { Context, Micros, SpanEnd, SpanId, SpanKind, SpanStart } from './sim.ts';
-import { type Lane, SpanRing, type SpanRecord } from './span-ring.ts';
+import { hashText, type Lane } from './lane.ts';
+import { SpanRing, type SpanRecord } from './span-ring.ts';
 
 const KINDS: readonly SpanKind[] = [
   'input',
@@ -17,9 +18,7 @@ const KINDS: readonly SpanKind[] = [
   'life',
 ];
 
-const KIND_NUMBERS = Object.fromEntries(KINDS.map((kind, number) => [kind, number])) as Readonly<Record<SpanKind, number>>;
-
-/** A text with its hash. The same few texts occur in many spans, so they are stored and hashed once. */
+/** The name of an object with its hash. The same names occur in many spans, so they are stored and hashed once. */
 interface KnownText {
   readonly text: string;
   readonly hash: number;
@@ -58,9 +57,10 @@ export class TraceStore {
     const { background } = cause;
     const ring = background ? this.#background : this.#foreground;
     const object = this.#knownText(fields.object ?? '');
-    const number = ring.append(nowUs, lane, KIND_NUMBERS[kind], cause.span, fields.verb, object.text);
+    const activity = lane.activity(fields.verb);
+    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, object.text);
     this.#mix(nowUs);
-    this.#mix(this.#knownText(lane.component).hash ^ this.#knownText(fields.verb).hash);
+    this.#mix(activity.hash);
     this.#mix(object.hash ^ cause.span);
     return { span: number * 2 + (background ? 1 : 0) + 2, background };
   }
@@ -127,10 +127,4 @@ export class TraceStore {
     this.#low = Math.imul(this.#low ^ low, 0x01000193) ^ (this.#high >>> 7);
     this.#high = Math.imul(this.#high ^ high ^ (this.#low >>> 3), 0x85ebca6b);
   }
-}
-
-function hashText(text: string): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash;
 }

@@ -9,8 +9,9 @@ import type { ResourceCall } from '../call.ts';
 import { noteStep, warn } from '../pipeline.ts';
 import { META_VERSION, queryText, queryTexts } from '../rest/options.ts';
 import type { Server } from '../server-state.ts';
-import type { AdmissionEnv, AdmissionRequest } from './plugin.ts';
+import type { AdmissionEnv, AdmissionPlugin, AdmissionRequest } from './plugin.ts';
 import { admissionPlugins } from './registry.ts';
+import type { Kind } from '../../api/kind.ts';
 
 /** How long a request waits for an object that a plugin needs and a controller creates. */
 const READY_ATTEMPTS = 10;
@@ -64,16 +65,14 @@ export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
 
 /** Waits a limited time for objects that plugins need and controllers create. Returns undefined if none is missing, which is usual. */
 export function untilReady(request: AdmissionRequest, env: AdmissionEnv, server: Server): Task<undefined> | undefined {
-  const isReady = admissionPlugins.every(
-    (plugin) => plugin.ready === undefined || !plugin.handles(request, env) || plugin.ready(request, env),
-  );
+  const isReady = pluginsOf(request.kind).ready.every((plugin) => !plugin.handles(request, env) || plugin.ready?.(request, env));
   return isReady ? undefined : waitForPlugins(request, env, server);
 }
 
 function* waitForPlugins(request: AdmissionRequest, env: AdmissionEnv, { sim }: Server): Task<undefined> {
-  for (const plugin of admissionPlugins) {
-    if (plugin.ready === undefined || !plugin.handles(request, env)) continue;
-    for (let attempt = 1; attempt < READY_ATTEMPTS && !plugin.ready(request, env); attempt++) {
+  for (const plugin of pluginsOf(request.kind).ready) {
+    if (!plugin.handles(request, env)) continue;
+    for (let attempt = 1; attempt < READY_ATTEMPTS && plugin.ready?.(request, env) === false; attempt++) {
       yield* sleep(sim, READY_PAUSE_MS + sim.rng.below(READY_PAUSE_MS), env.ctx.background);
     }
   }
@@ -81,18 +80,50 @@ function* waitForPlugins(request: AdmissionRequest, env: AdmissionEnv, { sim }: 
 
 /** Calls all plugins that handle the request. Returns their names, or the error of the first plugin that rejects it. */
 export function callPlugins(request: AdmissionRequest, env: AdmissionEnv, phase: Phase): string | Status {
+  const { mutate, validate } = pluginsOf(request.kind);
+  const plugins = phase === 'mutate' ? mutate : validate;
   let called = 0;
-  let bit = 1;
-  for (const plugin of admissionPlugins) {
-    const run = plugin[phase];
-    if (run !== undefined && plugin.handles(request, env)) {
-      const problem = run(request, env);
-      if (problem !== undefined) return problem;
-      called |= bit;
-    }
-    bit <<= 1;
+  for (let at = 0; at < plugins.length; at++) {
+    const { handles, run, bit } = plugins[at] as PluginCall;
+    if (!handles(request, env)) continue;
+    const problem = run(request, env);
+    if (problem !== undefined) return problem;
+    called |= bit;
   }
   return namesOf(called);
+}
+
+/** A plugin in one phase. `bit` stands for it in sets of plugins. */
+interface PluginCall {
+  readonly handles: AdmissionPlugin['handles'];
+  readonly run: NonNullable<AdmissionPlugin[Phase]>;
+  readonly bit: number;
+}
+
+/** The plugins that see the requests for one kind, by what they do. */
+type KindPlugins = Readonly<Record<Phase, readonly PluginCall[]> & Record<'ready' | 'reserve', readonly AdmissionPlugin[]>>;
+
+const pluginsByKind = new WeakMap<Kind, KindPlugins>();
+
+function pluginsOf(kind: Kind): KindPlugins {
+  let plugins = pluginsByKind.get(kind);
+  if (plugins === undefined) pluginsByKind.set(kind, (plugins = choosePlugins(kind)));
+  return plugins;
+}
+
+function choosePlugins({ plural }: Kind): KindPlugins {
+  const plugins = admissionPlugins.filter(({ plurals }) => plurals?.includes(plural) ?? true);
+  const callsOf = (phase: Phase): readonly PluginCall[] =>
+    plugins.flatMap((plugin) => {
+      const { handles, [phase]: run } = plugin;
+      return run === undefined ? [] : { handles, run, bit: 1 << admissionPlugins.indexOf(plugin) };
+    });
+  return {
+    ready: plugins.filter(({ ready }) => ready !== undefined),
+    mutate: callsOf('mutate'),
+    validate: callsOf('validate'),
+    reserve: plugins.filter(({ reserve }) => reserve !== undefined),
+  };
 }
 
 /** Texts for sets of plugins. They are cached, because most requests have one of a few sets. */
@@ -115,11 +146,9 @@ function namesOf(called: number): string {
  * usual.
  */
 export function reservationFor(request: AdmissionRequest, env: AdmissionEnv): Task<Status | undefined> | undefined {
-  for (const plugin of admissionPlugins) {
-    // Only the quota plugin reserves something.
-    if (plugin.reserve !== undefined && plugin.handles(request, env)) return plugin.reserve(request, env);
-  }
-  return undefined;
+  // Only the quota plugin reserves something.
+  const plugin = pluginsOf(request.kind).reserve[0];
+  return plugin?.handles(request, env) === true ? plugin.reserve?.(request, env) : undefined;
 }
 
 /** Admission for the body of a subresource that is stored in its own way, for example a binding. */

@@ -8,8 +8,8 @@ import { mayDoForSigner } from './signer-access.ts';
 
 export const certificateApproval: AdmissionPlugin<CertificateSigningRequest> = {
   name: 'CertificateApproval',
-  handles: ({ operation, kind, subresource }) =>
-    operation === 'UPDATE' && subresource === 'approval' && kind.plural === 'certificatesigningrequests',
+  plurals: ['certificatesigningrequests'],
+  handles: ({ operation, subresource }) => operation === 'UPDATE' && subresource === 'approval',
   validate: ({ kind, name, user, oldObject }, { authorizers }) => {
     const signerName = oldObject?.spec.signerName ?? '';
     if (mayDoForSigner(authorizers, user, 'approve', signerName)) return undefined;

@@ -9,8 +9,8 @@ import { mayDoForSigner } from './signer-access.ts';
 
 export const certificateSigning: AdmissionPlugin<CertificateSigningRequest> = {
   name: 'CertificateSigning',
-  handles: ({ operation, kind, subresource }) =>
-    operation === 'UPDATE' && subresource === 'status' && kind.plural === 'certificatesigningrequests',
+  plurals: ['certificatesigningrequests'],
+  handles: ({ operation, subresource }) => operation === 'UPDATE' && subresource === 'status',
   validate: ({ kind, name, user, object, oldObject }, { authorizers }) => {
     const { status } = object;
     const { status: before, spec: { signerName } = { signerName: '' } } = oldObject ?? {};

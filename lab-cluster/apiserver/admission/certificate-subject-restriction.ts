@@ -12,6 +12,7 @@ const SIGNER = 'kubernetes.io/kube-apiserver-client';
 
 export const certificateSubjectRestriction: AdmissionPlugin<CertificateSigningRequest> = {
   name: 'CertificateSubjectRestriction',
+  plurals: ['certificatesigningrequests'],
   handles: (request) => creates(request, certificateSigningRequests),
   validate: ({ kind, name, object: { spec } }) => {
     if (spec.signerName !== SIGNER) return undefined;

@@ -13,6 +13,7 @@ const OLD_CLASS = 'kubernetes.io/ingress.class';
 
 export const defaultIngressClass: AdmissionPlugin<Ingress> = {
   name: 'DefaultIngressClass',
+  plurals: ['ingresses'],
   handles: (request) => creates(request, ingresses),
   mutate: ({ object: { metadata, spec } }, { cache }) => {
     if (spec.ingressClassName !== undefined || metadata.annotations?.[OLD_CLASS] !== undefined) return undefined;

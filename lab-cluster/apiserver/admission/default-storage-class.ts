@@ -10,6 +10,7 @@ import { type AdmissionPlugin, creates } from './plugin.ts';
 
 export const defaultStorageClass: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'DefaultStorageClass',
+  plurals: ['persistentvolumeclaims'],
   handles: (request) => creates(request, persistentVolumeClaims),
   mutate: ({ object: claim }, { cache }) => {
     // An empty name counts as a class: such a claim asks for a volume without a class.

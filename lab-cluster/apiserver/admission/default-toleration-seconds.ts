@@ -15,17 +15,21 @@ const DEFAULTS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachabl
 
 export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
   name: 'DefaultTolerationSeconds',
+  plurals: ['pods'],
   // An update without changes passes the stored object, which must not be written and already has its tolerations.
   handles: (request) =>
     writes(request, pods) &&
     (request.operation === 'CREATE' ||
       (request.operation === 'UPDATE' && request.object !== request.oldObject && lacking(request.object.spec).length > 0)),
-  mutate: ({ object }) => {
+  mutate: ({ object, operation }) => {
     const pod: Editable<Pod> = object;
     const { spec } = pod;
     const added = lacking(spec);
+    if (added.length === 0) return undefined;
     // After an update the spec may be shared with the previous version, so it is copied.
-    if (added.length > 0) pod.spec = { ...spec, tolerations: (spec.tolerations ?? []).concat(added) };
+    const draft: Editable<PodSpec> = operation === 'CREATE' ? spec : { ...spec };
+    draft.tolerations = (spec.tolerations ?? []).concat(added);
+    pod.spec = draft;
     return undefined;
   },
 };

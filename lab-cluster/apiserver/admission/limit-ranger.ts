@@ -25,6 +25,7 @@ interface Claim extends KubeObject {
 
 export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
+  plurals: ['pods', 'persistentvolumeclaims'],
   handles: (request) =>
     creates(request, pods) ||
     (request.operation === 'UPDATE' && request.kind.plural === 'pods' && request.subresource === 'resize') ||

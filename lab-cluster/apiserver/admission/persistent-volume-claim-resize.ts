@@ -13,8 +13,8 @@ const CANNOT_GROW = 'only dynamically provisioned pvc can be resized and the sto
 
 export const persistentVolumeClaimResize: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'PersistentVolumeClaimResize',
-  handles: ({ operation, kind: { plural }, subresource }) =>
-    operation === 'UPDATE' && plural === 'persistentvolumeclaims' && subresource === undefined,
+  plurals: ['persistentvolumeclaims'],
+  handles: ({ operation, subresource }) => operation === 'UPDATE' && subresource === undefined,
   validate: (request, env) => {
     const { object: claim, oldObject: previous } = request;
     if (previous === undefined || claim.spec === previous.spec || compareQuantities(sizeOf(claim), sizeOf(previous)) <= 0) return undefined;

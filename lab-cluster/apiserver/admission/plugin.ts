@@ -54,6 +54,8 @@ export interface AdmissionPlugin<T extends KubeObject = KubeObject> {
   readonly name: string;
   /** What the lab leaves out compared to Kubernetes, in a sentence for learners. Undefined if nothing. */
   readonly simplified?: string;
+  /** The plugin sees only requests for these resources. Undefined: for all. */
+  readonly plurals?: readonly string[];
   /** Whether the plugin applies to this request. */
   handles(request: AdmissionRequest, env: AdmissionEnv): boolean;
   /** False while a controller still creates an object that the plugin needs. The server then asks again a few times, shortly after. */

@@ -10,6 +10,7 @@ import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, writes 
 
 export const priority: AdmissionPlugin = {
   name: 'Priority',
+  plurals: ['pods', 'priorityclasses'],
   handles: (request) =>
     (request.operation === 'CREATE' || request.operation === 'UPDATE') &&
     (writes(request, pods) || (writes(request, priorityClasses) && request.object.globalDefault === true)),

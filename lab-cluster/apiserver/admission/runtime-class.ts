@@ -15,6 +15,7 @@ const OTHER_OVERHEAD = "pod rejected: Pod's Overhead doesn't match RuntimeClass'
 
 export const runtimeClass: AdmissionPlugin<Pod> = {
   name: 'RuntimeClass',
+  plurals: ['pods'],
   handles: (request) =>
     creates(request, pods) && (request.object.spec.runtimeClassName !== undefined || request.object.spec.overhead !== undefined),
   mutate: (request, env) => {

@@ -20,9 +20,8 @@ const TOKEN_SECONDS = 3607;
 
 export const serviceAccount: AdmissionPlugin<Pod> = {
   name: 'ServiceAccount',
-  handles: (request) =>
-    request.kind.plural === 'pods' &&
-    (request.subresource === undefined ? request.operation === 'CREATE' : addsEphemeralContainers(request)),
+  plurals: ['pods'],
+  handles: (request) => (request.subresource === undefined ? request.operation === 'CREATE' : addsEphemeralContainers(request)),
   // A controller creates the default account of a new namespace a moment after the namespace.
   ready: (request, env) =>
     request.operation !== 'CREATE' || accountName(request) !== DEFAULT_ACCOUNT || accountOf(request, env) !== undefined,

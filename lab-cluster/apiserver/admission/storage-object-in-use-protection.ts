@@ -13,7 +13,8 @@ const FINALIZERS: ReadonlyMap<string, string> = new Map([
 
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
-  handles: ({ operation, subresource, kind }) => operation === 'CREATE' && subresource === undefined && FINALIZERS.has(kind.plural),
+  plurals: [...FINALIZERS.keys()],
+  handles: ({ operation, subresource }) => operation === 'CREATE' && subresource === undefined,
   mutate: ({ kind, object }) => {
     const finalizer = FINALIZERS.get(kind.plural) as string;
     const metadata: ObjectMeta = object.metadata;

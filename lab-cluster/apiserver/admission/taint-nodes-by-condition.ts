@@ -9,6 +9,7 @@ const NOT_READY = 'node.kubernetes.io/not-ready';
 
 export const taintNodesByCondition: AdmissionPlugin<KubeNode> = {
   name: 'TaintNodesByCondition',
+  plurals: ['nodes'],
   handles: (request) => creates(request, nodes),
   mutate: ({ object: node }) => {
     const draft = writable(node);

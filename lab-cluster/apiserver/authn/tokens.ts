@@ -44,40 +44,11 @@ export class TokenAuthority {
     this.#key = slot(disk, KEY_SLOT, () => rng.uuid());
   }
 
-  /** Signs the token only when it is read. Kubelets hold thousands of tokens that are never read. */
-  issue(subject: TokenSubject, spec: TokenSpec, now: Now): IssuedToken {
-    const issued = secondsSinceEpoch(now);
-    const { namespace, serviceAccount, pod, secret, node } = subject;
-    const isExtended = pod !== undefined && spec.expirationSeconds === EXTENDED_FROM_SECONDS && spec.audiences.includes(ISSUER);
-    const claims: TokenClaims = {
-      aud: spec.audiences,
-      exp: issued + (isExtended ? EXTENDED_TO_SECONDS : spec.expirationSeconds),
-      iat: issued,
-      iss: ISSUER,
-      jti: this.#rng.uuid(),
-      'kubernetes.io': {
-        namespace,
-        ...(node === undefined ? {} : { node }),
-        ...(pod === undefined ? {} : { pod }),
-        ...(secret === undefined ? {} : { secret }),
-        serviceaccount: serviceAccount,
-        ...(isExtended ? { warnafter: issued + spec.expirationSeconds } : {}),
-      },
-      nbf: issued,
-      sub: accountUserName(namespace, serviceAccount.name),
-    };
-    const key = this.#key;
-    const { jti } = claims;
-    let token: string | undefined;
-    return {
-      credentialId: credentialIdOf(jti),
-      status: {
-        get token() {
-          return (token ??= signToken(key, claims));
-        },
-        expirationTimestamp: now.calendar.timestamp(now.nowUs + spec.expirationSeconds * 1_000_000),
-      },
-    };
+  issue(subject: TokenSubject, { audiences, expirationSeconds }: TokenSpec, now: Now): IssuedToken {
+    const jti = this.#rng.uuid();
+    const grant = { key: this.#key, subject, audiences, expirationSeconds, issued: secondsSinceEpoch(now), jti };
+    const end = now.calendar.timestamp(now.nowUs + expirationSeconds * 1_000_000);
+    return { credentialId: credentialIdOf(jti), status: new TokenStatus(grant, end) };
   }
 
   /** The public key as a JSON Web Key Set. */
@@ -89,4 +60,56 @@ export class TokenAuthority {
   read(token: string): TokenClaims | LegacyClaims | undefined {
     return readToken(this.#key, token);
   }
+}
+
+/** Everything that a token is made from. `issued` is in seconds since 1970. */
+interface Grant extends TokenSpec {
+  readonly key: string;
+  readonly subject: TokenSubject;
+  readonly issued: number;
+  readonly jti: string;
+}
+
+/** Signs the token only when it is read. Kubelets hold thousands of tokens that are never read. */
+class TokenStatus {
+  /** Copies and JSON texts take only own properties. With one getter for all, the objects still have the same layout. */
+  static readonly #property: PropertyDescriptor = {
+    enumerable: true,
+    get(this: TokenStatus) {
+      return (this.#token ??= signToken(this.#grant.key, claimsOf(this.#grant)));
+    },
+  };
+
+  declare readonly token: string;
+  declare readonly expirationTimestamp: string;
+  readonly #grant: Grant;
+  #token: string | undefined;
+
+  constructor(grant: Grant, expirationTimestamp: string) {
+    this.#grant = grant;
+    Object.defineProperty(this, 'token', TokenStatus.#property);
+    this.expirationTimestamp = expirationTimestamp;
+  }
+}
+
+function claimsOf({ subject, audiences, expirationSeconds, issued, jti }: Grant): TokenClaims {
+  const { namespace, serviceAccount, pod, secret, node } = subject;
+  const isExtended = pod !== undefined && expirationSeconds === EXTENDED_FROM_SECONDS && audiences.includes(ISSUER);
+  return {
+    aud: audiences,
+    exp: issued + (isExtended ? EXTENDED_TO_SECONDS : expirationSeconds),
+    iat: issued,
+    iss: ISSUER,
+    jti,
+    'kubernetes.io': {
+      namespace,
+      ...(node === undefined ? {} : { node }),
+      ...(pod === undefined ? {} : { pod }),
+      ...(secret === undefined ? {} : { secret }),
+      serviceaccount: serviceAccount,
+      ...(isExtended ? { warnafter: issued + expirationSeconds } : {}),
+    },
+    nbf: issued,
+    sub: accountUserName(namespace, serviceAccount.name),
+  };
 }

@@ -115,7 +115,10 @@ export function conform(
   if (unconvertible !== undefined) return failed(kind, 'conversion', unconvertible);
   const problems = strictErrors(kind, shape.value.unknown, body);
   if (level === 'Strict' && problems.length > 0) return failed(kind, 'strict', `strict decoding error: ${problems.join(', ')}`);
-  return { ok: true, value: { object: shape.value.object, warnings: level === 'Warn' ? problems.flatMap(asWarnings) : [] } };
+  return {
+    ok: true,
+    value: { object: shape.value.object, warnings: level === 'Warn' && problems.length > 0 ? problems.flatMap(asWarnings) : [] },
+  };
 }
 
 function failed(kind: Pick<Kind, 'kind' | 'version'>, step: DecodeFailure['step'], why: string, writtenKind?: string): FailedDecode {
@@ -185,7 +188,8 @@ function checkType(kind: Kind, value: Readonly<Record<string, unknown>>): Failed
 
 /** The error for a value whose apiVersion or kind is not a string. */
 function typeMetaProblem(value: Readonly<Record<string, unknown>>): string | undefined {
-  const wrong = ['apiVersion', 'kind'].find((field) => typeof (value[field] ?? '') !== 'string');
+  const wrong =
+    typeof (value['apiVersion'] ?? '') !== 'string' ? 'apiVersion' : typeof (value['kind'] ?? '') !== 'string' ? 'kind' : undefined;
   return wrong === undefined
     ? undefined
     : `json: cannot unmarshal ${jsonTypeName(value[wrong])} into Go struct field .${wrong} of type string`;

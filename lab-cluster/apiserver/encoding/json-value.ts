@@ -68,9 +68,15 @@ export function jsonValueProblem(value: unknown, depth = 0): string | undefined 
     return typeof value === 'number' && !Number.isFinite(value) ? unsupported(value) : undefined;
   }
   if (depth > MAX_DEPTH) return 'exceeded max depth';
+  if (Array.isArray(value)) {
+    let problem: string | undefined;
+    for (let index = 0; index < value.length; index++) problem ??= jsonValueProblem(value[index], depth + 1);
+    return problem;
+  }
   for (const key in value) {
     if (key === '__proto__') return 'invalid field name "__proto__"';
-    const problem = jsonValueProblem((value as Record<string, unknown>)[key], depth + 1);
+    const part = (value as Record<string, unknown>)[key];
+    const problem = typeof part === 'string' ? undefined : jsonValueProblem(part, depth + 1);
     if (problem !== undefined) return problem;
   }
   return undefined;

@@ -1,6 +1,6 @@
 // Builds the nodes of field sets so that equal nodes are the same object. Objects from one template have equal fields, and a
 // cluster contains thousands of them. A new node is searched for among the last few of the same type.
-import { type FieldSet, isLarge, isNewest, LEAF, nodeOf, SELF } from './field-set.ts';
+import { type FieldSet, isLarge, LEAF, nodeOf, SELF } from './field-set.ts';
 
 /** The last nodes of one type, newest first. */
 export type RecentNodes = RecentNode[];
@@ -42,7 +42,6 @@ export function endNode(start: number, isMember: boolean, recent: RecentNodes): 
 
 function findRecent(start: number, isMember: boolean, recent: RecentNodes): FieldSet | undefined {
   const count = top - start;
-  for (let index = start; index < top; index++) if (isNewest(sets[index])) return undefined;
   candidates: for (let place = 0; place < recent.length; place++) {
     const candidate = recent[place] as RecentNode;
     if (candidate.isMember !== isMember || candidate.elements.length !== count) continue;

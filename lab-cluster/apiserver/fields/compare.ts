@@ -52,9 +52,10 @@ function allFields(type: StructType, fields: Fields): FieldSet {
   for (const name in fields) {
     const value = fields[name];
     const field = type.fields[name];
-    if (field !== undefined && value !== undefined) addChild(field.element, everythingIn(field.type, value));
+    if (field !== undefined && value !== undefined)
+      addChild(field.element, typeof value === 'object' ? everythingIn(field.type, value) : LEAF);
   }
-  for (const field of type.always) if (fields[field.name] === undefined) addChild(field.element, LEAF);
+  if (type.always.length > 0) for (const field of type.always) if (fields[field.name] === undefined) addChild(field.element, LEAF);
   return endNode(start, true, recentOf(type)) ?? LEAF;
 }
 
@@ -107,7 +108,7 @@ function compareStructs(type: StructType, before: Fields, after: Fields, reset?:
     if (previous === undefined && !field.alwaysThere) {
       // Go omits an empty map, so it has no owner.
       if (field.type.form === 'map' && isEmpty(value as Fields)) continue;
-      addChild(field.element, everythingIn(field.type, value));
+      addChild(field.element, typeof value === 'object' ? everythingIn(field.type, value) : LEAF);
       continue;
     }
     const inner = compareValues(field.type, previous ?? emptyOf(field), value);

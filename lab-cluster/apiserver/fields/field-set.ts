@@ -50,10 +50,6 @@ const large = new WeakSet<FieldSet>();
 /** The node that was created last. No other node contains it yet, so a node with it as a child must be new too. */
 let newest: FieldSet | undefined;
 
-export function isNewest(set: FieldSet | undefined): boolean {
-  return set === newest;
-}
-
 function findShared(node: FieldSet, count: number): FieldSet | undefined {
   const candidates = sharedNodes[count];
   if (candidates === undefined) return undefined;

@@ -46,18 +46,12 @@ export interface ListType {
 
 const FREE: MergeType = { form: 'free' };
 const structs = new Map<StructSchema, StructType>();
-const roots = new Map<string, StructType>();
+const UNKNOWN: StructType = { form: 'struct', fields: {}, always: [] };
 
 /** The type of a kind's objects. A kind without a schema has no known fields. */
 export function mergeTypeOf(kind: Pick<Kind, 'apiVersion' | 'kind'>): StructType {
-  const key = `${kind.apiVersion}/${kind.kind}`;
-  let root = roots.get(key);
-  if (root === undefined) {
-    const schema = structOfKind(kind);
-    root = schema === undefined ? { form: 'struct', fields: {}, always: [] } : structType(schema);
-    roots.set(key, root);
-  }
-  return root;
+  const schema = structOfKind(kind);
+  return schema === undefined ? UNKNOWN : structType(schema);
 }
 
 function structType(schema: StructSchema): StructType {

@@ -51,6 +51,16 @@ class Draft {
 }
 
 function mergeMap(base: Json, patch: Json, struct: StructSchema | undefined): Json | PatchProblem {
+  for (const key in patch) if (key[0] === '$') return mergeWithDirectives(base, patch, struct);
+  const draft = new Draft(base);
+  for (const key in patch) {
+    const problem = mergeField(draft, key, patch[key], struct?.fields[key]);
+    if (problem !== undefined) return problem;
+  }
+  return draft.value;
+}
+
+function mergeWithDirectives(base: Json, patch: Json, struct: StructSchema | undefined): Json | PatchProblem {
   if (Object.hasOwn(patch, DIRECTIVE)) return directed(patch);
   const draft = new Draft(base);
   const retainProblem = retainKeys(draft, patch);
@@ -153,6 +163,10 @@ function mergeField(draft: Draft, key: string, value: unknown, field: FieldSchem
     draft.remove(key);
     return undefined;
   }
+  if (typeof value !== 'object') {
+    draft.set(key, value);
+    return undefined;
+  }
   const present = Object.hasOwn(draft.value, key) ? draft.value[key] : undefined;
   const merged = mergeValue(present, value, field);
   if (merged instanceof PatchProblem) return merged;
@@ -171,7 +185,7 @@ function mergeValue(present: unknown, value: unknown, field: FieldSchema | undef
 
 /** Removes nulls and directives from a new value, because they only matter when merging. */
 function withoutDirectives(value: unknown): unknown {
-  if (typeof value !== 'object') return value;
+  if (!hasDirectives(value)) return value;
   if (Array.isArray(value)) return (value as List).map(withoutDirectives).filter((item) => item !== undefined);
   if (!isPlainObject(value)) return value;
   if (Object.hasOwn(value, DIRECTIVE)) return undefined;
@@ -182,6 +196,14 @@ function withoutDirectives(value: unknown): unknown {
     if (rest !== undefined) result[key] = rest;
   }
   return result;
+}
+
+/** Also true for values with nulls. */
+function hasDirectives(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return value === null || value === undefined;
+  if (Array.isArray(value)) return value.some(hasDirectives);
+  for (const key in value) if (key === DIRECTIVE || hasDirectives((value as Json)[key])) return true;
+  return false;
 }
 
 /** The key that identifies the items of a list. It is '' for sets of plain values, and undefined for lists that are replaced. */
@@ -228,7 +250,8 @@ function mergeItems(
   const { base, items } = special;
   const merged: Json[] = [...base];
   const places = new Map<unknown, number>();
-  for (const [at, item] of merged.entries()) if (!places.has(item[key])) places.set(item[key], at);
+  // Backwards, so that the first of several items with the same key counts.
+  for (let at = merged.length - 1; at >= 0; at--) places.set(merged[at]?.[key], at);
   for (const item of items) {
     const id = item[key];
     if (id === undefined) return noMergeKey(item, key);
@@ -255,6 +278,7 @@ interface Special {
 
 /** Applies items with a directive, which delete one item or replace the whole list. */
 function applyItemDirectives(present: readonly Json[], patch: readonly Json[], key: string): Special | PatchProblem {
+  if (!patch.some((item) => Object.hasOwn(item, DIRECTIVE))) return { base: present, items: patch };
   const deleted = new Set<unknown>();
   let replaces = false;
   const items: Json[] = [];

@@ -5,7 +5,7 @@ const PROXY = /^\/api\/v1\/(?:namespaces\/[^/]+\/(?:pods|services)|nodes)\/[^/]+
 
 /** The path up to `proxy`. Other paths stay as they are. */
 export function resourcePath(path: string): string {
-  return PROXY.exec(path)?.[0] ?? path;
+  return path.includes('/proxy') ? (PROXY.exec(path)?.[0] ?? path) : path;
 }
 
 /** The path for the server behind the proxy. Empty if nothing follows `proxy`. */

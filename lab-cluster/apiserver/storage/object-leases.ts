@@ -2,12 +2,13 @@
 // Models apiserver/pkg/storage/etcd3/lease_manager.go.
 import type { Kind } from '../../api/kind.ts';
 import type { Context, Micros, Sim, Task } from '../../sim/sim.ts';
-import type { EtcdAnswer, EtcdClient } from './etcd-client.ts';
+import type { EtcdClient } from './etcd-client.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
 
 const REUSE_SECONDS = 60;
 const MAX_ATTACHED = 1000;
 
-export const NO_LEASE = { ok: true, value: 0 } as const;
+export const NO_LEASE = 0;
 
 export class ObjectLeases {
   readonly #sim: Sim;
@@ -21,20 +22,23 @@ export class ObjectLeases {
     this.#etcd = etcd;
   }
 
-  /** Returns the lease for an object of this kind. Kinds without a limited lifetime get none. */
-  *leaseFor(ctx: Context, kind: Kind): Task<EtcdAnswer<number>> {
-    if (kind.ttlSeconds === undefined) return NO_LEASE;
-    const neededUs = this.#sim.clock.nowUs + kind.ttlSeconds * 1_000_000;
-    if (this.#current !== 0 && this.#expiresUs >= neededUs && this.#attached < MAX_ATTACHED) {
-      this.#attached++;
-      return { ok: true, value: this.#current };
-    }
-    const ttlSeconds = kind.ttlSeconds + REUSE_SECONDS;
+  /** The lease for one more object of this kind: 0 for kinds without a limited lifetime. Undefined if `grant` must get a new one. */
+  take({ ttlSeconds }: Kind): number | undefined {
+    if (ttlSeconds === undefined) return NO_LEASE;
+    const neededUs = this.#sim.clock.nowUs + ttlSeconds * 1_000_000;
+    if (this.#current === 0 || this.#expiresUs < neededUs || this.#attached >= MAX_ATTACHED) return undefined;
+    this.#attached++;
+    return this.#current;
+  }
+
+  /** Returns the new lease, or the error of etcd. */
+  *grant(ctx: Context, kind: Kind): Task<number | Status> {
+    const ttlSeconds = (kind.ttlSeconds ?? 0) + REUSE_SECONDS;
     const granted = yield* this.#etcd.leaseGrant(ctx, { op: 'leaseGrant', ttlSeconds });
-    if (!granted.ok) return granted;
+    if (!granted.ok) return granted.status;
     this.#current = granted.value.id;
     this.#expiresUs = this.#sim.clock.nowUs + ttlSeconds * 1_000_000;
     this.#attached = 1;
-    return { ok: true, value: this.#current };
+    return this.#current;
   }
 }

@@ -87,6 +87,8 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     this.#window.push(change);
     for (const observer of this.#observers) observer(change);
     this.#dispatch(change);
+    // The window keeps thousands of changes, and few are sent again.
+    change.event = undefined;
   }
 
   /** Replaces everything by a new list, because changes were missed. All watches end, so that clients list again. */
@@ -201,7 +203,7 @@ function createChange<T extends KubeObject>(
   previous: T | undefined,
   ctx: Context,
 ): Change<T> {
-  return { revision, timeUs, object, previous, ctx, added: undefined, modified: undefined, deleted: undefined };
+  return { revision, timeUs, object, previous, ctx, event: undefined };
 }
 
 /** To a watcher with selectors, objects can also appear and disappear by an update. Models cacheWatcher.convertToWatchEvent. */
@@ -210,12 +212,11 @@ function deliver(watcher: Watcher, change: Change): void {
   const { object, previous } = change;
   const was = previous !== undefined && watcher.matches(previous);
   if (object !== undefined && watcher.matches(object)) {
-    if (was) watcher.sink.send((change.modified ??= { type: 'MODIFIED', object }), change.ctx);
-    else watcher.sink.send((change.added ??= { type: 'ADDED', object }), change.ctx);
-  } else if (was) {
-    change.deleted ??= { type: 'DELETED', object: lastState(previous, change.revision) };
-    watcher.sink.send(change.deleted, change.ctx);
-  }
+    const type = was ? 'MODIFIED' : 'ADDED';
+    if (change.event?.type !== type) change.event = { type, object };
+  } else if (!was) return;
+  else if (change.event?.type !== 'DELETED') change.event = { type: 'DELETED', object: lastState(previous, change.revision) };
+  watcher.sink.send(change.event, change.ctx);
 }
 
 /** The content of a deleted object in events: its last state, with the revision of the deletion. */

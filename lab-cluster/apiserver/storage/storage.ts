@@ -49,6 +49,8 @@ export interface Written {
   readonly deleted: boolean;
   /** False if nothing changed, so nothing was written. */
   readonly changed: boolean;
+  /** The key of a new version, as etcd holds it. Others that keep this string need no memory for their own. */
+  readonly key?: string;
 }
 
 export interface WriteOptions {
@@ -84,12 +86,12 @@ export class Storage {
       if (this.#cache.get(kind, key) !== undefined) return { ok: false, status: alreadyExists(kind, name) };
       return { ok: true, value: { object: draft, revision: 0, deleted: false, changed: false } };
     }
-    const lease = yield* this.#leases.leaseFor(ctx, kind);
-    if (!lease.ok) return lease;
+    const lease = this.#leases.take(kind) ?? (yield* this.#leases.grant(ctx, kind));
+    if (typeof lease !== 'number') return { ok: false, status: lease };
     const answer = yield* this.#etcd.txn(ctx, {
       op: 'txn',
       compare: [{ key, target: 'modRevision', result: '=', value: 0 }],
-      success: [put(key, draft, lease.value)],
+      success: [put(key, draft, lease)],
     });
     if (!answer.ok) return answer;
     if (!answer.value.succeeded) return { ok: false, status: alreadyExists(kind, name) };
@@ -154,13 +156,13 @@ export class Storage {
       const value = { object: isUnchanged ? existing : object, revision: revisionOf(existing), deleted: isDeleted, changed: false };
       return { type: 'settled', result: { ok: true, value } };
     }
-    const lease = isDeleted ? NO_LEASE : yield* this.#leases.leaseFor(ctx, kind);
-    if (!lease.ok) return { type: 'settled', result: lease };
+    const lease = isDeleted ? NO_LEASE : (this.#leases.take(kind) ?? (yield* this.#leases.grant(ctx, kind)));
+    if (typeof lease !== 'number') return { type: 'settled', result: { ok: false, status: lease } };
     const key = registryKey(kind, existing.metadata.namespace, existing.metadata.name);
     const answer = yield* this.#etcd.txn(ctx, {
       op: 'txn',
       compare: [{ key, target: 'modRevision', result: '=', value: revisionOf(existing) }],
-      success: [isDeleted ? { type: 'delete', key } : put(key, object, lease.value)],
+      success: [isDeleted ? { type: 'delete', key } : put(key, object, lease)],
       failure: [{ type: 'range', key }],
     });
     if (!answer.ok) return { type: 'settled', result: answer };
@@ -182,7 +184,7 @@ export class Storage {
       ...created.map((object) => ({ key: keyed(object), target: 'modRevision', result: '=', value: 0 }) as const),
       ...replaced.map((object) => ({ key: keyed(object), target: 'modRevision', result: '=', value: revisionOf(object) }) as const),
     ];
-    const success = [...created, ...replaced].map((object) => put(keyed(object), object, NO_LEASE.value));
+    const success = [...created, ...replaced].map((object) => put(keyed(object), object, NO_LEASE));
     const answer = yield* this.#etcd.txn(ctx, { op: 'txn', compare, success });
     if (!answer.ok) return answer;
     if (!answer.value.succeeded) return { ok: false, status: unwritten() };
@@ -217,7 +219,7 @@ export class Storage {
   #written(result: TxnResult): Written {
     this.#cache.noteWritten(result.revision);
     const version = result.written[0] as KeyValue;
-    return { object: version.value as KubeObject, revision: version.modRevision, deleted: false, changed: true };
+    return { object: version.value as KubeObject, revision: version.modRevision, deleted: false, changed: true, key: version.key };
   }
 }
 

@@ -1,10 +1,10 @@
 // Keeps the recent changes of one resource, for watches that begin at an older revision. Old changes are dropped, and watches
 // from before them fail.
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { WatchEvent } from '../../api/shared/requests/request.ts';
 import type { Context, Micros } from '../../sim/sim.ts';
+import type { WatchEvent } from '../../api/shared/requests/request.ts';
 
-/** One change of an object. The events for watchers are created once and shared. */
+/** One change of an object. */
 export interface Change<T extends KubeObject = KubeObject> {
   readonly revision: number;
   readonly timeUs: Micros;
@@ -13,9 +13,8 @@ export interface Change<T extends KubeObject = KubeObject> {
   readonly previous: T | undefined;
   /** The commit that caused the change. */
   readonly ctx: Context;
-  added: WatchEvent | undefined;
-  modified: WatchEvent | undefined;
-  deleted: WatchEvent | undefined;
+  /** What the last watcher got. The next one shares it if it needs the same type. */
+  event: WatchEvent | undefined;
 }
 
 /** Models the watch cache's sizing: changes are kept for this time, within these limits. */

@@ -5,7 +5,6 @@ import type { Kind } from '../../api/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { bindings } from '../../api/core/binding/kind.ts';
 import type { Condition, KubeObject, ObjectMeta } from '../../api/shared/object/object.ts';
-import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { Task } from '../../sim/sim.ts';
 import { admitSubresource } from '../admission/admit.ts';
@@ -94,13 +93,14 @@ function bound(pod: Pod, { metadata: { annotations = {} }, target }: Binding, no
     Object.keys(annotations).length === 0
       ? pod.metadata
       : { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...annotations } };
-  return { ...pod, metadata: noted, spec: placed(pod.spec, target?.name ?? ''), status: { ...pod.status, conditions: next } } as KubeObject;
+  const spec = withField(pod.spec, 'nodeName', target?.name ?? '');
+  return { ...pod, metadata: noted, spec, status: withField(pod.status, 'conditions', next) } as KubeObject;
 }
 
-/** Copies field by field, because V8 would give each spread spec its own hidden class, for thousands of pods. */
-function placed(spec: PodSpec, nodeName: string): PodSpec {
-  const copy: Record<string, unknown> = {};
-  for (const field in spec) copy[field] = spec[field as keyof PodSpec];
-  copy['nodeName'] = nodeName;
-  return copy as unknown as PodSpec;
+/** Copies field by field, because V8 gives each spread copy with a new field its own hidden class, for thousands of pods. */
+function withField<T extends object, Key extends keyof T>(object: T, key: Key, value: T[Key]): T {
+  const copy = {} as T;
+  for (const field in object) copy[field] = object[field];
+  copy[key] = value;
+  return copy;
 }

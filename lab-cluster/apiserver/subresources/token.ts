@@ -28,6 +28,7 @@ export const token = defineSubresource({
 });
 
 const DEFAULT_SECONDS = 3600;
+const OWN_AUDIENCE = [ISSUER];
 const MIN_SECONDS = 600;
 const MAX_SECONDS = 2 ** 32;
 const REQUEST = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
@@ -52,7 +53,7 @@ type BoundParts = Pick<TokenSubject, 'pod' | 'secret' | 'node'>;
 
 function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace = '', name = '' } = call.route;
-  if (!(yield* server.cache.waitUntilFresh(call.ctx))) return refusal(call, notFoundStatus(kind, name));
+  if (!server.cache.isFresh && !(yield* server.cache.waitUntilFresh(call.ctx))) return refusal(call, notFoundStatus(kind, name));
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
   const wanted = readWanted(call, query.value);
@@ -74,7 +75,7 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   const body = {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { ...request.metadata, name, namespace, uid, creationTimestamp: server.sim.clock.timestamp },
+    metadata: Object.assign(request.metadata, { name, namespace, uid, creationTimestamp: server.sim.clock.timestamp }),
     spec: { audiences, expirationSeconds, ...boundObjectRef },
     status,
   } as unknown as KubeObject;
@@ -97,7 +98,7 @@ function readWanted(call: ResourceCall, query: WriteQuery): Result<Wanted> {
   writable(request.spec).expirationSeconds = expirationSeconds;
   const { kind = '', apiVersion = '', name = '', uid = '' } = boundObjectRef ?? {};
   const bound = boundObjectRef === undefined ? undefined : { kind, apiVersion, name, uid };
-  return { ok: true, value: { audiences: audiences.length === 0 ? [ISSUER] : audiences, expirationSeconds, bound, request } };
+  return { ok: true, value: { audiences: audiences.length === 0 ? OWN_AUDIENCE : audiences, expirationSeconds, bound, request } };
 }
 
 /** Checks the names, then the account, then the rules of the request. Returns the first error. */

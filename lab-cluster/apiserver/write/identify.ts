@@ -9,6 +9,8 @@ import type { Change, Write } from './write.ts';
 
 const SUFFIX_LENGTH = 5;
 const MAX_GENERATED_PREFIX = 58;
+/** Removed from new objects. */
+const SERVER_FIELDS = new Set(['deletionTimestamp', 'deletionGracePeriodSeconds', 'resourceVersion', 'selfLink', 'generation']);
 
 /** Metadata that is being filled. Old clients still send `selfLink`. */
 type OpenMeta = { -readonly [Key in keyof ObjectMeta]: ObjectMeta[Key] } & { selfLink?: unknown };
@@ -34,19 +36,15 @@ export function identify(write: Write): undefined {
   const metadata: DraftMeta = write.object.metadata;
   // An update or apply that creates the object may name a version. In a dry run the version is never checked.
   write.isVersioned = write.call.route.verb === 'create' && !write.dryRun && isVersion(metadata.resourceVersion);
-  delete metadata.deletionTimestamp;
-  delete metadata.deletionGracePeriodSeconds;
-  delete metadata.resourceVersion;
-  delete metadata.selfLink;
+  for (const field in metadata) if (SERVER_FIELDS.has(field)) delete metadata[field as keyof DraftMeta];
   if (!kind.namespaced) delete metadata.namespace;
   metadata.uid = server.sim.rng.uuid();
   metadata.creationTimestamp = server.sim.clock.timestamp;
-  delete metadata.generation;
   if (kind.namesItself === true && !metadata.name) metadata.name = server.sim.rng.uuid();
 }
 
-function isVersion(text = ''): boolean {
-  return /^\d+$/.test(text) && Number(text) !== 0;
+function isVersion(text: string | undefined): boolean {
+  return text !== undefined && /^\d+$/.test(text) && Number(text) !== 0;
 }
 
 /** Compares the version that the client wants to replace, and keeps the identity of the stored object. */

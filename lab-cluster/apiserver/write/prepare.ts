@@ -24,4 +24,5 @@ export function prepareChanged(write: Change): undefined {
   }
   prepareForUpdate(kind, write.object, oldObject, subresource, now);
   write.object = reuse(write.object, oldObject);
+  server.siblings.shareConditions(write.object, oldObject);
 }

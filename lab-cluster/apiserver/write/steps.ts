@@ -18,9 +18,10 @@ import { allocate } from './allocate.ts';
 import { identify, keepIdentity, nameObject } from './identify.ts';
 import { ownChangedFields, ownSentFields } from './field-owners.ts';
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
-import { noteStorage, release, storeChange, storeNew } from './store.ts';
+import { noteStorage, storeChange, storeNew } from './store.ts';
 import { checkSize, validate } from './validate.ts';
 import { type Change, newWrite, type Wanted, type Write, type WriteRequest } from './write.ts';
+import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 
 /** Reads and changes the write. A returned Status rejects it and ends the list. A returned Task is awaited first. */
 type Step<W extends Write> = (write: W) => Status | undefined | Task<Status | undefined>;
@@ -50,7 +51,6 @@ const steps: readonly Row[] = [
   { create: checkSize, change: checkSize },
   { create: reserve, change: reserve }, // the quotas of the namespace
   { create: storeNew, change: storeChange }, // etcd
-  { create: release, change: release }, // what was allocated and is not needed
 ];
 
 const createSteps = steps.flatMap(({ create }) => create ?? []);
@@ -63,12 +63,12 @@ function once(step: Step<Write>): Step<Write> {
 
 function* takeSteps<W extends Write>(write: W, all: readonly Step<W>[]): Task<Stored> {
   let problem: Status | undefined;
-  for (const step of all) {
-    // The last step also runs for a rejected object, because it releases what was allocated.
-    if (problem !== undefined && step !== release) continue;
-    const outcome = step(write);
-    problem ??= outcome !== undefined && 'next' in outcome ? yield* outcome : outcome;
+  for (let at = 0; at < all.length && problem === undefined; at++) {
+    const outcome = all[at]?.(write);
+    if (outcome !== undefined) problem = 'next' in outcome ? yield* outcome : outcome;
   }
+  // The stored object now holds what was allocated, or it is free again.
+  write.claim.settle();
   if (problem !== undefined) return { type: 'refused', status: problem };
   invariant(write.stored !== undefined, () => 'a write ends without having been stored');
   return write.stored;
@@ -88,6 +88,8 @@ export function* createObject(call: ResourceCall, server: Server, query: WriteQu
     if (result.ok || result.status.reason !== 'AlreadyExists') return result;
     if (write.requestName !== '' || attempt === NAME_ATTEMPTS) return { ok: false, status: takenName(write, result.status) };
     write.isRenamed = true;
+    // The steps change the object, which now shares parts with others.
+    write.object = cloneValue(write.object);
   }
 }
 

@@ -1,4 +1,4 @@
-// Last steps of a write: store the object in etcd, and release what was allocated and is not needed.
+// Last step of a write: store the object in etcd.
 import type { Kind } from '../../api/kind.ts';
 import { plainFailure } from '../../api/shared/errors/status-errors.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
@@ -11,23 +11,22 @@ import { hooksOf } from './allocate.ts';
 import type { Change, Write } from './write.ts';
 
 export function* storeNew(write: Write): Task<Status | undefined> {
+  const { call, server, storedKind: kind, object, claim } = write;
   if (write.isVersioned) return plainFailure('resourceVersion should not be set on objects to be created');
-  write.stored = { type: 'settled', result: yield* insert(write) };
-  return undefined;
-}
-
-function* insert({ call, server, storedKind: kind, object, claim, dryRun }: Write): Task<Result<Written>> {
-  if (!claim.isEmpty) {
-    const recorded = yield* claim.record(call.ctx, object);
-    if (!recorded.ok) return recorded;
+  const recorded = claim.isEmpty ? undefined : yield* claim.record(call.ctx, object);
+  if (recorded?.ok === false) {
+    write.stored = { type: 'settled', result: recorded };
+    return undefined;
   }
-  const stored = yield* server.storage.create(call.ctx, kind, object, { dryRun });
-  noteStorage(call, registryKey(kind, object.metadata.namespace, object.metadata.name), stored);
-  if (claim.isEmpty) return stored;
-  if (!stored.ok) yield* claim.withdraw(call.ctx);
+  server.siblings.shareParts(object);
+  const result = yield* server.storage.create(call.ctx, kind, object, write);
+  write.stored = { type: 'settled', result };
+  noteStorage(call, registryKey(kind, object.metadata.namespace, object.metadata.name), result);
+  if (claim.isEmpty) return undefined;
+  if (!result.ok) yield* claim.withdraw(call.ctx);
   // The allocator learns from the cache which addresses are used. Until then, the claim stays, and others must wait.
   yield* server.cache.waitUntilFresh(call.ctx);
-  return stored;
+  return undefined;
 }
 
 export function* storeChange(write: Change): Task<undefined> {
@@ -49,13 +48,8 @@ function isFinished(kind: Kind, next: KubeObject): boolean {
   return kind.emptiedFirst?.isHeld(next) !== true;
 }
 
-/** The stored object now holds what was allocated, or it is free again. */
-export function release({ claim }: Write): undefined {
-  claim.settle();
-}
-
 export function noteStorage({ detail }: Call, key: string, stored: Result<Written>): void {
   if (!stored.ok) return detail.pass('storage', `refused: ${stored.status.message ?? ''}`);
-  detail.pass('storage', key);
+  detail.pass('storage', stored.value.key ?? key);
   if (stored.value.changed) detail.revision = stored.value.revision;
 }

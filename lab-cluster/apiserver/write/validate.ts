@@ -1,6 +1,5 @@
 // Steps of a write: check the rules of the kind, whose errors have code 422, and the size that etcd accepts.
 import { warningsOf } from '../../api/object-warnings.ts';
-import { append } from '../../api/shared/append.ts';
 import type { FieldError } from '../../api/shared/errors/field-errors.ts';
 import { invalidStatus } from '../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -15,28 +14,26 @@ import type { Write } from './write.ts';
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
   const broken = escalation(write, env.authorizers) ?? checkRules(write) ?? paramAccess(write, env);
-  if (broken === undefined) for (const text of warningsOf(storedKind, object, oldObject, subresource)) warn(call, text);
+  if (broken === undefined && call.request.ignoresWarnings !== true)
+    for (const text of warningsOf(storedKind, object, oldObject, subresource)) warn(call, text);
   return noteStep(call, 'schema and validation', broken ?? 'no rule is broken');
 }
 
 function checkRules(write: Write): Status | undefined {
   const { kind: served, storedKind: kind, object, name } = write;
-  const errors = brokenRules(write);
-  // Rules that apply only to clients of this version.
-  if (served !== kind) append(errors, versionRules(write));
+  // Some rules apply only to clients of this version.
+  const errors = served === kind ? brokenRules(write) : [...brokenRules(write), ...versionRules(write)];
   if (errors.length === 0) return undefined;
   // The strategies of some kinds set the name of an object without one.
   return invalidStatus(kind, object.metadata.name || name, withZeroValues(kind, errors));
 }
 
-function brokenRules({ storedKind: kind, object, oldObject, subresource }: Write): FieldError[] {
-  if (oldObject === undefined) return [...validateCreate(kind, object)];
-  if (subresource === undefined) return [...validateUpdate(kind, object, oldObject)];
-  return [
-    ...(subresource === 'status'
-      ? validateStatusUpdate(kind, object, oldObject)
-      : validateSubresource(kind, subresource, object, oldObject)),
-  ];
+function brokenRules({ storedKind: kind, object, oldObject, subresource }: Write): readonly FieldError[] {
+  if (oldObject === undefined) return validateCreate(kind, object);
+  if (subresource === undefined) return validateUpdate(kind, object, oldObject);
+  return subresource === 'status'
+    ? validateStatusUpdate(kind, object, oldObject)
+    : validateSubresource(kind, subresource, object, oldObject);
 }
 
 function versionRules({ kind, object, oldObject }: Write): readonly FieldError[] {

@@ -23,6 +23,7 @@ export const api = defineMethod({
     isTooLarge: optional(mark),
     canUpgrade: optional(mark),
     canStream: optional(mark),
+    ignoresWarnings: optional(mark),
   } satisfies ChecksOf<ApiRequest>,
   run(lab, request): ApiResponse | Promise<ApiResponse> {
     if (request.method === 'GET') return lab.cluster.read(request);

@@ -8,6 +8,9 @@ import { containerSecurity } from './container-security.ts';
 import { probedPorts } from './container-probes.ts';
 import { referenceExpander } from './expansion.ts';
 import type { StartAction } from './pod-actions.ts';
+import type { Editable } from '../../api/shared/object/writable.ts';
+
+const NONE: readonly never[] = [];
 
 export function containerConfig(
   pod: Pod,
@@ -16,7 +19,7 @@ export function containerConfig(
   attempt: number,
 ): ContainerConfig {
   const declared = (container.ports ?? []).filter((port) => port.protocol !== 'UDP').map((port) => port.containerPort);
-  const ports = [...new Set([...declared, ...probedPorts(container)])];
+  const ports = [...new Set(declared.concat(probedPorts(container)))];
   const isJob = (pod.spec.restartPolicy ?? 'Always') !== 'Always' && ports.length === 0;
   const expand = referenceExpander(env);
   const user = userOf(pod, container);
@@ -27,30 +30,40 @@ export function containerConfig(
     allowPrivilegeEscalation,
     capabilities = privileged === true ? { add: ['ALL'] } : undefined,
   } = container.securityContext ?? {};
-  return {
+  const config: Editable<ContainerConfig> = {
     name: container.name,
     attempt,
     image: container.image ?? '',
-    command: (container.command ?? []).map(expand),
-    args: (container.args ?? []).map(expand),
-    env: [...env].map(([name, value]) => ({ name, value })),
+    command: container.command?.map(expand) ?? NONE,
+    args: container.args?.map(expand) ?? NONE,
+    env: variablesOf(env),
     ports,
-    ...(hasOwnNetwork(pod) ? { hasOwnNetwork: true } : {}),
     runsToEnd: init ? container.restartPolicy !== 'Always' : isJob,
-    mounts: (container.volumeMounts ?? []).map((mount) => mountOf(mount, expand)),
+    mounts: container.volumeMounts?.map((mount) => mountOf(mount, expand)) ?? NONE,
     tty: container.tty === true,
     stdin: container.stdin === true,
     stdinOnce: container.stdinOnce === true,
-    ...(user === undefined ? {} : { user }),
-    ...(readOnlyRootFilesystem === true ? { isRootReadOnly: true } : {}),
-    ...(capabilities === undefined ? {} : { capabilities }),
-    ...(allowPrivilegeEscalation === false ? { hasNoNewPrivileges: true } : {}),
-    ...(security === undefined ? {} : { security }),
-    ...(container.workingDir === undefined ? {} : { workingDir: container.workingDir }),
-    ...(container.terminationMessagePath === undefined ? {} : { terminationMessagePath: container.terminationMessagePath }),
-    ...(container.terminationMessagePolicy === 'FallbackToLogsOnError' ? { usesLogAsMessage: true } : {}),
     ...containerResources(container),
   };
+  if (hasOwnNetwork(pod)) config.hasOwnNetwork = true;
+  if (user !== undefined) config.user = user;
+  if (readOnlyRootFilesystem === true) config.isRootReadOnly = true;
+  if (capabilities !== undefined) config.capabilities = capabilities;
+  if (allowPrivilegeEscalation === false) config.hasNoNewPrivileges = true;
+  if (security !== undefined) config.security = security;
+  if (container.workingDir !== undefined) config.workingDir = container.workingDir;
+  if (container.terminationMessagePath !== undefined) config.terminationMessagePath = container.terminationMessagePath;
+  if (container.terminationMessagePolicy === 'FallbackToLogsOnError') config.usesLogAsMessage = true;
+  return config;
+}
+
+/** Containers without variables of their own have the same map, and so share a list. */
+const variableLists = new WeakMap<ReadonlyMap<string, string>, ContainerConfig['env']>();
+
+function variablesOf(env: ReadonlyMap<string, string>): ContainerConfig['env'] {
+  let list = variableLists.get(env);
+  if (list === undefined) variableLists.set(env, (list = [...env].map(([name, value]) => ({ name, value }))));
+  return list;
 }
 
 function hasOwnNetwork({ spec: { containers, initContainers = [], hostNetwork } }: Pod): boolean {

@@ -13,12 +13,20 @@ export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
   | { readonly ok: false; readonly message: string };
 
-/** `services`: the variables for Services. Those of the container override them. */
-export function* makeEnvironment(
-  ctx: Context,
-  reader: ObjectReader,
-  { pod, container, services }: { readonly pod: Pod; readonly container: Container; readonly services: ReadonlyMap<string, string> },
-): Task<EnvironmentResult> {
+interface EnvironmentInputs {
+  readonly pod: Pod;
+  readonly container: Container;
+  /** The variables for Services. Those of the container override them. */
+  readonly services: ReadonlyMap<string, string>;
+  /** The pod's status does not have its addresses yet. */
+  readonly podIP: string;
+  readonly hostIP: string;
+}
+
+export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs): Task<EnvironmentResult> {
+  const { container, services, podIP, hostIP } = inputs;
+  if (container.env === undefined && container.envFrom === undefined) return { ok: true, env: services };
+  const pod = { ...inputs.pod, status: { ...inputs.pod.status, podIP, hostIP } };
   const namespace = pod.metadata.namespace ?? '';
   const env = new Map<string, string>();
   const expand = referenceExpander({ get: (name) => env.get(name) ?? services.get(name) });
@@ -67,8 +75,6 @@ function fieldValue(pod: Pod, container: Container, { valueFrom }: EnvVar): stri
 
 /** Models ExtractFieldPathAsString of pkg/fieldpath/fieldpath.go. */
 export function fieldText({ metadata, spec, status }: Pod, path: string): string {
-  const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? [];
-  if (map !== undefined) return (map === 'labels' ? metadata.labels : metadata.annotations)?.[key] ?? '';
   switch (path) {
     case 'metadata.name':
       return metadata.name;
@@ -90,8 +96,10 @@ export function fieldText({ metadata, spec, status }: Pod, path: string): string
     case 'status.hostIP':
     case 'status.hostIPs':
       return status.hostIP ?? '';
-    default:
-      return '';
+    default: {
+      const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? [];
+      return map === undefined ? '' : ((map === 'labels' ? metadata.labels : metadata.annotations)?.[key] ?? '');
+    }
   }
 }
 

@@ -15,6 +15,7 @@ export function referenceExpander(values: Pick<ReadonlyMap<string, string>, 'get
     return value;
   };
   return (text) => {
+    if (!text.includes('$')) return text;
     // After the last bracket no reference ends. A search there would take quadratic time.
     const end = text.lastIndexOf(')') + 1;
     const rest = text.slice(end).replaceAll('$$', () => '$');

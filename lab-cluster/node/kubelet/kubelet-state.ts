@@ -17,6 +17,8 @@ import type { PendingResize, Refusal } from './refusals.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import type { ServiceVariables } from './service-variables.ts';
 import type { KubeletConfiguration, NodeResources } from './settings.ts';
+import { keyOf } from '../../api/shared/object/object.ts';
+import { hasStorageLimit } from './eviction/victims.ts';
 
 export interface Kubelet {
   readonly sim: Sim;
@@ -54,6 +56,8 @@ export interface PodWorker {
   readonly uid: string;
   /** `namespace/name` */
   readonly key: string;
+  /** Such limits never change. The eviction manager asks every ten seconds. */
+  readonly hasStorageLimit: boolean;
   /** Its pod comes from a file of the node, or from a URL. */
   isStatic: boolean;
   /** The object that shows a static pod in the API, once it exists. */
@@ -111,7 +115,8 @@ export function newWorker(pod: Pod, ctx: Context): PodWorker {
   const ended = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed';
   return {
     uid: pod.metadata.uid,
-    key: `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`,
+    key: keyOf(pod),
+    hasStorageLimit: hasStorageLimit(pod),
     pod,
     stage: ended ? 'stopped' : 'active',
     gone: false,

@@ -74,8 +74,16 @@ export function textData(object: ConfigMap | Secret): ReadonlyMap<string, string
   return new Map(Object.entries(data));
 }
 
-/** All values, for files. */
+const knownFiles = new WeakMap<ConfigMap | Secret, ReadonlyMap<string, Bytes>>();
+
+/** All values, for files. The pods that mount an object share them. */
 export function fileData(object: ConfigMap | Secret): ReadonlyMap<string, Bytes> {
+  let files = knownFiles.get(object);
+  if (files === undefined) knownFiles.set(object, (files = decodeFiles(object)));
+  return files;
+}
+
+function decodeFiles(object: ConfigMap | Secret): ReadonlyMap<string, Bytes> {
   const decoded = ([key, value]: [string, string]): [string, Bytes] => [key, latinOfBase64(value)];
   if (object.kind === 'Secret') return new Map(Object.entries(object.data ?? {}).map(decoded));
   const texts = Object.entries(object.data ?? {}).map(([key, value]): [string, Bytes] => [key, toBytes(value)]);

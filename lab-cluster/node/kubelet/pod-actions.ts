@@ -43,21 +43,21 @@ export function computePodActions(inputs: ActionInputs): PodActions {
   const { pod, runtime } = inputs;
   const sandbox = readySandbox(runtime);
   const newest = newestSandbox(runtime);
-  const base = { sandbox, sandboxAttempt: newest === undefined ? 0 : newest.config.attempt + 1 };
+  const sandboxAttempt = newest === undefined ? 0 : newest.config.attempt + 1;
   const kill = killsOf(inputs);
-  if (sandbox === undefined && newest !== undefined) return { ...base, kill, ...beginAgain(inputs) };
+  if (sandbox === undefined && newest !== undefined) return { sandbox, sandboxAttempt, kill, ...beginAgain(inputs) };
   const init = nextInit(sandbox === undefined || runtime.sandboxes.length === 1 ? inputs : within(sandbox, inputs));
-  if (init.failed) return { ...base, start: [], kill, ended: true };
+  if (init.failed) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
   const debuggers = sandbox === undefined ? [] : newEphemeralContainers(pod, runtime).map((container) => ({ container, init: false }));
   const start: StartAction[] = [...debuggers, ...init.start.map((container) => ({ container, init: true }))];
   if (init.done) {
     const due = pod.spec.containers.filter((container) => isDue(inputs, container));
-    const replacements = kill.flatMap(({ replacement }) => replacement ?? []);
-    start.push(...[...due, ...replacements].map((container) => ({ container, init: false })));
+    for (const container of due) start.push({ container, init: false });
+    for (const { replacement } of kill) if (replacement !== undefined) start.push({ container: replacement, init: false });
     const running = pod.spec.containers.some((container) => newestContainer(runtime, container.name)?.state === 'running');
-    if (due.length === 0 && !running) return { ...base, start: [], kill, ended: true };
+    if (due.length === 0 && !running) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
   }
-  return { ...base, start, kill, ended: false };
+  return { sandbox, sandboxAttempt, start, kill, ended: false };
 }
 
 /** Running containers that failed a probe, or whose image differs from the pod's spec. */

@@ -46,9 +46,8 @@ export function* startContainer(
     recordEvent('Warning', 'Failed', `Error: ${image.reason}`);
     return image;
   }
-  const placed = { ...pod, status: { ...pod.status, podIP: sandbox.ip, hostIP: kubelet.hostIp } };
   const services = yield* kubelet.serviceVariables.of(pod);
-  const environment = yield* makeEnvironment(ctx, kubelet.reader, { pod: placed, container, services });
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp });
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
   const problem = environment.ok ? (rootProblem(pod, container, image.image) ?? cannotTarget) : environment.message;
@@ -58,7 +57,7 @@ export function* startContainer(
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(worker, action) : previous.attempt + 1;
-  const config = { ...containerConfig(pod, action, environment.env, attempt), ...target };
+  const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target);
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
   if (!created.ok) {
     recordEvent('Warning', 'Failed', `Error: ${created.description}`);
@@ -82,7 +81,7 @@ export function* startContainer(
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: started.value.id, timeoutMs });
     return { ok: false, reason: 'PostStartHookError', message: hookError };
   }
-  yield* removeOldInstances(kubelet, worker, container.name, ctx);
+  if (previous !== undefined) yield* removeOldInstances(kubelet, worker, container.name, ctx);
   return { ok: true, text: `${init ? 'init container' : 'container'} ${container.name}` };
 }
 

@@ -13,7 +13,18 @@ interface Settings {
   readonly options: ReadonlyMap<string, string | undefined>;
 }
 
+/** The last text of each kubelet for a pod with the usual settings. */
+const usualTexts = new WeakMap<KubeletConfiguration, { readonly namespace: string; readonly text: string }>();
+
 export function resolvConf(spec: PodSpec, namespace: string, kubelet: KubeletConfiguration): string {
+  if (spec.dnsPolicy !== 'ClusterFirst' || spec.hostNetwork === true || spec.dnsConfig !== undefined)
+    return textOf(spec, namespace, kubelet);
+  let usual = usualTexts.get(kubelet);
+  if (usual?.namespace !== namespace) usualTexts.set(kubelet, (usual = { namespace, text: textOf(spec, namespace, kubelet) }));
+  return usual.text;
+}
+
+function textOf(spec: PodSpec, namespace: string, kubelet: KubeletConfiguration): string {
   const { servers, searches, options } = withConfig(policySettings(spec, namespace, kubelet), spec.dnsConfig);
   const lines = [
     ...(searches.length === 0 ? [] : [`search ${searches.join(' ')}`]),

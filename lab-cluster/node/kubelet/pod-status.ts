@@ -8,6 +8,7 @@ import { containerStatus, type ContainerVerdicts, type WaitingReason } from './c
 import { ephemeralStatuses } from './ephemeral-containers.ts';
 import type { PendingResize } from './refusals.ts';
 import { newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
+import type { Editable } from '../../api/shared/object/writable.ts';
 
 export interface PodStatusInputs {
   readonly pod: Pod;
@@ -155,22 +156,18 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
   const add = (type: string, yes: boolean, reason?: string, message?: string): void => {
     const status = yes ? 'True' : 'False';
     const old = previous.conditions?.find((condition) => condition.type === type);
-    made.push({
-      type,
-      status,
-      lastProbeTime: null,
-      lastTransitionTime:
-        old?.status === status && old.lastTransitionTime !== undefined ? old.lastTransitionTime : now.calendar.timestamp(now.nowUs),
-      observedGeneration,
-      ...(reason === undefined ? {} : { reason }),
-      ...(message === undefined ? {} : { message }),
-    });
+    const lastTransitionTime = (old?.status === status ? old.lastTransitionTime : undefined) ?? now.calendar.timestamp(now.nowUs);
+    const condition: Editable<Condition> = { type, status, lastProbeTime: null, lastTransitionTime, observedGeneration };
+    if (reason !== undefined) condition.reason = reason;
+    if (message !== undefined) condition.message = message;
+    made.push(condition);
   };
   add('PodReadyToStartContainers', inputs.hasNetwork);
   addInitialized(inputs, add);
   addReady(inputs, add);
   const scheduled = previous.conditions?.find((condition) => condition.type === 'PodScheduled');
-  if (scheduled !== undefined) made.push({ ...scheduled, observedGeneration });
+  if (scheduled !== undefined)
+    made.push(scheduled.observedGeneration === observedGeneration ? scheduled : Object.assign({}, scheduled, { observedGeneration }));
   else add('PodScheduled', true);
   if (inputs.evicted !== undefined) add('DisruptionTarget', true, 'TerminationByKubelet', inputs.evicted);
   if (inputs.resize !== undefined) add('PodResizePending', true, inputs.resize.reason, inputs.resize.message);
@@ -202,8 +199,8 @@ function addReady({ pod, computed, initStatuses, statuses, previous }: Condition
   }
   const sidecars = initStatuses.filter((_, index) => pod.spec.initContainers?.[index]?.restartPolicy === 'Always');
   const unready = [...sidecars, ...statuses].filter((status) => !status.ready).map((status) => status.name);
-  const message = `containers with unready status: [${unready.join(' ')}]`;
-  const closed = (pod.spec.readinessGates ?? []).flatMap(({ conditionType }) => closedGate(conditionType, previous));
+  const message = unready.length === 0 ? '' : `containers with unready status: [${unready.join(' ')}]`;
+  const closed = pod.spec.readinessGates?.flatMap(({ conditionType }) => closedGate(conditionType, previous)) ?? [];
   if (unready.length > 0) add('Ready', false, 'ContainersNotReady', message);
   else if (closed.length > 0) add('Ready', false, 'ReadinessGatesNotReady', closed.join(', '));
   else add('Ready', true);

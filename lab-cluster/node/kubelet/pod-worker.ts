@@ -47,6 +47,7 @@ function nextPass(worker: PodWorker): Pass {
 }
 
 function withoutEmptyWrote(end: SpanEnd): SpanEnd {
-  const { wrote, ...rest } = end;
-  return wrote === undefined || wrote === '' ? rest : end;
+  if (end.wrote !== '') return end;
+  const { wrote: _, ...rest } = end;
+  return rest;
 }

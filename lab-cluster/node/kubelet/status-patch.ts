@@ -12,7 +12,8 @@ export function statusPatch(uid: string, from: PodStatus, to: PodStatus): object
   }
   // The API server merges addresses by their ip. So the old address of a pod with a new sandbox must be deleted.
   for (const key of ['podIPs', 'hostIPs'] as const) {
-    const old = from[key]?.filter(({ ip }) => to[key]?.some((next) => next.ip === ip) === false) ?? [];
+    if (from[key] === undefined || from[key] === to[key]) continue;
+    const old = from[key].filter(({ ip }) => to[key]?.some((next) => next.ip === ip) === false);
     if (old.length > 0) changes[key] = [...(to[key] ?? []), ...old.map(({ ip }) => ({ $patch: 'delete', ip }))];
   }
   for (const key of Object.keys(from)) if (!(key in to)) changes[key] = null;
@@ -29,18 +30,19 @@ function changedConditions(from: readonly Condition[], to: readonly Condition[])
   const changed: object[] = [];
   for (const next of to) {
     const old = from.find((condition) => condition.type === next.type);
-    if (old === undefined) {
-      changed.push(next);
-      continue;
-    }
-    const fields: Record<string, unknown> = {};
-    for (const key of Object.keys(next) as (keyof Condition)[]) {
-      // The API server always returns lastProbeTime, with null if the client did not send it.
-      if (next[key] !== old[key] && !(next[key] === null && old[key] === undefined)) fields[key] = next[key];
-    }
-    for (const key of Object.keys(old)) if (!(key in next) && old[key as keyof Condition] !== null) fields[key] = null;
-    if (Object.keys(fields).length > 0) changed.push({ ...fields, type: next.type });
+    const change = old === undefined ? next : changedFields(old, next);
+    if (change !== undefined) changed.push(change);
   }
   for (const { type } of from) if (to.every((condition) => condition.type !== type)) changed.push({ $patch: 'delete', type });
   return changed;
+}
+
+function changedFields(old: Condition, next: Condition): object | undefined {
+  let fields: Record<string, unknown> | undefined;
+  let key: keyof Condition;
+  // The API server always returns lastProbeTime, with null if the client did not send it.
+  for (key in next) if (next[key] !== old[key] && !(next[key] === null && old[key] === undefined)) (fields ??= {})[key] = next[key];
+  for (key in old) if (!(key in next) && old[key] !== null) (fields ??= {})[key] = null;
+  if (fields !== undefined) fields['type'] = next.type;
+  return fields;
 }

@@ -17,10 +17,33 @@ export interface PayloadSources {
   readonly pod: Pod;
   /** Objects that were read longer ago are read again. */
   readonly maxAgeUs: number | undefined;
-  /** Returns a function that reads a token for the pod, or an error. */
-  readonly token: (
-    source: NonNullable<VolumeProjection['serviceAccountToken']>,
-  ) => Task<{ readonly read: () => Bytes } | { readonly error: string }>;
+  /** The volume that is updated. Its tokens stay. */
+  readonly keptFiles: { fileAt(path: Bytes): PayloadFile | undefined } | undefined;
+  /** Returns a new token for the pod, or an error. */
+  readonly token: (source: NonNullable<VolumeProjection['serviceAccountToken']>) => Task<TokenHolder | string>;
+}
+
+/** The status of a TokenRequest. */
+export interface TokenHolder {
+  readonly token?: string;
+}
+
+/** Reads its token only when a container needs it, because signing takes long. */
+class TokenFile implements PayloadFile {
+  declare readonly uid?: number;
+  readonly mode: number;
+  readonly #holder: TokenHolder;
+
+  constructor(holder: TokenHolder, pod: Pod, mode: number) {
+    const uid = commonUser(pod);
+    if (uid !== undefined) this.uid = uid;
+    this.mode = uid !== undefined || pod.spec.securityContext?.fsGroup !== undefined ? TOKEN_MODE : mode;
+    this.#holder = holder;
+  }
+
+  get content(): Bytes {
+    return this.#holder.token ?? '';
+  }
 }
 
 interface ObjectSource {
@@ -49,9 +72,11 @@ export function* volumePayload(ctx: Context, sources: PayloadSources, volume: Vo
 }
 
 /** The user to whom tokens belong, if all containers have the same one. Models FsUserFrom of pkg/volume/util/util.go. */
-function commonUser({ spec: { securityContext, initContainers = [], containers } }: Pod): number | undefined {
-  const users = new Set([...initContainers, ...containers].map((each) => each.securityContext?.runAsUser ?? securityContext?.runAsUser));
-  return users.size === 1 ? [...users][0] : undefined;
+function commonUser({ spec: { securityContext, initContainers, containers } }: Pod): number | undefined {
+  const users = (initContainers?.concat(containers) ?? containers).map(
+    (each) => each.securityContext?.runAsUser ?? securityContext?.runAsUser,
+  );
+  return users.every((user) => user === users[0]) ? users[0] : undefined;
 }
 
 function objectSource(
@@ -74,20 +99,12 @@ function* addProjection(
   if (secret !== undefined) return yield* addObject(ctx, sources, files, objectSource('secret', secret.name, secret), mode);
   addFields(sources.pod, files, downwardAPI?.items, mode);
   if (serviceAccountToken === undefined) return undefined;
+  const path = toBytes(serviceAccountToken.path);
+  const kept = sources.keptFiles?.fileAt(path);
+  if (kept !== undefined) return void files.set(path, kept);
   const answer = yield* sources.token(serviceAccountToken);
-  if ('error' in answer) return answer.error;
-  const uid = commonUser(sources.pod);
-  const isPrivate = uid !== undefined || sources.pod.spec.securityContext?.fsGroup !== undefined;
-  const owner = uid === undefined ? {} : { uid };
-  const file: PayloadFile = {
-    // Signing takes long, and most tokens are never read.
-    get content() {
-      return answer.read();
-    },
-    mode: isPrivate ? TOKEN_MODE : mode,
-    ...owner,
-  };
-  files.set(toBytes(serviceAccountToken.path), file);
+  if (typeof answer === 'string') return answer;
+  files.set(path, new TokenFile(answer, sources.pod, mode));
   return undefined;
 }
 

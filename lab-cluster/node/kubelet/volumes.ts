@@ -12,12 +12,11 @@ import type { Client } from '../../client/client.ts';
 import type { Machine } from '../../sim/machine.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
-import type { Bytes } from '../../unix/open-file.ts';
 import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts';
 import { preparePath } from './host-path.ts';
 import { findVolume, mountClaim } from './volume-claims.ts';
 import { growFileSystem } from './volume-growth.ts';
-import { volumePayload } from './volume-payload.ts';
+import { type TokenHolder, volumePayload } from './volume-payload.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { awaitedVolumes } from './volumes-in-use.ts';
 
@@ -37,8 +36,12 @@ export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, ma
       continue;
     }
     const message = yield* mountVolume(ctx, readers, pod, volume, maxAgeUs);
-    const event = `MountVolume.SetUp failed for volume ${JSON.stringify(volume.name)} : ${message ?? ''}`;
-    if (message !== undefined) failures.push({ volume: volume.name, message, event });
+    if (message === undefined) continue;
+    failures.push({
+      volume: volume.name,
+      message,
+      event: `MountVolume.SetUp failed for volume ${JSON.stringify(volume.name)} : ${message}`,
+    });
   }
   return failures;
 }
@@ -77,11 +80,9 @@ function* mountVolume(
   }
   const group = pod.spec.securityContext?.fsGroup;
   const known = volumes.get(key);
-  const token = function* (source: TokenSource): ReturnType<typeof requestToken> {
-    const present = maxAgeUs !== undefined && known instanceof FilledVolume ? known.fileAt(toBytes(source.path)) : undefined;
-    return present === undefined ? yield* requestToken(ctx, client, pod, source) : { read: () => present.content };
-  };
-  const payload = yield* volumePayload(ctx, { reader, pod, maxAgeUs, token }, volume);
+  const keptFiles = maxAgeUs !== undefined && known instanceof FilledVolume ? known : undefined;
+  const token = (source: TokenSource): ReturnType<typeof requestToken> => requestToken(ctx, client, pod, source);
+  const payload = yield* volumePayload(ctx, { reader, pod, maxAgeUs, keptFiles, token }, volume);
   if (typeof payload === 'string') return payload;
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
@@ -128,7 +129,7 @@ function* requestToken(
   client: Client,
   pod: Pod,
   { audience, expirationSeconds = 3607 }: TokenSource,
-): Task<{ readonly read: () => Bytes } | { readonly error: string }> {
+): Task<TokenHolder | string> {
   const account = pod.spec.serviceAccountName ?? 'default';
   const kind: Kind<ServiceAccount> = serviceAccounts;
   const { name, namespace = '', uid } = pod.metadata;
@@ -142,7 +143,6 @@ function* requestToken(
       boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name, uid },
     },
   });
-  if (!result.ok) return { error: `failed to fetch token: ${result.status.message ?? ''}` };
-  const { status } = result.value as { readonly status?: { readonly token?: string } };
-  return { read: () => status?.token ?? '' };
+  if (!result.ok) return `failed to fetch token: ${result.status.message ?? ''}`;
+  return (result.value as { readonly status?: TokenHolder }).status ?? {};
 }

@@ -24,3 +24,17 @@ export function containerStats(machine: Machine): readonly CriContainerStats[] {
       };
     });
 }
+
+/** The sums for all running containers. A server that no client needs has one process, which is not simulated. */
+export function totalUse(machine: Machine): { readonly memoryBytes: number; readonly pids: number } {
+  const systems = systemsOf(machine);
+  let memoryBytes = 0;
+  let pids = 0;
+  for (const container of containerTable(machine).containers.values()) {
+    if (container.state !== 'running') continue;
+    const system = systems.size === 0 ? undefined : systems.get(container.id);
+    memoryBytes += system?.memory?.usedBytes ?? serverMemoryBytes(container);
+    pids += system?.processes.length ?? 1;
+  }
+  return { memoryBytes, pids };
+}

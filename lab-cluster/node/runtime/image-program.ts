@@ -10,20 +10,26 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
   if (requiredEnv !== undefined && !config.env.some(({ name }) => requiredEnv.anyOf.includes(name)))
     return exitingProgram(requiredEnv.exit, []);
   const texts = textsOf(image, config.image);
-  const prints = isConfigured(image, config, options)
-    ? texts.prints
-    : texts.prints.filter(({ when }) => when === undefined || when.is === ownState(config));
+  const hasOwnFiles = !isConfigured(image, config, options);
+  const prints = hasOwnFiles ? texts.printsWhen[ownState(config)] : texts.prints;
   if (config.memoryLimitBytes !== undefined && image.memoryBytes > config.memoryLimitBytes)
     return { ...exitingProgram({ afterMs: image.startMs, code: 137 }, prints), exitReason: 'OOMKilled' };
   const message = writeError(image, config);
   if (message !== undefined) return exitingProgram({ afterMs: image.startMs / 2, code: 1, message }, prints);
   if (image.exit !== undefined) return config.tty && image.interactive ? waitingForInput : exitingProgram(image.exit, prints);
   if (image.ports === undefined && config.runsToEnd) return { ...shortTask, prints };
+  if (!hasOwnFiles || image.ports === undefined) return servingProgram(image, texts, portsOf(image, config), prints);
+  let server = texts.servers.get(prints);
+  if (server === undefined) texts.servers.set(prints, (server = servingProgram(image, texts, image.ports, prints)));
+  return server;
+}
+
+function servingProgram(image: ImageDefinition, texts: ImageTexts, ports: readonly number[], prints: readonly Print[]): Program {
   const plainPorts = image.ports?.filter((port) => !image.tlsPorts.includes(port)) ?? [];
   return {
     stages: [{ doing: 'starting', ms: image.startMs }, { doing: 'serving' }],
     exitCode: 0,
-    ports: portsOf(image, config, options),
+    ports,
     prints,
     ...(plainPorts.length === 0 ? {} : { plainPorts }),
     ...(image.tlsPorts.length === 0 ? {} : { tlsPorts: image.tlsPorts }),
@@ -36,6 +42,10 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
 interface ImageTexts {
   readonly name: string;
   readonly prints: readonly Print[];
+  /** For a program with the files of its image, by their state. */
+  readonly printsWhen: Readonly<Record<OwnState, readonly Print[]>>;
+  /** The programs of containers that do not configure the server, by what they print. */
+  readonly servers: Map<readonly Print[], Program>;
   readonly page: string;
   readonly lastLines: readonly string[];
 }
@@ -54,9 +64,12 @@ function textsOf(image: ImageDefinition, name: string): ImageTexts {
     ...(everyMs === undefined ? {} : { everyMs }),
     ...(when === undefined ? {} : { when }),
   }));
+  const printsIf = (state: OwnState): readonly Print[] => prints.filter(({ when }) => when === undefined || when.is === state);
   const texts = {
     name,
     prints,
+    printsWhen: { readOnly: printsIf('readOnly'), writable: printsIf('writable') },
+    servers: new Map<readonly Print[], Program>(),
     page: fill(image.page ?? ''),
     lastLines: image.stop === 'ignored' ? [] : (image.stop.logs?.map(fill) ?? []),
   };
@@ -65,7 +78,9 @@ function textsOf(image: ImageDefinition, name: string): ImageTexts {
 }
 
 /** The state of the files that come with the image. */
-function ownState({ isRootReadOnly = false, user }: ContainerConfig): FileState['is'] {
+type OwnState = Extract<FileState['is'], 'readOnly' | 'writable'>;
+
+function ownState({ isRootReadOnly = false, user }: ContainerConfig): OwnState {
   return isRootReadOnly || (user?.uid ?? 0) !== 0 ? 'readOnly' : 'writable';
 }
 
@@ -91,10 +106,11 @@ function exitingProgram({ afterMs, code, message }: ImageExit, prints: readonly 
 }
 
 /** What the program says if the pod's user or its read-only root keeps it from writing a file. Undefined: it can write all. */
-function writeError({ writes, user }: ImageDefinition, { mounts, isRootReadOnly = false, ...config }: ContainerConfig): string | undefined {
+function writeError({ writes, user }: ImageDefinition, config: ContainerConfig): string | undefined {
+  const { mounts, isRootReadOnly = false, capabilities } = config;
   const uid = config.user?.uid ?? 0;
   const given = writes.find(({ ownerError }) => ownerError !== undefined);
-  if (uid === 0 && given?.ownerError !== undefined && !rootPowers(config.capabilities).givesFilesAway)
+  if (uid === 0 && given?.ownerError !== undefined && capabilities !== undefined && !rootPowers(capabilities).givesFilesAway)
     return given.ownerError.replaceAll('{path}', given.path);
   if (!isRootReadOnly && (uid === 0 || uid === user?.uid)) return undefined;
   for (const { path, error } of writes) {
@@ -110,10 +126,10 @@ function writeError({ writes, user }: ImageDefinition, { mounts, isRootReadOnly 
 /** Where most web frameworks listen. */
 const USUAL_PORTS = [80, 3000, 5000, 8000, 8080];
 
-/** If the pod configures the program, it also listens on the ports that the pod declares. */
-function portsOf(image: ImageDefinition, config: ContainerConfig, options: readonly string[]): readonly number[] {
+/** For a program that the pod configures, or whose image names no ports. It listens on the ports that the pod declares. */
+function portsOf(image: ImageDefinition, config: ContainerConfig): readonly number[] {
   if (image.ports === undefined) return config.ports.length === 0 && config.hasOwnNetwork === true ? USUAL_PORTS : config.ports;
-  return isConfigured(image, config, options) ? [...new Set([...image.ports, ...config.ports])] : image.ports;
+  return [...new Set([...image.ports, ...config.ports])];
 }
 
 /** A Service called `nginx` sets NGINX_PORT to such a value. */

@@ -5,7 +5,8 @@ import type { Editable } from './writable.ts';
 
 /** A new object starts with generation 1. */
 export function beginGeneration(object: Editable<KubeObject>): void {
-  object.metadata = { ...object.metadata, generation: 1 };
+  const metadata: Editable<ObjectMeta> = object.metadata;
+  metadata.generation = 1;
 }
 
 /** A changed spec increases the generation. */

@@ -82,12 +82,25 @@ export function controllerIn<T extends KubeObject>(
   const owner = controllerOf(object);
   if (owner?.kind !== kind.kind) return undefined;
   const { namespace } = object.metadata;
-  const found = source.get(keyOf({ metadata: { name: owner.name, ...(namespace === undefined ? {} : { namespace }) } }));
+  const found = source.get(keyIn(namespace, owner.name));
   return found?.metadata.uid === owner.uid ? found : undefined;
 }
 
 /** The key in queues and stores: `namespace/name`, or just `name` for cluster-wide objects. */
-export function keyOf(object: { readonly metadata: { readonly name: string; readonly namespace?: string } }): string {
-  const { namespace, name } = object.metadata;
-  return namespace === undefined ? name : `${namespace}/${name}`;
+export function keyOf({ metadata }: { readonly metadata: { readonly name: string; readonly namespace?: string } }): string {
+  return keyIn(metadata.namespace, metadata.name);
+}
+
+/** Recent keys by name. Many maps hold the key of an object, and they find a string faster if they have seen it before. */
+const recentKeys = new Map<string, { readonly namespace: string; readonly key: string }>();
+const KEY_LIMIT = 512;
+
+function keyIn(namespace: string | undefined, name: string): string {
+  if (namespace === undefined) return name;
+  const known = recentKeys.get(name);
+  if (known?.namespace === namespace) return known.key;
+  const key = `${namespace}/${name}`;
+  if (recentKeys.size >= KEY_LIMIT) recentKeys.clear();
+  recentKeys.set(name, { namespace, key });
+  return key;
 }

@@ -24,6 +24,8 @@ export interface ApiRequest {
   readonly canUpgrade?: true;
   /** The client reads a response while it arrives, so a proxied one need not be complete. */
   readonly canStream?: true;
+  /** The client drops warnings, so the server need not look for them. */
+  readonly ignoresWarnings?: true;
 }
 
 export interface UserInfo {

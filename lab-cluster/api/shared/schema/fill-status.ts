@@ -20,8 +20,9 @@ function fillValue(schema: ValueSchema, value: unknown): void {
 function fillStruct(struct: StructSchema, object: Fields): void {
   for (const field of printedFieldsOf(struct)) object[field.name] ??= zeroOf(field);
   for (const key in object) {
-    const field = struct.fields[key];
-    if (field !== undefined) fillValue(field.value, object[key]);
+    const value = object[key];
+    const field = typeof value === 'object' ? struct.fields[key] : undefined;
+    if (field !== undefined) fillValue(field.value, value);
   }
 }
 

@@ -18,6 +18,8 @@ export interface FieldSchema {
   readonly required: boolean;
   /** Whether 0, false and "" are values of their own and do not mean that the field is absent. */
   readonly keepsZero: boolean;
+  /** Whether every text is a valid value. */
+  readonly isText: boolean;
   readonly go: GoField;
 }
 
@@ -137,35 +139,49 @@ export function emptyOf(scalar: Scalar): string | number | boolean | undefined {
 function readField(owner: string, go: GoField): FieldSchema {
   const { name, isRequired, isPointer } = go;
   const key = `${owner}.${name}`;
+  const value = readValue(go.type);
   return {
     name,
     owner,
-    value: readValue(go.type),
+    value,
+    isText: value.form === 'scalar' && value.scalar === 'string',
     required: REALLY_REQUIRED.has(key) || (isRequired && !NOT_REALLY_REQUIRED.has(key)),
     keepsZero: isPointer || isRequired || KEPT_WHEN_EMPTY.has(key),
     go,
   };
 }
 
-function readValue(type: string): ValueSchema {
+/** `shownAs`: the name in messages, for a type that only gives another one a new name. */
+function readValue(type: string, shownAs?: string): ValueSchema {
   const [, key, rest = ''] = /^(?:map\[(\S+?)\]|\[\])(.+)$/.exec(type) ?? [];
   if (rest !== '') {
     const item = readValue(rest.replace(/^\*/, ''));
     return key === undefined
-      ? { form: 'list', item, goType: `[]${item.goType}` }
-      : { form: 'map', item, goType: `map[${readValue(key).goType}]${item.goType}` };
+      ? { form: 'list', item, goType: shownAs ?? `[]${item.goType}` }
+      : { form: 'map', item, goType: shownAs ?? `map[${readValue(key).goType}]${item.goType}` };
   }
   const scalar = SCALARS[type];
-  if (scalar !== undefined) return { form: 'scalar', ...scalar };
+  if (scalar !== undefined) return { form: 'scalar', scalar: scalar.scalar, goType: shownAs ?? scalar.goType };
   const named = goNamed(type);
-  if (named !== undefined) return { ...readValue(named.type), goType: goTypeOf(type) };
-  return {
-    form: 'struct',
-    get struct() {
-      return requireStruct(type);
-    },
-    goType: goTypeOf(type),
-  };
+  const goType = shownAs ?? goTypeOf(type);
+  return named === undefined ? new StructValue(type, goType) : readValue(named.type, goType);
+}
+
+/** Reads its struct at the first use, because most types are never needed. */
+class StructValue {
+  readonly form = 'struct';
+  readonly goType: string;
+  readonly #name: string;
+  #struct: StructSchema | undefined;
+
+  constructor(name: string, goType: string) {
+    this.#name = name;
+    this.goType = goType;
+  }
+
+  get struct(): StructSchema {
+    return (this.#struct ??= requireStruct(this.#name));
+  }
 }
 
 /** The type's name with its package, which Go names after the version. */

@@ -101,6 +101,7 @@ function walkStruct(state: Walk, struct: StructSchema, object: Record<string, un
       if (prune) delete object[key];
       continue;
     }
+    if (field.isText && typeof value === 'string' && value !== '') continue;
     if (value === undefined || value === null) {
       if (prune && !(value === null && keepsNull(field))) delete object[key];
       continue;
@@ -112,7 +113,7 @@ function walkStruct(state: Walk, struct: StructSchema, object: Record<string, un
     if (next !== value) object[key] = next;
     if (!field.keepsZero && isZero(field.value, next) && !showsEmpty(state, field)) delete object[key];
   }
-  if (prune) for (const name of struct.printedTimes) object[name] ??= null;
+  if (prune && struct.printedTimes.length > 0) for (const name of struct.printedTimes) object[name] ??= null;
 }
 
 /** Returns the value, in canonical form if it is a scalar. */

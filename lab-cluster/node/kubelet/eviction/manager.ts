@@ -11,7 +11,7 @@ import { durationUs, unreserved } from '../settings.ts';
 import { ImageCollector } from './image-collector.ts';
 import { observe, useOfPods, volumeBytes } from './node-use.ts';
 import { crossed, type Observations, type Pressure, pressureOf, type Threshold, thresholdsOf } from './signals.ts';
-import { evictionMessage, hasStorageLimit, isCritical, storageLimitProblem, victimsOf } from './victims.ts';
+import { evictionMessage, isCritical, storageLimitProblem, victimsOf } from './victims.ts';
 
 const MONITOR_MS = 10_000;
 const IMAGE_COLLECTION_US = 300_000_000;
@@ -103,7 +103,7 @@ export class EvictionManager {
       seen = this.#observe();
       if (crossed([threshold], seen, true).length === 0) return undefined;
     }
-    const active = this.#active();
+    const active = [...this.#kubelet.workers.values()].filter(isActive);
     const [victim] = victimsOf(resource, useOfPods(this.#kubelet.sim.machine, active));
     const worker = active.find(({ pod }) => pod === victim?.pod);
     if (victim === undefined || worker === undefined) return undefined;
@@ -120,19 +120,15 @@ export class EvictionManager {
   /** A pod with more files than its limits allow is evicted even if the disk has space. */
   #evictGreedy(ctx: Context): PodWorker | undefined {
     const { machine } = this.#kubelet.sim;
-    const limited = this.#active().filter(({ pod }) => hasStorageLimit(pod));
-    for (const [index, use] of (limited.length === 0 ? [] : useOfPods(machine, limited)).entries()) {
+    const limited: PodWorker[] = [];
+    for (const worker of this.#kubelet.workers.values()) if (worker.hasStorageLimit && isActive(worker)) limited.push(worker);
+    if (limited.length === 0) return undefined;
+    for (const [index, use] of useOfPods(machine, limited).entries()) {
       const worker = limited[index];
       const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume));
       if (worker !== undefined && problem !== undefined && !isCritical(use.pod)) return this.#evict(worker, problem, ctx);
     }
     return undefined;
-  }
-
-  #active(): readonly PodWorker[] {
-    return [...this.#kubelet.workers.values()].filter(
-      ({ stage, admitted, evicted }) => stage === 'active' && admitted && evicted === undefined,
-    );
   }
 
   #evict(worker: PodWorker, message: string, { span }: Context, graceMs = IMMEDIATE_MS): PodWorker {
@@ -147,4 +143,8 @@ export class EvictionManager {
     const name = this.#kubelet.options.nodeName;
     this.#kubelet.recorder.event(ctx, { kind: 'Node', metadata: { name, uid: name } }, 'Warning', reason, message);
   }
+}
+
+function isActive({ stage, admitted, evicted }: PodWorker): boolean {
+  return stage === 'active' && admitted && evicted === undefined;
 }

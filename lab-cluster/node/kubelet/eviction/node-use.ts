@@ -3,7 +3,7 @@ import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../sim/machine.ts';
 import { DISK_BYTES, usedDiskBytes } from '../../disk-use.ts';
 import { EmptyDir, podVolumes } from '../../pod-volumes.ts';
-import { containerStats } from '../../runtime/container-stats.ts';
+import { containerStats, totalUse } from '../../runtime/container-stats.ts';
 import { systemsOf } from '../../runtime/container-systems.ts';
 import type { PodWorker } from '../kubelet-state.ts';
 import type { Observations } from './signals.ts';
@@ -16,12 +16,7 @@ const BLOCK_BYTES = 4096;
 
 /** Simplified: the node's own programs use no memory. */
 export function observe(machine: Machine, memory: string): Observations {
-  let memoryBytes = 0;
-  let pids = 0;
-  for (const { containerId, memoryBytes: bytes } of containerStats(machine)) {
-    memoryBytes += bytes;
-    pids += processesOf(machine, containerId);
-  }
+  const { memoryBytes, pids } = totalUse(machine);
   const capacity = milliValue(memory) / 1000;
   return {
     memory: { capacity, available: wholeBlocks(capacity - memoryBytes) },
