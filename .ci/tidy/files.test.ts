@@ -18,6 +18,8 @@ const allowedHosts = [
   /(^|\.)(w3|apache|json-schema|biomejs)\.(org|dev)$/,
   /(^|\.)github\.com$/,
   /^www\.iana\.org$/,
+  // The default of `kubectl create secret docker-registry`. It is a key in the Secret, and nothing connects to it.
+  /^index\.docker\.io$/,
   /^(127\.0\.0\.1|0\.0\.0\.0|localhost)$/,
   /(^|\.)example\.(com|org|net)$/,
   /(^|\.)(cluster\.local|invalid|test)$/,

@@ -48,8 +48,11 @@ const rules: Readonly<Record<string, ImportRule>> = {
     ours: [...behindClient.ours, 'lab-cluster/unix'],
     types: ['lab-cluster/view/picture-types.ts'],
   },
-  // kubectl is a program of the user's computer.
-  'lab-cluster/kubectl': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/x509'] },
+  // kubectl is a program of the user's computer. For dry runs it applies patches as the server does.
+  'lab-cluster/kubectl': {
+    ...behindClient,
+    ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/x509', 'lab-cluster/apiserver/patch'],
+  },
   // The user's computer and the lessons use a whole cluster.
   'lab-cluster/computer': { ours: ['lab-cluster'], packages: pure },
   'lab-cluster/cluster-commands': {

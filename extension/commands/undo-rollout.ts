@@ -3,8 +3,8 @@ import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
 import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
+import { type Revision, revisionsOf } from '../../lab-cluster/kubectl/revisions.ts';
 import { valueAt } from '../../lab-cluster/kubectl/values.ts';
-import { earlierRevisions, type Revision } from '../kube/revisions.ts';
 import { defineCommand, when } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';
 
@@ -25,7 +25,7 @@ export const undoRollout = defineCommand({
     const records = ref.plural === 'deployments' ? 'replicasets' : 'controllerrevisions';
     const response = await app.api.request({ method: 'GET', path: `/apis/apps/v1/namespaces/${ref.namespace}/${records}` });
     if (isFailure(response)) throw new Error(refusal(response.body));
-    const revisions = earlierRevisions(object, (response.body as ObjectList).items);
+    const revisions = revisionsOf(object, (response.body as ObjectList).items).slice(1);
     if (revisions.length === 0) {
       void vscode.window.showInformationMessage(
         `${resource.kind} ${ref.name} has no earlier revision. A change of its template makes one.`,

@@ -1,7 +1,8 @@
 // Tests apply and delete with a small API server in memory: the printed lines, and that errors do not stop the remaining objects.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
-import { applyManifests, deleteManifests, lastApplied } from './apply.ts';
+import { lastApplied } from './apply-object.ts';
+import { applyManifests, deleteManifests } from './apply.ts';
 import type { KubeApi } from './kube-api.ts';
 import { RestMapper } from './resources.ts';
 

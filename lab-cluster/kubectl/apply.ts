@@ -4,14 +4,12 @@
 import type { Status } from '../api/shared/errors/status.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { userAgentOf } from '../api/shared/requests/release.ts';
-import type { ApiResponse } from '../api/shared/requests/request.ts';
+import { applyObject, type ApplyTarget } from './apply-object.ts';
 import { isFailure, type KubeApi } from './kube-api.ts';
-import { missingAnnotationWarning, objectName, refusal, warning } from './kubectl-words.ts';
-import { objectPath, collectionPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
-import { threeWayPatch } from './three-way-patch.ts';
-import { isMap, type JsonMap, sortedJson, stringAt } from './values.ts';
+import { objectName, refusal, warning } from './kubectl-words.ts';
+import { objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
+import { isMap, stringAt } from './values.ts';
 
-export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 const headers = { 'user-agent': userAgentOf('kubectl') };
 const fieldManager = 'kubectl-client-side-apply';
 
@@ -36,13 +34,6 @@ export interface Outcome {
   readonly after?: KubeObject;
   /** The error that the server returned. */
   readonly status?: Status;
-}
-
-interface Target {
-  readonly resource: Resource;
-  readonly namespace: string | undefined;
-  readonly name: string;
-  readonly manifest: JsonMap;
 }
 
 /** Replaces each list (`List`, `PodList`, …) by its items. */
@@ -80,7 +71,7 @@ async function forEachTarget(
   mapper: RestMapper,
   manifests: readonly unknown[],
   options: ApplyOptions,
-  act: (target: Target) => Promise<Outcome>,
+  act: (target: ApplyTarget) => Promise<Outcome>,
 ): Promise<readonly Outcome[]> {
   const outcomes: Outcome[] = [];
   for (const manifest of flattenLists(manifests)) {
@@ -104,12 +95,8 @@ function changeText(change: string, { dryRun }: ApplyOptions): string {
   return dryRun === true ? `${change} (server dry run)` : change;
 }
 
-function objectIn(response: ApiResponse): KubeObject {
-  return response.body as KubeObject;
-}
-
 /** Finds the resource, namespace and name for a manifest. Returns kubectl's error text if that fails. */
-async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<Target | string> {
+async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<ApplyTarget | string> {
   const file = JSON.stringify(options.source);
   if (!isMap(manifest)) return `error: error parsing ${file}: a manifest must be a map of fields`;
   const apiVersion = stringAt(manifest, 'apiVersion');
@@ -138,80 +125,33 @@ async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOpti
   };
 }
 
-function refOf(target: Target): ObjectRef {
+function refOf(target: ApplyTarget): ObjectRef {
   const { namespace, name } = target;
   return { plural: target.resource.plural, name, ...(namespace !== undefined && { namespace }) };
 }
 
-/** Adds the annotation with the manifest's text. The next apply reads it to find fields that were removed from the manifest. */
-function withLastApplied(manifest: JsonMap): JsonMap {
-  const metadata = isMap(manifest['metadata']) ? manifest['metadata'] : {};
-  const { [lastApplied]: _old, ...annotations } = isMap(metadata['annotations']) ? metadata['annotations'] : {};
-  const bare = { ...manifest, metadata: { ...metadata, annotations } };
-  return { ...manifest, metadata: { ...metadata, annotations: { ...annotations, [lastApplied]: `${sortedJson(bare)}\n` } } };
-}
-
-async function applyOne(api: KubeApi, target: Target, options: ApplyOptions): Promise<Outcome> {
-  const { resource, namespace, name } = target;
-  const path = objectPath(resource, namespace, name);
-  const present = await api.request({ method: 'GET', path, headers });
-  if (present.code === 404) return createOne(api, target, options);
-  if (isFailure(present)) {
-    return failed([refusal(present.body, 'retrieving current configuration of', options.source)], refOf(target), present.body);
+async function applyOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {
+  const lines: string[] = [];
+  const steps = applyObject(target, writeQuery(options));
+  let step = steps.next();
+  while (step.done !== true) {
+    if (typeof step.value === 'string') {
+      lines.push(step.value);
+      step = steps.next();
+      continue;
+    }
+    const response = await api.request({ ...step.value, headers: { ...headers, ...step.value.headers } });
+    lines.push(...(response.warnings ?? []).map(warning));
+    step = steps.next(response);
   }
-  return patchOne(api, target, objectIn(present), options);
+  const applied = step.value;
+  if (applied.change === 'failed')
+    return failed([...lines, refusal(applied.status, applied.doing, options.source)], refOf(target), applied.status);
+  lines.push(`${objectName(target.resource, target.name)} ${changeText(applied.change, options)}`);
+  return { ok: true, lines, ref: refOf(target), ...applied };
 }
 
-async function createOne(api: KubeApi, target: Target, options: ApplyOptions): Promise<Outcome> {
-  const { resource, namespace, name } = target;
-  const response = await api.request({
-    method: 'POST',
-    path: collectionPath(resource, namespace),
-    query: writeQuery(options),
-    headers: { ...headers, 'content-type': 'application/json' },
-    body: withLastApplied(target.manifest),
-  });
-  const warnings = (response.warnings ?? []).map(warning);
-  if (isFailure(response)) return failed([...warnings, refusal(response.body, 'creating', options.source)], refOf(target), response.body);
-  const lines = [...warnings, `${objectName(resource, name)} ${changeText('created', options)}`];
-  return { ok: true, lines, ref: refOf(target), change: 'created', after: objectIn(response) };
-}
-
-async function patchOne(api: KubeApi, target: Target, live: KubeObject, options: ApplyOptions): Promise<Outcome> {
-  const { resource, namespace, name } = target;
-  const annotation = live.metadata.annotations?.[lastApplied];
-  const lines = annotation === undefined ? [missingAnnotationWarning(resource, name)] : [];
-  const patch = threeWayPatch(resource.kind, parsed(annotation), withLastApplied(target.manifest), live as unknown as JsonMap);
-  if (Object.keys(patch).length === 0) {
-    lines.push(`${objectName(resource, name)} ${changeText('unchanged', options)}`);
-    return { ok: true, lines, ref: refOf(target), change: 'unchanged', before: live, after: live };
-  }
-  const response = await api.request({
-    method: 'PATCH',
-    path: objectPath(resource, namespace, name),
-    query: writeQuery(options),
-    headers: { ...headers, 'content-type': 'application/strategic-merge-patch+json' },
-    body: patch,
-  });
-  lines.push(...(response.warnings ?? []).map(warning));
-  if (isFailure(response))
-    return failed([...lines, refusal(response.body, 'applying patch of', options.source)], refOf(target), response.body);
-  lines.push(`${objectName(resource, name)} ${changeText('configured', options)}`);
-  return { ok: true, lines, ref: refOf(target), change: 'configured', before: live, after: objectIn(response) };
-}
-
-function parsed(annotation: string | undefined): JsonMap {
-  if (annotation === undefined) return {};
-  try {
-    const value: unknown = JSON.parse(annotation);
-    return isMap(value) ? value : {};
-  } catch {
-    // The annotation was written by hand. Treat the object as if nothing had been applied.
-    return {};
-  }
-}
-
-async function deleteOne(api: KubeApi, target: Target, options: ApplyOptions): Promise<Outcome> {
+async function deleteOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {
   const { resource, namespace, name } = target;
   const response = await api.request({
     method: 'DELETE',

@@ -21,7 +21,7 @@ const ELEMENT_ORDER = '$setElementOrder/';
 const NO_KEYS: ReadonlySet<string> = new Set();
 
 /** The kind's schema decides which lists have merge keys. */
-export function strategicMergePatch(kind: Kind, target: Json, patch: unknown): Result<Json> {
+export function strategicMergePatch(kind: Pick<Kind, 'apiVersion' | 'kind'>, target: Json, patch: unknown): Result<Json> {
   if (!isPlainObject(patch))
     return { ok: false, status: badRequest('json: cannot unmarshal array into Go value of type map[string]interface {}') };
   const result = mergeMap(target, patch, structOfKind(kind));

@@ -1,6 +1,7 @@
 // Commands with a manifest: apply, create and replace.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { applyManifests, flattenLists, lastApplied } from '../../../kubectl/apply.ts';
+import { lastApplied } from '../../../kubectl/apply-object.ts';
+import { applyManifests, flattenLists } from '../../../kubectl/apply.ts';
 import { readObjects } from '../../../kubectl/read-objects.ts';
 import { RestMapper } from '../../../kubectl/resources.ts';
 import { sortedJson } from '../../../kubectl/values.ts';
