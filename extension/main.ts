@@ -111,7 +111,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
 
 /** Everything that the user sees, besides the cluster view. */
 function createViews(app: App, notes: KindNotes): readonly vscode.Disposable[] {
-  const { lab, store, manifests, reader, kubectl, lessons, addresses, clusterView } = app;
+  const { lab, store, manifests, kubectl, lessons, addresses, clusterView } = app;
   return [
     createExplorer({ lab, store, picture: clusterView, notes, addresses }),
     createStatusBar(lab, kubectl, clusterView),
@@ -120,7 +120,7 @@ function createViews(app: App, notes: KindNotes): readonly vscode.Disposable[] {
     createPacketNotice(lab, clusterView),
     createDiagnostics(manifests),
     createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, defaultNamespace: () => app.namespace }),
-    createFieldHelp(reader),
+    createFieldHelp(app),
   ];
 }
 

@@ -25,6 +25,7 @@ export { createBootCheck } from './lab/boot-check.ts';
 export type { ContainerProcesses } from './node/runtime/container-processes.ts';
 export type { ImageDefinition } from './node/images/image-definition.ts';
 export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from './node/runtime/products/registry.ts';
+export { knownImages } from './node/images/known-images.ts';
 export { readImageText } from './node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
 export { replay } from './lab/replay.ts';

@@ -20,15 +20,16 @@ export async function ensureLanguageServer(say) {
   return program;
 }
 
-/** Starts a server that checks every YAML file with the schema in `schemaFile`. */
-export function startLanguageServer(program, schemaFile) {
+/** Starts a server that checks YAML files. `schemas` is the file of one schema for all, or maps the URLs of schemas to patterns. */
+export function startLanguageServer(program, schemas) {
   const child = spawn(process.execPath, [program, '--stdio'], { stdio: ['pipe', 'pipe', 'ignore'] });
   const answers = new Map();
-  let published = () => {};
+  const waiting = new Map();
   let nextId = 1;
   const settings = {
     validate: true,
-    schemas: { [pathToFileURL(schemaFile).href]: '*.yaml' },
+    completion: true,
+    schemas: typeof schemas === 'string' ? { [pathToFileURL(schemas).href]: '*.yaml' } : schemas,
     schemaStore: { enable: false },
     hover: false,
   };
@@ -37,7 +38,7 @@ export function startLanguageServer(program, schemaFile) {
     child.stdin.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
   };
   const receive = (message) => {
-    if (message.method === 'textDocument/publishDiagnostics') published(message.params);
+    if (message.method === 'textDocument/publishDiagnostics') waiting.get(message.params.uri)?.(message.params.diagnostics);
     else if (message.method === 'workspace/configuration')
       send({ id: message.id, result: message.params.items.map(({ section }) => (section === 'yaml' ? settings : {})) });
     else if (message.id !== undefined && message.method !== undefined) send({ id: message.id, result: null });
@@ -58,13 +59,14 @@ export function startLanguageServer(program, schemaFile) {
       send({ method: 'initialized', params: {} });
       send({ method: 'workspace/didChangeConfiguration', params: { settings: { yaml: settings } } });
     },
+    request,
     notify: (method, params) => send({ method, params }),
     /** Waits for diagnostics of a file that satisfy `condition`. */
     diagnostics: (uri, condition = () => true) =>
       new Promise((resolve) => {
-        published = (params) => {
-          if (params.uri === uri && condition(params.diagnostics)) resolve(params.diagnostics);
-        };
+        waiting.set(uri, (diagnostics) => {
+          if (condition(diagnostics)) resolve(diagnostics);
+        });
       }),
     stop: () => child.kill(),
   };

@@ -1,21 +1,27 @@
 // The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
 import type { ReadObjects } from '../../lab-cluster/kubectl/read-objects.ts';
 import type { Status } from '../../lab-cluster/index.ts';
+import type { JsonMap } from '../../lab-cluster/kubectl/values.ts';
+import type { Completions } from '../../lab-cluster/manifests/assist/completion.ts';
+import type { Definition } from '../../lab-cluster/manifests/assist/definition.ts';
+import type { FieldHelp } from '../../lab-cluster/manifests/assist/hover.ts';
+import type { RenameStart, Renaming } from '../../lab-cluster/manifests/assist/rename-label.ts';
+import type { FieldPath, Range } from '../../lab-cluster/manifests/field-ranges.ts';
 import type { Problem, Reading, TextChange } from '../../lab-cluster/manifests/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/reading-change.ts';
 
-export interface FieldHelp {
-  readonly markdown: string;
-  readonly start: number;
-  readonly end: number;
+/** A position in the text of a file. */
+export interface Position {
+  readonly file: string;
+  readonly text: string;
+  readonly offset: number;
+  /** The namespace of objects that name none. */
+  readonly namespace: string;
+  /** What an earlier answer needed: objects of the cluster, and the images that the workspace describes. */
+  readonly outside?: { readonly objects: readonly JsonMap[]; readonly images: readonly string[] };
 }
 
-export interface FieldOffer {
-  readonly name: string;
-  readonly detail: string;
-  readonly documentation: string;
-  readonly insert: string;
-}
+export type Answer<T> = { readonly result: T } | { readonly needs: { readonly kinds: readonly string[]; readonly images: boolean } };
 
 /** The present text of a file: the whole text, or the edits since it was last sent, in order, with the new length of the text. */
 export type SentText = { readonly whole: string } | { readonly edits: readonly TextChange[]; readonly length: number };
@@ -40,7 +46,14 @@ export interface ManifestMethods {
   kindNotes: { params: null; result: Readonly<Record<string, string>> };
   render: { params: { readonly object: unknown }; result: string };
   help: { params: { readonly text: string; readonly offset: number }; result: FieldHelp | null };
-  complete: { params: { readonly text: string; readonly offset: number }; result: readonly FieldOffer[] };
+  complete: { params: Position; result: Answer<Completions> };
+  definitions: { params: Position; result: Answer<readonly Definition[]> };
+  /** Finds a field in the text of one object. */
+  locate: { params: { readonly text: string; readonly path: FieldPath }; result: Range };
+  renamable: { params: { readonly text: string; readonly offset: number }; result: RenameStart | null };
+  rename: { params: { readonly text: string; readonly offset: number; readonly name: string }; result: Renaming };
+  /** Updates files of the workspace; null removes one. The result is the number of files that the worker has. */
+  index: { params: { readonly files: readonly { readonly file: string; readonly text: string | null }[] }; result: number };
 }
 
 export type ManifestMethod = keyof ManifestMethods;

@@ -5,7 +5,10 @@ import { checkManifest, simplificationOf } from '../../lab-cluster/index.ts';
 import { readObjects } from '../../lab-cluster/kubectl/read-objects.ts';
 import { apiVersionOf, storedResources } from '../../lab-cluster/kubectl/resources.ts';
 import { textOf } from '../lab/errors.ts';
-import { completionsAt, helpAt } from './field-knowledge.ts';
+import { completionsAt } from '../../lab-cluster/manifests/assist/completion.ts';
+import { definitionsAt, rangeOfField } from '../../lab-cluster/manifests/assist/definition.ts';
+import { helpAt } from '../../lab-cluster/manifests/assist/hover.ts';
+import { renamableAt, renameLabel } from '../../lab-cluster/manifests/assist/rename-label.ts';
 import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
 import type { FileRole } from '../../lab-cluster/manifests/file-role.ts';
 import { liveScheme } from '../../lab-cluster/manifests/live-edit.ts';
@@ -14,6 +17,7 @@ import { ManifestReader } from '../../lab-cluster/manifests/manifest-reader.ts';
 import { OpenManifests } from './open-manifests.ts';
 import { ReadingSlices } from './reading-slices.ts';
 import { refusedProblems } from './refused-problems.ts';
+import { WorkspaceObjects } from './workspace-objects.ts';
 
 type Handlers = {
   readonly [M in ManifestMethod]: (
@@ -22,6 +26,7 @@ type Handlers = {
 };
 
 const reader = new ManifestReader(checkManifest);
+const workspace = new WorkspaceObjects();
 const open = new ReadingSlices(new OpenManifests(reader, roleOfUri));
 
 /** The files around a manifest say whether it is a template or a patch. The worker can read them only on this computer. */
@@ -52,7 +57,12 @@ const handlers: Handlers = {
     ),
   render: ({ object }) => reader.render(object),
   help: ({ text, offset }) => helpAt(text, offset),
-  complete: ({ text, offset }) => completionsAt(text, offset),
+  complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),
+  definitions: (at) => workspace.answer(at, (around) => definitionsAt(at.text, at.offset, around)),
+  locate: ({ text, path }) => rangeOfField(text, path),
+  renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
+  rename: ({ text, offset, name }) => renameLabel(text, offset, name),
+  index: ({ files }) => workspace.update(files),
 };
 
 if (parentPort === null) throw new Error('manifest-worker.ts runs as a worker thread');

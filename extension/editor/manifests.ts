@@ -15,7 +15,7 @@ export const yamlFiles: readonly vscode.DocumentFilter[] = [
 ];
 
 /** The user's files, and the objects of the cluster that are open for editing. */
-export const yamlDocuments: vscode.DocumentSelector = [...yamlFiles, { language: 'yaml', scheme: liveScheme }];
+export const yamlDocuments: vscode.DocumentSelector = [...yamlFiles, { scheme: liveScheme }];
 
 /** After more edits than this between two readings, the whole text is sent, because it is shorter. */
 const maxEdits = 500;

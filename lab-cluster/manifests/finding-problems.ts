@@ -3,14 +3,21 @@ import { isScalar } from 'yaml';
 import type { ManifestProblem } from '../index.ts';
 import { firstLine, placeOf, rangeOf, underline } from './field-ranges.ts';
 import type { Fix, Problem } from './manifest-types.ts';
-import { type YamlDocument, topMap } from '../kubectl/yaml-documents.ts';
+import { quickFixes } from './quick-fixes.ts';
+import { readDocument, type YamlDocument, topMap } from '../kubectl/yaml-documents.ts';
+
+/** Only the first findings of a document get computed fixes, because each costs a search in its text. */
+const MAX_FIXED = 50;
 
 export function findingProblems(text: string, document: YamlDocument, findings: readonly ManifestProblem[]): readonly Problem[] {
-  return findings.map((finding) => {
+  const read = readDocument(text);
+  return findings.map((finding, index) => {
     const place = placeOf(document, finding.path);
     const isUnknown = finding.reason === 'UnknownField';
     const range = (isUnknown && place.complete ? place.key : underline(place, text)) ?? wholeStart(text, document);
-    const fixes = place.complete && finding.suggestion !== undefined ? replacement(text, finding.suggestion, isUnknown, place) : [];
+    const suggested = place.complete && finding.suggestion !== undefined ? replacement(text, finding.suggestion, isUnknown, place) : [];
+    const computed = read.ok && index < MAX_FIXED ? quickFixes(text, document, read.value, finding) : [];
+    const fixes = [...suggested, ...computed.filter(({ title }) => title !== suggested[0]?.title)];
     return { ...range, severity: severityOf(finding), code: finding.field, message: messageOf(finding, isUnknown), fixes };
   });
 }

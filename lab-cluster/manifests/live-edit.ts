@@ -6,6 +6,9 @@ import { isEqual, isMap, type JsonMap, valueAt } from '../kubectl/values.ts';
 
 export const liveScheme = 'kubelab-live';
 
+/** YAML under another name, so that Auto Save can be off for these files only. */
+export const liveLanguage = 'kubelab-yaml';
+
 const FOLDER = '/in the cluster';
 
 /** Controllers write these annotations to report progress, like a status. */

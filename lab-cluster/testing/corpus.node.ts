@@ -9,7 +9,7 @@ import { DryRuns, type Verdict } from './dry-runs.ts';
 
 const [folder, flag, kubeconfig] = process.argv.slice(2);
 if (folder === undefined || (flag !== undefined && (flag !== '--kubeconfig' || kubeconfig === undefined))) {
-  console.error('usage: npm run corpus -- FOLDER [--kubeconfig FILE]');
+  console.error('usage: npm run corpus -- FOLDER [--kubeconfig FILE | --beside-yaml OPENAPI_FILE]');
   process.exit(1);
 }
 const server = kubeconfig === undefined ? undefined : new DryRuns(readFileSync(kubeconfig, 'utf8'));

@@ -1,4 +1,5 @@
 // Lists the tests that run inside the extension host. They share one cluster, so the order matters.
+import { assistance } from './assistance.ts';
 import { badInput } from './bad-input.ts';
 import { separateColumns } from './columns.ts';
 import { consequences } from './consequences.ts';
@@ -20,4 +21,5 @@ export const tests: readonly SuiteTest[] = [
   ...userImages,
   ...badInput,
   ...inContainers,
+  ...assistance,
 ];

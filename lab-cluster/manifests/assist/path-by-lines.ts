@@ -1,5 +1,5 @@
 // Finds the position of a line in an object from its indentation alone. Completion needs it, because incomplete YAML does not parse. Pure.
-import type { FieldPath } from '../../lab-cluster/manifests/field-ranges.ts';
+import type { FieldPath } from '../field-ranges.ts';
 
 export interface LinePlace {
   /** Path of the map that contains the line's field. */

@@ -1,0 +1,84 @@
+// Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read at the first
+// question that needs them, and again after they change.
+import { vscode } from '../vscode.ts';
+import { maxCheckedCharacters } from '../../lab-cluster/kubectl/yaml-text.ts';
+import type { ManifestClient } from './manifest-client.ts';
+
+const pattern = '**/*.{yaml,yml}';
+const maxFiles = 1000;
+
+export class WorkspaceFiles implements vscode.Disposable {
+  readonly #reader: ManifestClient;
+  readonly #changed = new Map<string, vscode.Uri>();
+  readonly #sent = new Set<string>();
+  #watching: vscode.Disposable | undefined;
+  #sending: Promise<void> = Promise.resolve();
+
+  constructor(reader: ManifestClient) {
+    this.#reader = reader;
+  }
+
+  /** Resolves when the worker has the present text of all files. */
+  send(): Promise<void> {
+    // After a failure, the next call starts from the beginning.
+    this.#sending = this.#sending.then(() => this.#sendChanges()).catch(() => this.dispose());
+    return this.#sending;
+  }
+
+  dispose(): void {
+    this.#watching?.dispose();
+    this.#watching = undefined;
+  }
+
+  async #sendChanges(): Promise<void> {
+    if (this.#watching === undefined) await this.#watch();
+    const uris = [...this.#changed.values()];
+    this.#changed.clear();
+    const files = await Promise.all(uris.map(async (uri) => ({ file: uri.toString(), text: await manifestText(uri) })));
+    for (const { file, text } of files) {
+      if (text === null) this.#sent.delete(file);
+      else this.#sent.add(file);
+    }
+    // A worker that has crashed starts without files.
+    if ((await this.#reader.call('index', { files })) !== this.#sent.size) this.dispose();
+  }
+
+  async #watch(): Promise<void> {
+    const note = (uri: vscode.Uri): void => {
+      if (!/\.ya?ml$/.test(uri.path) || uri.path.includes('/node_modules/')) return;
+      if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) this.#changed.set(uri.toString(), uri);
+    };
+    const noteAll = (prefix = ''): void => {
+      for (const file of this.#sent) if (file.startsWith(prefix)) this.#changed.set(file, vscode.Uri.parse(file));
+    };
+    // VS Code reports a deleted folder without its files.
+    const deletions = vscode.workspace.createFileSystemWatcher('**', true, true, false);
+    const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, true);
+    this.#watching = vscode.Disposable.from(
+      deletions,
+      watcher,
+      deletions.onDidDelete((uri) => noteAll(uri.toString())),
+      watcher.onDidCreate(note),
+      watcher.onDidChange(note),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => note(document.uri)),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => note(uri)),
+      vscode.workspace.onDidChangeWorkspaceFolders(() => this.dispose()),
+      vscode.workspace.onDidRenameFiles(() => this.dispose()),
+    );
+    noteAll();
+    for (const uri of await vscode.workspace.findFiles(pattern, '**/node_modules/**', maxFiles)) note(uri);
+  }
+}
+
+/** The text in the editor, otherwise on disk. Null for a file that is gone, too large, or without objects. */
+async function manifestText(uri: vscode.Uri): Promise<string | null> {
+  try {
+    const { size } = await vscode.workspace.fs.stat(uri);
+    if (size > maxCheckedCharacters || vscode.workspace.getWorkspaceFolder(uri) === undefined) return null;
+    const open = vscode.workspace.textDocuments.find((document) => document.isDirty && document.uri.toString() === uri.toString());
+    const text = open?.getText() ?? new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
+    return text.includes('apiVersion') ? text : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,36 @@
+// Keeps the manifests of the workspace in the worker, and tells the extension what else a question needs. Pure.
+import { FileObjects } from '../../lab-cluster/manifests/assist/known-objects.ts';
+import type { Surroundings } from '../../lab-cluster/manifests/assist/surroundings.ts';
+import type { Answer, Position } from './manifest-protocol.ts';
+
+export class WorkspaceObjects {
+  readonly #files = new Map<string, FileObjects>();
+
+  /** Returns the number of files that the worker has. */
+  update(files: readonly { readonly file: string; readonly text: string | null }[]): number {
+    for (const { file, text } of files) {
+      if (text === null) this.#files.delete(file);
+      else this.#files.set(file, new FileObjects(text, file));
+    }
+    return this.#files.size;
+  }
+
+  /** Most questions need only their file. For the others, the answer lists what the extension must fetch before it asks again. */
+  answer<T>({ file, namespace, outside }: Position, compute: (around: Surroundings) => T): Answer<T> {
+    const needs = { kinds: [] as string[], images: false };
+    const result = compute({
+      namespace,
+      objects: (kinds) => {
+        needs.kinds.push(...kinds);
+        if (outside === undefined) return [];
+        const written = [...this.#files].flatMap(([other, objects]) => (other === file ? [] : objects.ofKinds(kinds)));
+        return [...written, ...outside.objects.map((object) => ({ object }))];
+      },
+      images: () => {
+        needs.images = true;
+        return outside?.images ?? [];
+      },
+    });
+    return outside === undefined && (needs.images || needs.kinds.length > 0) ? { needs } : { result };
+  }
+}
