@@ -25,7 +25,7 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   const object = valueAt(value, root);
   if (!isMap(object)) return [];
   if (finding.reason === 'UnknownField') {
-    const change = removeField(text, document, finding.path);
+    const change = finding.suggestion === undefined ? removeField(text, document, finding.path) : undefined;
     return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change] }];
   }
   const { node } = placeOf(document, finding.path);
@@ -136,7 +136,11 @@ function additions(object: JsonMap, path: FieldPath, reason: string, message: st
   const allowed = allowedValues(message);
   if (allowed.length === 0 && reason !== 'FieldValueRequired' && !field.required) return [];
   const values = allowed.length > 0 && !field.isList ? allowed : [exampleOf(object, path, field)];
-  return values.map((value) => ({ title: `Add \`${name}${typeof value === 'string' || typeof value === 'number' ? `: ${value}` : ''}\``, path, value }));
+  return values.map((value) => ({
+    title: `Add \`${name}${typeof value === 'string' || typeof value === 'number' ? `: ${value}` : ''}\``,
+    path,
+    value,
+  }));
 }
 
 /** The end of a field's path → a value that the server accepts. */

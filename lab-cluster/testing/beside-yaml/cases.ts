@@ -49,13 +49,13 @@ const ENUMERATED = /(?:^kind|^apiVersion|Policy|\.protocol|\.type|\.operator|\.e
 const NAMING =
   /(?:Ref|configMap|volumeMounts|service|subjects|imagePullSecrets)\.name$|KeyRef\.key$|(?:secret|claim|serviceAccount|Class|service)Name$|\.targetPort$|port\.number$|\.matchLabels\.|^spec\.selector\./;
 
-/** Each key of a typed map is hidden with its value. Values are hidden only where an editor could know them. */
+/** Each key of a typed map is hidden with its value, except for its first letter. Values are hidden only where an editor could know them. */
 export function hiddenParts(text: string, type: string, api: OpenApi): readonly Hidden[] {
   return entriesOf(parseYaml(text).contents, []).flatMap((entry): Hidden[] => {
     const { path, key, value, word } = entry;
     const name = String(path.at(-1));
     const isField = api.schemaAt(type, path.slice(0, -1))?.properties?.[name] !== undefined;
-    const asKey = { what: 'keys', path, text: replaced(text, wholeEntry(text, entry), ''), offset: key.start, expected: name } as const;
+    const asKey = { what: 'keys', path, text: replaced(text, wholeEntry(text, entry), name.charAt(0)), offset: key.start + 1, expected: name } as const;
     const field = dotted(path);
     const isEnumerated = isField && ENUMERATED.test(field) && !/^\d/.test(word ?? '');
     const what =

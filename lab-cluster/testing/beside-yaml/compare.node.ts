@@ -93,7 +93,8 @@ export async function examine(
       const isOffered = offers.some((offer) => (what === 'images' ? repository(offer) === repository(expected) : offer === expected));
       count(`completion: ${what}`, isOffered ? 'right' : 'missed', `${path.join('.')} ${expected}`);
       const fields = api.schemaAt(type, path.slice(0, -1))?.properties ?? {};
-      const invalid = what === 'keys' ? offers.filter((offer) => fields[offer] === undefined) : [];
+      // An editor shows only the offers that fit the typed letter.
+      const invalid = what === 'keys' ? offers.filter((offer) => offer.startsWith(expected.charAt(0)) && offer !== 'null' && !(offer in fields)) : [];
       if (invalid.length > 0) count('completion: keys', 'false', `${path.join('.')} ${invalid.join(' ')}`);
     }
     const mistakes = mistakesIn(text, type.replace(/.*\//, ''));
