@@ -79,7 +79,7 @@ function filesOfSource({ configMap, secret, downwardAPI, serviceAccountToken }: 
 }
 
 function filesOf(items: readonly Pick<KeyToPath | DownwardAPIItem, 'path'>[], source: string): readonly PlacedFile[] {
-  return items.map(({ path }) => ({ path: withoutSlashes(path), source }));
+  return items.map(({ path = '' }) => ({ path: withoutSlashes(path), source }));
 }
 
 /** Compares `files` with `placed`, the files before them, and adds them to it. */
