@@ -1,6 +1,6 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
 import { doneValues, type Lesson, type LessonButton, type LessonStep, lessons, stepKey } from '../walkthroughs/registry.ts';
-import { liveScheme } from '../lab-cluster/manifests/live-edit.ts';
+import { liveLanguage, liveScheme } from '../lab-cluster/manifests/live-edit.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
@@ -17,6 +17,28 @@ const untrustedWorkspaces = {
   description:
     'Manifests are checked and the simulated cluster works. The terminal for kubectl, forwarded ports and the settings that serve the cluster need a trusted folder.',
   restrictedConfigurations: restrictedSettings,
+} as const;
+
+/** The language of objects that are open for editing. */
+const liveObjects = {
+  languages: [
+    {
+      id: liveLanguage,
+      aliases: ['YAML in the cluster'],
+      filenamePatterns: ['/in the cluster/**/*.yaml'],
+      configuration: 'media/live-object.language.json',
+    },
+  ],
+  grammars: [{ language: liveLanguage, scopeName: 'source.yaml.kubelab', path: 'media/live-object.tmLanguage.json' }],
+} as const;
+
+/** Auto Save would send half-typed changes to the cluster. */
+const liveSettings = {
+  'files.autoSave': 'off',
+  'editor.insertSpaces': true,
+  'editor.tabSize': 2,
+  'editor.quickSuggestions': { strings: 'on' },
+  'diffEditor.ignoreTrimWhitespace': false,
 } as const;
 
 export interface Contribution {
@@ -49,7 +71,11 @@ export function contribution(): Contribution {
       viewsWelcome: welcomes.map(({ view, when, contents }) => ({ view, when, contents: contents.join('\n') })),
       walkthroughs: walkthroughs(),
       configuration: { title: 'Kubelab', properties: settings },
-      configurationDefaults: { 'workbench.editor.autoLockGroups': { [`mainThreadWebview-${clusterViewType}`]: true } },
+      ...liveObjects,
+      configurationDefaults: {
+        [`[${liveLanguage}]`]: liveSettings,
+        'workbench.editor.autoLockGroups': { [`mainThreadWebview-${clusterViewType}`]: true },
+      },
     },
   };
 }
