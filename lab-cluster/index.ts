@@ -68,3 +68,4 @@ export { trialsOf } from './course/check-lesson.ts';
 export { grade, type GradedTask } from './course/grade.ts';
 export type * from './course/lesson.ts';
 export type * from './course/lesson-state.ts';
+export { selectorText } from './api/shared/selectors/selector.ts';

@@ -1,40 +1,8 @@
-// Tests that descriptions equal those of kubectl: their parts, and whole descriptions of objects in a simulated cluster.
+// Tests that descriptions of objects in a simulated cluster equal those of kubectl.
 import { describe, expect, test } from 'vitest';
 import { type ApiResponse, createCluster, type ObjectList } from '../../lab-cluster/index.ts';
 import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
 import { describe as describeObject } from './describe.ts';
-import { ageText, dateText, mapLines, selectorText } from './describe-words.ts';
-import { alignTabs } from './tab-writer.ts';
-
-describe('parts of descriptions', () => {
-  test('a column is as wide as its widest cell in adjacent lines', () => {
-    expect(alignTabs('Name:\tweb\nNamespace:\tdefault\nPod:\n  A:\tx')).toBe('Name:       web\nNamespace:  default\nPod:\n  A:  x');
-  });
-
-  test('long ages have a lower precision', () => {
-    expect([0, 119, 120, 599, 600, 10_799, 10_800, 28_800, 172_800, 700_000].map(ageText)).toEqual([
-      '0s',
-      '119s',
-      '2m',
-      '9m59s',
-      '10m',
-      '179m',
-      '3h',
-      '8h',
-      '2d',
-      '8d',
-    ]);
-  });
-
-  test('formats dates, labels and selectors', () => {
-    expect(dateText('2026-01-01T00:00:03Z')).toBe('Thu, 01 Jan 2026 00:00:03 +0000');
-    expect(mapLines('Labels', { b: '2', a: '1' })).toEqual(['Labels:\ta=1', '\tb=2']);
-    expect(mapLines('Labels', {})).toEqual(['Labels:\t<none>']);
-    expect(selectorText({ matchLabels: { app: 'web' }, matchExpressions: [{ key: 'x', operator: 'In', values: ['a', 'b'] }] })).toBe(
-      'app=web,x in (a,b)',
-    );
-  });
-});
 
 /** A cluster with one running pod. */
 function cluster() {

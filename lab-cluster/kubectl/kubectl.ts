@@ -4,6 +4,7 @@ import { toBytes, toText } from '../unix/bytes.ts';
 import type { Process } from '../unix/program.ts';
 import { defineTool, type Tool } from '../unix/tool.ts';
 import { type Command, findCommand, firstArgumentAt, flagsOf, type FoundCommand, suggestions } from './cli/command.ts';
+import { completionText } from './cli/completion.ts';
 import { Context } from './cli/context.ts';
 import { caught, errorOutput, fail } from './cli/errors.ts';
 import { type CommandLine, parseFlags } from './cli/flags.ts';
@@ -33,6 +34,10 @@ export function createKubectl(link: ClusterLink): Tool {
 }
 
 function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[]): Task<number> {
+  if (words[0] === '__complete') {
+    yield* process.print(toBytes(yield* completionText(process, link, root, words.slice(1))));
+    return 0;
+  }
   const found = findCommand(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words);
   const { command, path } = found;
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];

@@ -224,7 +224,8 @@ export function accepted(response: ApiResponse): ApiResponse {
 
 /** The Status of a refusal. Models how client-go describes a response that has none. */
 export function statusOf({ code, body, raw }: ApiResponse): Status {
-  if (body?.kind === 'Status') return body as Status;
+  // The answer for an unknown path is plain text over HTTP.
+  if (body?.kind === 'Status' && (body as Status).message !== '404 page not found') return body as Status;
   const text = raw?.text.trim() ?? 'unknown';
   const known: Readonly<Record<number, readonly [string, string]>> = {
     400: ['BadRequest', 'the server rejected our request for an unknown reason'],

@@ -39,8 +39,13 @@ export function statusError(status: Status, prefix = ''): KubectlError {
 /** Ends the command if there are errors. Each of several errors gets a line, without the prefix `error: `. */
 export function failIfAny(errors: readonly KubectlError[]): void {
   const [first] = errors;
-  if (first === undefined) return;
-  if (errors.length === 1) throw first;
+  if (first !== undefined && errors.length === 1) throw first;
+  failWithEach(errors);
+}
+
+/** Like `failIfAny`, but a single error also lacks the prefix. */
+export function failWithEach(errors: readonly KubectlError[]): void {
+  if (errors.length === 0) return;
   const lines = errors.map((error) => standardText(error) ?? error.message);
   throw new KubectlError(`[${errors.map(({ message }) => message).join(', ')}]`, { printed: lines.join('\n') });
 }

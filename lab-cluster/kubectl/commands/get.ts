@@ -17,11 +17,12 @@ import {
 } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
-import { caught, fail, failIfAny, KubectlError } from '../cli/errors.ts';
+import { caught, fail, failIfAny, failWithEach, KubectlError } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { printRaw } from '../cli/raw-request.ts';
 import { watchQuery } from '../cli/watch.ts';
+import { relaxedJsonPath } from '../print/jsonpath-parse.ts';
 import { createPrinter, listOf, type Printer, printFlags } from '../print/printer.ts';
 import { type Table, TABLE_ACCEPT, tableCells } from '../print/server-table.ts';
 import { sortedBy } from '../print/sort-objects.ts';
@@ -110,14 +111,15 @@ kubectl get pods -l app=web --watch`,
     const { answers, errors } = yield* fetchAll(ctx, plan, printer, flags);
     if (printer === undefined) yield* printTables(ctx, answers, errors, flags);
     else if (answers.length > 0 || !(plan.isSingle || flags['ignore-not-found'])) {
-      const objects = sortedBy(
-        answers.flatMap(({ query, body }) => itemsOf(query, body)),
-        flags['sort-by'],
-        (object) => object,
-      );
+      const objects =
+        sortedBy(
+          answers.flatMap(({ query, body }) => itemsOf(query, body)),
+          flags['sort-by'],
+          (object) => object,
+        ) ?? fail(`couldn't find any field with path "${relaxedJsonPath(flags['sort-by'])}" in the list of objects`);
       if (objects.length > 0 || !flags['ignore-not-found']) yield* ctx.print(printer((plan.isSingle && objects[0]) || listOf(objects)));
     }
-    return failIfAny(errors);
+    return printer === undefined ? failWithEach(errors) : failIfAny(errors);
   },
 });
 
@@ -176,7 +178,7 @@ function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly
 
 function cellsOf(body: object, { resource }: Query, options: Options): readonly (readonly string[])[] {
   const table = body as Table;
-  return tableCells({ ...table, rows: sortedBy(table.rows, options['sort-by'], (row) => row.object) }, resource, options);
+  return tableCells({ ...table, rows: sortedBy(table.rows, options['sort-by'], (row) => row.object) ?? [] }, resource, options);
 }
 
 function* watch(ctx: Context, { queries }: Plan, printer: Printer | undefined, options: Options): Task<void> {

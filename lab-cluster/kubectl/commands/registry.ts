@@ -1,15 +1,23 @@
 // All kubectl commands, in the order of kubectl's help. Subcommands are listed by their command.
 import type { Command } from '../cli/command.ts';
+import { apiResources } from './api-resources.ts';
+import { apiVersions } from './api-versions.ts';
 import { apply } from './apply.ts';
 import { attach } from './attach.ts';
+import { auth } from './auth.ts';
 import { autoscale } from './autoscale.ts';
 import { certificate } from './certificate.ts';
+import { clusterInfo } from './cluster-info.ts';
+import { config } from './config.ts';
 import { cp } from './cp.ts';
 import { create } from './create.ts';
 import { debug } from './debug.ts';
 import { deleteCommand } from './delete.ts';
+import { describe } from './describe.ts';
 import { cordon, drain, uncordon } from './drain.ts';
+import { events } from './events.ts';
 import { exec } from './exec.ts';
+import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
 import { annotate, label } from './label.ts';
@@ -24,6 +32,9 @@ import { run } from './run.ts';
 import { scale } from './scale.ts';
 import { set } from './set.ts';
 import { taint } from './taint.ts';
+import { top } from './top.ts';
+import { version } from './version.ts';
+import { wait } from './wait.ts';
 
 export const commands: readonly Command[] = [
   // Basic commands
@@ -31,8 +42,10 @@ export const commands: readonly Command[] = [
   expose,
   run,
   set,
-  deleteCommand,
+  explain,
   get,
+  deleteCommand,
+
   // Deploying
   rollout,
   scale,
@@ -40,29 +53,39 @@ export const commands: readonly Command[] = [
 
   // Cluster management
   certificate,
+  clusterInfo,
+  top,
   cordon,
   uncordon,
   drain,
   taint,
 
   // Troubleshooting
+  describe,
   logs,
   attach,
   exec,
   portForward,
   proxy,
   cp,
+  auth,
   debug,
+  events,
 
   // Advanced commands
   apply,
   patch,
   replace,
+  wait,
 
   // Settings
   label,
   annotate,
 
   // Other commands
+  apiResources,
+  apiVersions,
+  config,
+  version,
   options,
 ];

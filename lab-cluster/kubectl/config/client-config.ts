@@ -3,12 +3,11 @@
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { latinOfBase64 } from '../../api/shared/text/base64.ts';
 import type { Process } from '../../unix/program.ts';
-import { elementsOf, oidText } from '../../x509/der.ts';
-import { pemBlocks } from '../../x509/pem.ts';
 import { caught, fail, KubectlError } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
 import type { GlobalFlags } from '../cli/global-flags.ts';
 import { type JsonMap, stringAt } from '../values.ts';
+import { certificateNames } from './certificate-names.ts';
 import { ADMIN_CERTIFICATE, loadKubeconfig } from './kubeconfig.ts';
 
 export interface ClientConfig {
@@ -18,14 +17,10 @@ export interface ClientConfig {
   credentials(): Pick<ApiRequest, 'user' | 'headers' | 'hasUnknownCertificate'>;
 }
 
-const COMMON_NAME = '2.5.4.3';
-const ORGANIZATION = '2.5.4.10';
-
 export function clientConfig(process: Process, flags: GlobalFlags): ClientConfig {
   const config = loadKubeconfig(process, flags.kubeconfig);
   const contextName = flags.context || config.currentContext;
   const context = config.contexts.get(contextName);
-  if (flags.context !== '' && context === undefined) fail(`context "${contextName}" does not exist`);
   if (contextName !== '' && context === undefined && flags.server === '') {
     const printed = `Error in configuration: context was not found for specified context: ${contextName}`;
     throw new KubectlError(printed, { printed });
@@ -75,17 +70,6 @@ function certificateOf(process: Process, flags: GlobalFlags, name: string, user:
 
 /** Simplified: a certificate counts if its issuer is `kubernetes`. Its signature, dates and key are not checked. */
 function identityOf(pem: string): ApiRequest['user'] {
-  const inside = (element: { readonly content: readonly number[] } | undefined) => elementsOf(element?.content ?? []) ?? [];
-  const [whole] = elementsOf(pemBlocks(pem)[0]?.bytes ?? []) ?? [];
-  if (whole === undefined) return fail('tls: failed to find any PEM data in certificate input');
-  const [issuer, , subject] = inside(inside(whole)[0]).slice(3);
-  const values = (names: typeof issuer, type: string): readonly string[] =>
-    inside(names)
-      .flatMap(inside)
-      .map(inside)
-      .filter(([id]) => id !== undefined && oidText(id.content) === type)
-      .map(([, value]) => String.fromCharCode(...(value?.content ?? [])));
-  const [name] = values(subject, COMMON_NAME);
-  if (name === undefined || values(issuer, COMMON_NAME)[0] !== 'kubernetes') return undefined;
-  return { name, groups: [...values(subject, ORGANIZATION), 'system:authenticated'] };
+  const { issuer, subject } = certificateNames(pem) ?? fail('tls: failed to find any PEM data in certificate input');
+  return issuer.commonName === 'kubernetes' ? { name: subject.commonName, groups: subject.organizations } : undefined;
 }

@@ -70,6 +70,7 @@ export function mergeKubeconfigs(files: readonly KubeconfigFile[]): Kubeconfig {
 
 /** The form in which a kubeconfig is stored and printed. */
 export function kubeconfigObject(config: Kubeconfig): JsonMap {
+  // These fields are always written, and come first.
   const required = { clusters: { server: '' }, contexts: { cluster: '', user: '' }, users: {} };
   const list = (section: Section): unknown =>
     config[section].size === 0

@@ -7,7 +7,6 @@ import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
 import { jsonText } from './go-values.ts';
-import { kyamlText } from './kyaml.ts';
 import { goTemplatePrinter, jsonPathPrinter } from './template-printers.ts';
 
 const FORMATS = [
@@ -17,7 +16,7 @@ const FORMATS = [
   'jsonpath',
   'jsonpath-as-json',
   'jsonpath-file',
-  'kyaml',
+
   'name',
   'template',
   'templatefile',
@@ -53,7 +52,6 @@ export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: 
     let count = 0;
     return (object) => `${count++ > 0 ? '---\n' : ''}${yamlText(shown(object))}`;
   }
-  if (format === 'kyaml') return (object) => kyamlText(shown(object));
   const [, name, inline] = /^((?:jsonpath|go-template)(?:-file)?|jsonpath-as-json|template(?:file)?)(?:=(.*))?$/s.exec(output) ?? [];
   if (name !== undefined) {
     const given = options.template || inline || fail('template format specified but no template given');

@@ -1,19 +1,22 @@
 // Sorts objects by the field that `--sort-by` names.
-// Models kubectl/pkg/cmd/get/sorter.go. Simplified: objects with equal values keep their order. Go's sort may reorder them in lists of more than 12.
+// Models kubectl/pkg/cmd/get/sorter.go.
 import { compareQuantities, isQuantity } from '../../api/shared/quantities/quantity.ts';
 import { fail } from '../cli/errors.ts';
 import { isMap } from '../values.ts';
+import { goSorted } from './go-sort.ts';
 import { typeName } from './go-values.ts';
 import { findResults } from './jsonpath.ts';
 import { parseJsonPath, relaxedJsonPath } from './jsonpath-parse.ts';
 
-export function sortedBy<T>(items: readonly T[], field: string, objectOf: (item: T) => unknown): readonly T[] {
+/** Returns undefined if no object has the field. */
+export function sortedBy<T>(items: readonly T[], field: string, objectOf: (item: T) => unknown): readonly T[] | undefined {
   if (field === '' || items.length === 0) return items;
   const path = relaxedJsonPath(field);
   const parsed = parseJsonPath(path);
   const keyed = items.map((item) => ({ item, key: findResults(parsed, objectOf(item))[0]?.[0] }));
-  if (keyed.every(({ key }) => key === undefined)) fail(`couldn't find any field with path ${JSON.stringify(path)} in the list of objects`);
-  return keyed.sort((left, right) => compare(left.key ?? undefined, right.key ?? undefined)).map(({ item }) => item);
+  if (keyed.every(({ key }) => key === undefined)) return undefined;
+  const isLess = (left: unknown, right: unknown): boolean => left === undefined || compare(left ?? undefined, right ?? undefined) < 0;
+  return goSorted(keyed, (left, right) => isLess(left.key, right.key)).map(({ item }) => item);
 }
 
 function compare(left: unknown, right: unknown): number {

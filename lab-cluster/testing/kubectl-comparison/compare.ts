@@ -60,7 +60,7 @@ async function compareGroup(binary: string, group: Group, match: string): Promis
   const isShared = group.clusters === 'one';
   const stock = await StockSide.start(binary, group);
   const other = isShared ? stock : await StockSide.start(binary, group);
-  const ours = new ScriptRunner(other.cluster, { files: group.files ?? {} });
+  const ours = new ScriptRunner(isShared ? withRealDate(other.cluster) : other.cluster, { files: group.files ?? {} });
   const verdicts: Verdict[] = [];
   for (const line of lines) {
     const [command = '', reason] = line.split(' # differs: ');
@@ -78,6 +78,17 @@ async function compareGroup(binary: string, group: Group, match: string): Promis
   }
   for (const side of new Set([stock, other])) await side.lab.stop();
   return verdicts;
+}
+
+/** A stock kubectl computes the ages of events from this computer's date. So our kubectl gets that date, too. */
+function withRealDate(cluster: Cluster): Cluster {
+  const offsetMs = Date.now() - cluster.dateMs;
+  return new Proxy(cluster, {
+    get(target, key) {
+      const value: unknown = key === 'dateMs' ? target.dateMs + offsetMs : Reflect.get(target, key);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });
 }
 
 /** A paused cluster with a stock kubectl. Its time passes only while that kubectl waits for it. */

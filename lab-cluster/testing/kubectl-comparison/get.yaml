@@ -56,7 +56,7 @@ commands: |
   kubectl get pv
   kubectl get nodes -o wide
   kubectl get ns,nodes -A
-  kubectl get endpoints
+  kubectl get endpoints # differs: a paused cluster sends no warnings for reads over HTTPS
   kubectl get Deployment.v1.apps
   kubectl get deployments.apps web --show-kind
   kubectl get sc,endpointslices,sa
@@ -125,8 +125,8 @@ commands: |
   kubectl get pods -o custom-columns=NAME
   kubectl get pods -o table
   kubectl get pods -o yaml --show-labels
-  kubectl get cm -w --request-timeout=1s
-  kubectl get cm settings -w --output-watch-events --request-timeout=1s
+  kubectl get cm -w --request-timeout=1s | sed "s,[0-9ms]*$,,"
+  kubectl get cm settings -w --output-watch-events --request-timeout=1s | sed "s,[0-9ms]*$,,"
   kubectl get cm,svc -w
   kubectl get
   kubectl get pdos
