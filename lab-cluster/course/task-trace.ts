@@ -8,7 +8,10 @@ import { pathOf, selected } from './selection.ts';
 export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number): readonly TraceStep[] {
   const selection = tasks[index]?.trace;
   if (selection === undefined) return [];
-  const newestFirst = selected(cluster, selection)
+  const all = selected(cluster, selection);
+  // A rollout ends by deleting an old pod, but the new pods explain its result. In a drill, a stuck deletion may be the problem.
+  const staying = kind === 'drill' ? all : all.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const newestFirst = (staying.length > 0 ? staying : all)
     .toSorted((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion))
     .map((object) => pathOf(selection, object));
   const object = (kind === 'drill' ? newestFirst.find((path) => cluster.why(path)?.isProblem === true) : undefined) ?? newestFirst[0];

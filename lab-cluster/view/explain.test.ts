@@ -153,6 +153,12 @@ describe('a step', () => {
 });
 
 describe('an object', () => {
+  test('keeps its reasons after a user has read it', () => {
+    const name = 'pods/shop/web-1-x';
+    const read = span(20, 0, { kind: 'request', component: 'kubectl', verb: 'get', object: name, wrote: 'the server answered 200' });
+    const afterRead = source({ stepsAbout: (object) => [read, ...source().stepsAbout(object)] });
+    expect(explainNamed(afterRead, name).reasons).toEqual(explainNamed(source(), name).reasons);
+  });
   test('with a problem gives its reasons, nearest first', () => {
     expect(explainNamed(source(), 'pods/shop/web-1-x')).toMatchObject({
       title: 'Pod web-1-x',

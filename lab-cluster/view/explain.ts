@@ -135,7 +135,8 @@ function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why
   }
   for (const step of source.stepsAbout(name)) {
     const text = step.wrote || step.decided || step.saw;
-    if (text === '' || step.kind === 'watch' || step.kind === 'serve') continue;
+    // Reading an object is no reason for its state.
+    if (text === '' || step.kind === 'watch' || step.kind === 'serve' || step.verb === 'get') continue;
     const nearest = { text: `${actorTitle(step.component)}: ${text.replace(/\.$/, '')}`, span: step.id };
     return [...problemAt(step.id), nearest, ...causesOf(step, (cause) => source.span(cause))];
   }
