@@ -1,0 +1,99 @@
+title: What a cluster is
+chapter: First steps
+summary: Meet three machines, and run a web server on all of them with one command.
+minutes: 3
+tasks:
+  - title: Meet the machines
+    text: |
+      A **cluster** is a group of machines that run your programs together. Each machine is a **node**. Yours are simulated, so you cannot break anything.
+
+      You talk to a cluster with the command `kubectl`. Click **Run** to list the nodes:
+
+      ```sh
+      kubectl get nodes
+      ```
+    analogy: Node
+    goals:
+      - title: You have listed the nodes
+        all:
+          - { requested: read, resource: nodes }
+          - printed: node-\d
+    hints:
+      - when: { printed: 'command not found' }
+        say: The terminal does not know that word. The command is spelt `kubectl`, with a small L at the end.
+        mistake: kubctl get nodes
+      - when: { printed: 'unknown command' }
+        say: 'kubectl wants the action first, and then the thing: `get nodes`.'
+        mistake: kubectl nodes
+      - when: { printed: "doesn't have a resource type" }
+        say: Kubernetes calls its machines `nodes`. Use that word after `get`.
+        mistake: kubectl get machines
+      - say: Click **Run** at the command. You can also type it into the terminal and press Enter.
+    solution: kubectl get nodes
+    explanation: 'All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**: the programs that manage the cluster.'
+
+  - title: Run a web server
+    text: |
+      Ask for three copies of the web server nginx. Each copy runs in a **pod**. A **Deployment** is your order for such copies.
+
+      ```sh
+      kubectl create deployment web --image=nginx --replicas=3
+      ```
+
+      Watch the cluster view: three pods appear on the nodes.
+    analogy: kube-apiserver
+    goals:
+      - title: Three pods of web are running
+        object: deployment/web
+        where: object.status.readyReplicas >= 3
+    hints:
+      - when: { object: pods, labels: app=web, where: "object.status.containerStatuses.exists(c, c.state.waiting.reason.contains('Image'))" }
+        say: The nodes cannot download a program with that name. Run `kubectl delete deployment web`, and try again with `--image=nginx`.
+        mistake: kubectl create deployment web --image=ngnix --replicas=3
+      - when: { object: deployment/web, where: object.spec.replicas < 3 }
+        say: You asked for fewer than three copies. Ask for more with `kubectl scale deployment web --replicas=3`.
+        mistake: kubectl create deployment web --image=nginx
+      - when: { object: deployments, where: "object.metadata.name != 'web'" }
+        say: Your Deployment has another name. That does no harm, but this lesson needs one named `web`. Run the command as it stands.
+        mistake: kubectl create deployment nginx --image=nginx --replicas=3
+      - say: Click **Run**, and wait a few seconds. Each node first downloads nginx.
+    solution: kubectl create deployment web --image=nginx --replicas=3
+    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod.
+    trace: { object: pods, labels: app=web }
+
+  - title: Ask for more
+    text: |
+      Your site is popular. Ask for six copies, and watch the nodes:
+
+      ```sh
+      kubectl scale deployment web --replicas=6
+      ```
+    question:
+      ask: You have three nodes. What happens if you ask for six pods?
+      choices:
+        - text: The cluster rejects the request
+          why: The number of nodes is no limit for the number of pods.
+        - text: All six run, and they share the nodes
+          right: true
+          why: A node runs many pods, as long as it has room for them.
+        - text: Three run, and three wait for more nodes
+          why: A pod waits only if no node has room. These nodes are almost empty.
+    goals:
+      - title: Six pods of web are running
+        object: deployment/web
+        where: object.status.readyReplicas >= 6
+    hints:
+      - when: { object: deployment/web, where: object.spec.replicas < 6 && object.spec.replicas != 3 }
+        say: The number after `--replicas` is the total that you want. Set it to 6.
+        mistake: kubectl scale deployment web --replicas=5
+      - when: { printed: 'already exists' }
+        say: The Deployment exists already, so `create` fails. Change it with `scale`.
+        mistake: kubectl create deployment web --image=nginx --replicas=6
+      - say: Answer the question, then click **Run**.
+    solution: kubectl scale deployment web --replicas=6
+    explanation: 'You changed one number, and the cluster started the three missing pods. All of Kubernetes works this way: you say what you want, and it does the steps.'
+    trace: { object: pods, labels: app=web }
+review:
+  - A cluster has nodes, which run your programs, and a control plane, which manages them.
+  - kubectl sends your requests to the API server.
+  - Programs run in pods. You say how many you want, and the cluster chooses their nodes.

@@ -1,0 +1,166 @@
+title: Your first pod
+chapter: First steps
+summary: Create a pod from a file, and follow your request from the API server to a running container.
+minutes: 7
+tasks:
+  - title: Apply a manifest
+    open: hello.yaml
+    text: |
+      A **manifest** is a file that describes an object of the cluster. `hello.yaml` describes a pod with one **container**: a program that runs isolated from the others. Its **image** is the package with the program's files.
+
+      Click **Apply** above the manifest, or run:
+
+      ```sh
+      kubectl apply -f hello.yaml
+      ```
+    analogy: Pod
+    goals:
+      - title: The pod hello exists
+        object: pod/hello
+    hints:
+      - when: { printed: 'does not exist' }
+        say: kubectl cannot find that file. Its name is `hello.yaml`; `ls` lists your files.
+        mistake: kubectl apply -f hello.yml
+      - when: { printed: 'must specify one of -f|Unexpected args' }
+        say: Put `-f` before the name of the file.
+        mistake: kubectl apply hello.yaml
+      - say: The word **Apply** stands in small letters above the first line of `hello.yaml`.
+    solution: kubectl apply -f hello.yaml
+    explanation: The API server checked who you are, whether you may create pods, and whether the manifest is valid. Then it stored the pod in **etcd**, the cluster's database.
+
+  - title: Follow the request
+    text: |
+      Time stands still. The pod is stored, but it is only a record: it has no node, and nothing runs.
+
+      Answer, and then watch the numbered steps in the cluster view.
+    analogy: kubelet
+    question:
+      ask: What happens next?
+      pause: true
+      choices:
+        - text: The API server starts the container
+          why: The API server checks and stores objects. It never runs them.
+        - text: kubectl connects to a node
+          why: kubectl talks only to the API server, and its work is done.
+        - text: Another component notices the pod, and chooses a node
+          right: true
+          why: That component is the scheduler. It watches the API server for pods without a node.
+    goals:
+      - title: The pod hello is running
+        object: pod/hello
+        condition: Ready
+    hints:
+      - when: { object: pod/hello, count: 0 }
+        say: The pod is gone. Apply `hello.yaml` again.
+      - when: { object: pod/hello, where: "object.status.containerStatuses.exists(c, c.state.waiting.reason.contains('Image'))" }
+        say: The node cannot download the image. Set `image` back to `nginx:1.27`, and apply the file again.
+      - say: After your answer, the pod starts by itself within a few seconds.
+    solution: |
+      # Answer the question, and wait for the pod.
+      sleep 5
+    explanation: The **scheduler** wrote a node's name into the pod. The **kubelet**, the agent on that node, saw this. It had the **container runtime** download the image and start the container.
+    trace: { object: pod/hello }
+
+  - title: Read the pod's events
+    text: |
+      Components report what they did as **events**. Show the details of your pod, and read the table `Events` at the end:
+
+      ```sh
+      kubectl describe pod hello
+      ```
+
+      The column `From` names the component.
+    goals:
+      - title: You have seen the events of hello
+        printed: Successfully assigned default/hello
+    hints:
+      - when: { printed: "doesn't have a resource type" }
+        say: 'kubectl needs the kind before the name: `pod hello`.'
+        mistake: kubectl describe hello
+      - when: { printed: 'READY\s+STATUS' }
+        say: '`get` prints one line for each pod. `describe` prints the details, with the events.'
+        mistake: kubectl get pod hello
+      - say: Click **Run**, and look at the last lines in the terminal.
+    solution: kubectl describe pod hello
+    explanation: '`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first.'
+
+  - title: Read its log
+    text: |
+      Events say what Kubernetes did. The **log** has what the program itself printed:
+
+      ```sh
+      kubectl logs hello
+      ```
+    goals:
+      - title: You have read the log of hello
+        requested: read
+        resource: pods/log
+        name: hello
+    hints:
+      - when: { requested: get, resource: pods, code: 404 }
+        say: "`logs` takes only the pod's name, which is `hello`. Leave out the word `pod`."
+        mistake: kubectl logs pod hello
+      - say: Click **Run**. The lines come from nginx.
+    solution: kubectl logs hello
+    explanation: The log is a file on the pod's node. The API server fetched it from the kubelet there, so you did not have to know the node.
+
+  - title: Get a request rejected
+    open: cache.yaml
+    text: |
+      `cache.yaml` has a mistake. Apply it anyway, and read the answer of the API server:
+
+      ```sh
+      kubectl apply -f cache.yaml
+      ```
+
+      Then change the pod's name to `cache`, and click **Apply**.
+    goals:
+      - title: A pod with the image redis is running
+        object: pods
+        condition: Ready
+        where: object.spec.containers.exists(c, c.image.contains('redis'))
+    hints:
+      - when: { printed: 'Invalid value: "My_Cache"' }
+        say: That is the rejection. A pod's name may have only small letters, digits, `-` and `.`. Change `name` in line 4.
+        mistake: kubectl apply -f cache.yaml
+      - say: 'Line 4 must be `name: cache`, with two spaces before it.'
+    solution: |
+      # Names have no capital letters and no underscores.
+      sed -i 's/My_Cache/cache/' cache.yaml
+      kubectl apply -f cache.yaml
+    explanation: A rejected object never reaches etcd, so no other component sees it. The editor underlines such mistakes with the same rules, before you apply.
+    trace: { object: pods }
+
+  - title: Delete the pod
+    text: |
+      Delete your first pod, and watch its node in the cluster view:
+
+      ```sh
+      kubectl delete pod hello
+      ```
+    question:
+      ask: Will the pod come back after you delete it?
+      choices:
+        - text: No, it is gone
+          right: true
+          why: The pod object was the only record of what you wanted.
+        - text: Yes, the kubelet starts it again
+          why: The kubelet restarts a container that crashes, but only while its pod exists.
+        - text: Yes, because hello.yaml still exists
+          why: The cluster never reads your files. It knows only what you have sent to it.
+    goals:
+      - title: The pod hello is gone
+        object: pod/hello
+        count: 0
+    hints:
+      - when: { printed: "doesn't have a resource type" }
+        say: 'kubectl needs the kind before the name: `pod hello`.'
+        mistake: kubectl delete hello
+      - say: Run the command, or click **Delete** above the manifest in `hello.yaml`.
+    solution: kubectl delete pod hello
+    explanation: The kubelet stops the container, and the API server removes the record. Nothing replaces a pod that you created yourself. The next lesson changes that.
+review:
+  - The API server checks each request, and stores the object in etcd.
+  - The scheduler chooses a node. The kubelet on that node starts the containers.
+  - These components never call each other. Each one watches the API server.
+  - '`kubectl describe` shows what Kubernetes did, and `kubectl logs` what the program printed.'

@@ -1,0 +1,189 @@
+title: Desired state
+chapter: First steps
+summary: Delete pods, and find out what brings them back.
+minutes: 7
+tasks:
+  - title: Say what you want
+    open: web.yaml
+    text: |
+      This Deployment describes a **desired state**: three `replicas`, or copies, of the pod below `template`. Each pod gets the **label** `app: web`, a tag by which the `selector` finds it.
+
+      Click **Apply**. In the cluster view, see which components act before the scheduler.
+    analogy: Deployment
+    goals:
+      - title: The Deployment web has 3 ready pods
+        object: deployment/web
+        has: { status: { readyReplicas: 3 } }
+    hints:
+      - when: { object: deployment/web, where: object.spec.replicas != 3 }
+        say: 'This task needs `replicas: 3`. Set it back, and apply the file again.'
+        mistake: "sed 's/replicas: 3/replicas: 1/' web.yaml | kubectl apply -f -"
+      - say: Click **Apply** above the manifest, or run `kubectl apply -f web.yaml`.
+    solution: kubectl apply -f web.yaml
+    explanation: A **controller** is a loop that compares the desired with the actual state, and corrects the difference. The Deployment controller created a **ReplicaSet**, an object that holds a number of pods. The ReplicaSet controller created the pods.
+    trace: { object: pods, labels: app=web }
+
+  - title: Delete a pod
+    text: |
+      List the pods:
+
+      ```sh
+      kubectl get pods
+      ```
+
+      Then type `kubectl delete pod` in the terminal, followed by one of the names. Watch the cluster view.
+    analogy: replicaset-controller
+    question:
+      ask: You delete one of the three pods. What do you have ten seconds later?
+      choices:
+        - text: Two pods
+          why: Deleting a pod does not change the desired state, which is still three.
+        - text: The same three pods
+          why: A deleted pod never returns. Only its template is left.
+        - text: Three pods, one with a new name
+          right: true
+          why: The ReplicaSet controller counts two pods, wants three, and creates one.
+    goals:
+      - title: You have deleted a pod
+        requested: delete
+        resource: pods
+      - title: Three pods are ready
+        object: pods
+        labels: app=web
+        condition: Ready
+        count: 3
+    hints:
+      - when: { object: deployment/web, count: 0 }
+        say: You deleted the whole Deployment. Apply `web.yaml` again, and then delete only a pod.
+        mistake: kubectl delete deployment web
+      - when: { requested: any, resource: pods, name: web, code: 404 }
+        say: '`web` is the name of the Deployment. Its pods have longer names, which `kubectl get pods` shows.'
+        mistake: kubectl delete pod web
+      - say: Type `kubectl delete pod web-` and press Tab to complete a name.
+    solution: |
+      # Any of the pods will do. This takes the first.
+      kubectl delete $(kubectl get pods -o name | head -1)
+    explanation: The controller does not care why a pod is missing. It counts the pods with the right labels, and creates new ones until the number is right.
+    trace: { object: pods, labels: app=web }
+
+  - title: Change what you want
+    open: web.yaml
+    text: |
+      To get another result, change the desired state. Edit `web.yaml` so that it asks for five pods. Then click **Apply**.
+    goals:
+      - title: The Deployment web has 5 ready pods
+        object: deployment/web
+        has: { spec: { replicas: 5 }, status: { readyReplicas: 5 } }
+    hints:
+      - when: { object: deployment/web, where: object.spec.replicas != 3 && object.spec.replicas != 5 }
+        say: '`replicas` is the total number of pods, not the number to add. Set it to 5.'
+        mistake: "sed 's/replicas: 3/replicas: 2/' web.yaml | kubectl apply -f -"
+      - when: { printed: 'web unchanged' }
+        say: 'The file still says `replicas: 3`. Change it and save it before you run kubectl.'
+        mistake: kubectl apply -f web.yaml
+      - say: Change the number in line 6.
+    solution: |
+      sed -i 's/replicas: 3/replicas: 5/' web.yaml
+      kubectl apply -f web.yaml
+    explanation: You write the desired state into an object's `spec`. Controllers report the actual state in its `status`. The same loop that replaced a pod has now added two.
+    trace: { object: pods, labels: app=web }
+
+  - title: Stop the controllers
+    text: |
+      The controllers run in one program, the **controller manager**. Stop it with `kubelab`, a command of this simulation. Then delete all pods with the label `app=web`:
+
+      ```sh
+      kubelab component kube-controller-manager stop
+      ```
+
+      ```sh
+      kubectl delete pods -l app=web
+      ```
+    analogy: kube-controller-manager
+    question:
+      ask: What happens to deleted pods while the controllers are stopped?
+      choices:
+        - text: The API server replaces them
+          why: The API server stores the number 5, but it never acts on it.
+        - text: They stay missing
+          right: true
+          why: A desired state is only data. It takes a controller to make it true.
+        - text: The kubelets replace them
+          why: A kubelet runs the pods that are assigned to its node. It knows nothing of Deployments.
+    goals:
+      - title: The controller manager is stopped
+        not: { running: kube-controller-manager }
+      - title: No pod of web is left
+        object: pods
+        labels: app=web
+        count: 0
+    hints:
+      - when: { all: [{ requested: delete, resource: pods }, { running: kube-controller-manager }] }
+        say: The controllers still run, so they replaced the pods. Stop the controller manager first, and then delete again.
+        mistake: kubectl delete pods -l app=web
+      - when: { not: { running: kube-controller-manager } }
+        say: The controllers are stopped, and running pods do not need them. Now delete all pods with the second command.
+        mistake: kubelab component kube-controller-manager stop
+      - say: Run both commands, from top to bottom.
+    solution: |
+      kubelab component kube-controller-manager stop
+      kubectl delete pods -l app=web
+    explanation: The Deployment still asks for five pods, and none exists. Nothing compares the two numbers now.
+
+  - title: Start them again
+    text: |
+      The controllers have missed all five deletions. Start them again, and watch the empty nodes.
+
+      ```sh
+      kubelab component kube-controller-manager start
+      ```
+    goals:
+      - title: The controller manager runs
+        running: kube-controller-manager
+      - title: Five pods are ready
+        object: pods
+        labels: app=web
+        condition: Ready
+        count: 5
+    hints:
+      - when: { object: deployment/web, count: 0 }
+        say: 'The Deployment is gone, so nothing asks for pods. Apply `web.yaml` again, with `replicas: 5`.'
+      - when: { all: [{ requested: read, resource: deployments }, { not: { running: kube-controller-manager } }] }
+        say: The Deployment is fine, and applying it again changes nothing. It needs a running controller manager.
+        mistake: kubectl apply -f web.yaml
+      - say: Click **Run**, and wait a few seconds.
+    solution: kubelab component kube-controller-manager start
+    explanation: The controller needed no history. It read the current state, found 0 of 5 pods, and created the rest. That is why Kubernetes recovers from its own crashes.
+    trace: { object: pods, labels: app=web }
+
+  - title: Remove the pods for good
+    text: |
+      You no longer need this web server. Get rid of its pods so that they stay away, while the controllers run. This time, find the way yourself.
+    goals:
+      - title: Nothing asks for pods of web
+        object: deployment/web
+        where: object.spec.replicas > 0
+        count: 0
+      - title: No pod of web is left
+        object: pods
+        labels: app=web
+        count: 0
+    hints:
+      - when: { not: { running: kube-controller-manager } }
+        say: A controller also does the cleaning up. Start the controller manager again.
+      - when: { requested: delete, resource: replicasets }
+        say: The Deployment controller has replaced the ReplicaSet. Go one level higher, to the Deployment.
+        mistake: kubectl delete replicasets -l app=web
+      - when: { requested: delete, resource: pods }
+        say: The pods came back, because the Deployment still asks for them. Change or delete the Deployment.
+        mistake: kubectl delete pods -l app=web
+      - say: Delete the Deployment, or set its `replicas` to 0.
+    solution: |
+      # Setting replicas to 0 works, too.
+      kubectl delete deployment web
+    explanation: 'Pods stay away only when the desired state no longer has them. Deleting a Deployment also deletes what it owns: its ReplicaSet and the pods.'
+review:
+  - You write the desired state into `spec`. The actual state appears in `status`.
+  - Controllers compare the two, and correct the difference.
+  - A controller works from the current state, so it catches up after a crash.
+  - To change the result, change the Deployment instead of its pods.

@@ -1,0 +1,180 @@
+title: Scheduling
+chapter: First steps
+summary: Predict the node of a pod, and find out why another pod gets none.
+minutes: 8
+start: kubectl apply -f setup/
+tasks:
+  - title: Apply report.yaml
+    open: report.yaml
+    text: |
+      The last lines of `report.yaml` are a **request**: the pod asks its node to reserve 1 CPU for it. Each node has 4 CPUs, and other pods have reserved most of them.
+
+      Click **Apply**. The cluster stops just before the scheduler decides.
+    goals:
+      - title: The pod of report exists, and asks for 1 CPU
+        object: pods
+        labels: app=report
+        has: { spec: { containers: [{ resources: { requests: { cpu: 1 } } }] } }
+    hints:
+      - when: { object: deployment/report, where: "object.spec.template.spec.containers[0].resources.requests.cpu != '1'" }
+        say: 'The next question needs a request of exactly 1 CPU. Set `cpu: "1"`, and apply the file again.'
+        mistake: sed 's/"1"/100m/' report.yaml | kubectl apply -f -
+      - say: Click **Apply** above the manifest, or run `kubectl apply -f report.yaml`.
+    solution: kubectl apply -f report.yaml
+    explanation: The controllers created a pod without a node. Such a pod is `Pending`, and waits in the scheduler's queue.
+
+  - title: Predict its node
+    text: |
+      You applied `report`. Its pod asks for 1 CPU and has no node yet. Look at the three nodes in the cluster view.
+    analogy: kube-scheduler
+    question:
+      ask: Which node will it get?
+      pause: true
+      choices:
+        - text: node-1
+          why: The pod database has reserved 3.5 of its 4 CPUs. Less than 1 is free.
+        - text: node-2
+          right: true
+          why: It is the only node with at least 1 CPU free.
+        - text: node-3
+          why: The pod shop has reserved 3.2 of its 4 CPUs. Less than 1 is free.
+    goals:
+      - title: The pod of report is running
+        object: pods
+        labels: app=report
+        condition: Ready
+    hints:
+      - say: Each node shows how much CPU is free. Compare that with the request.
+    solution: |
+      # Answer the question, and wait for the pod.
+      sleep 3
+    explanation: The scheduler first **filters** out the nodes where the pod does not fit. If several are left, it **scores** them and takes the best. It counts what pods have requested, even if they use much less.
+    trace: { object: pods, labels: app=report }
+
+  - title: Ask for too much
+    open: report.yaml
+    text: |
+      The report needs more power. Change its request to `cpu: "3"`, and click **Apply**.
+
+      This Deployment has the strategy `Recreate`, so the old pod stops first. Watch where the new pod ends up.
+    question:
+      ask: Together, the nodes will have 3 CPUs free. What happens to a pod that asks for 3?
+      choices:
+        - text: It waits without a node
+          right: true
+          why: A pod runs on one node, and no single node has 3 CPUs free.
+        - text: It is spread over the three nodes
+          why: All containers of a pod run on the same node.
+        - text: It runs on node-2 with less CPU
+          why: A request is a reservation. The scheduler grants all of it, or waits.
+    goals:
+      - title: The scheduler has tried to place a pod with 3 CPUs
+        object: pods
+        labels: app=report
+        has: { spec: { containers: [{ resources: { requests: { cpu: 3 } } }] }, status: { conditions: [{ type: PodScheduled }] } }
+    hints:
+      - when: { object: deployment/report, where: object.spec.replicas > 1 }
+        say: You changed the number of pods. Set `replicas` back to 1, and change `cpu` in the last line.
+        mistake: "sed 's/replicas: 1/replicas: 3/' report.yaml | kubectl apply -f -"
+      - when: { object: deployment/report, where: "object.spec.template.spec.containers[0].resources.requests.cpu.endsWith('m')" }
+        say: The suffix `m` means thousandths of a CPU. Three whole CPUs are `"3"` or `3000m`.
+        mistake: sed 's/"1"/300m/' report.yaml | kubectl apply -f -
+      - say: 'The last line must be `cpu: "3"`.'
+    solution: |
+      sed -i 's/cpu: "1"/cpu: "3"/' report.yaml
+      kubectl apply -f report.yaml
+    explanation: The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`.
+    trace: { object: pods, labels: app=report }
+
+  - title: Find out why it waits
+    text: |
+      On a real cluster, you have no picture. Ask kubectl why the pod is pending:
+
+      ```sh
+      kubectl get pods
+      ```
+
+      That shows only the status. The reason is in the pod's events. Show them with the command from *Your first pod*.
+    goals:
+      - title: You have seen the scheduler's reason
+        printed: Insufficient cpu
+    hints:
+      - when: { printed: 'StrategyType:' }
+        say: You described the Deployment, which has done its job. The scheduler reports on the pod.
+        mistake: kubectl describe deployment report
+      - when: { requested: read, resource: pods/log }
+        say: A pod without a node has no container, and so no log. Use `describe`.
+        mistake: kubectl logs deployment/report
+      - say: Run `kubectl describe pod -l app=report`, and read the last line.
+    solution: kubectl describe pod -l app=report
+    explanation: '`0/3 nodes are available: 3 Insufficient cpu` counts the nodes for each reason. The part about preemption says that no less important pod could be removed to make room.'
+
+  - title: Make room
+    text: |
+      The report really needs its 3 CPUs, and `database` and `shop` must keep running. But the Deployment `demo` on node-2 is no longer needed.
+
+      Free its CPUs, and watch the waiting pod.
+    goals:
+      - title: The pod of report runs with 3 CPUs
+        object: pods
+        labels: app=report
+        has: { spec: { containers: [{ resources: { requests: { cpu: 3 } } }] } }
+        condition: Ready
+      - title: No pod of demo is left
+        object: pods
+        labels: app=demo
+        count: 0
+      - title: database and shop still run
+        all:
+          - { object: pod/database, condition: Ready }
+          - { object: pod/shop, condition: Ready }
+    hints:
+      - when: { any: [{ object: pod/database, count: 0 }, { object: pod/shop, count: 0 }] }
+        say: That pod was still needed, and nothing replaces it. Undo your last change or reset the lesson, and remove `demo` instead.
+        mistake: kubectl delete pod database
+      - when: { object: deployment/report, where: "object.spec.template.spec.containers[0].resources.requests.cpu != '3'" }
+        say: A smaller request is often the right repair, but this report needs 3 CPUs. Set it back, and remove `demo`.
+        mistake: sed 's/"3"/"1"/' report.yaml | kubectl apply -f -
+      - when: { all: [{ requested: delete, resource: pods }, { object: pods, labels: app=demo }] }
+        say: The Deployment `demo` has replaced its pod. Delete the Deployment, or scale it to 0.
+        mistake: kubectl delete pod -l app=demo
+      - say: Delete the Deployment `demo` with `kubectl delete`.
+    solution: kubectl delete deployment demo
+    explanation: You did not touch the waiting pod. The scheduler saw that a pod had left node-2, and tried again by itself.
+    trace: { object: pods, labels: app=report }
+
+  - title: Choose a node by label
+    open: backup.yaml
+    text: |
+      Nodes have labels, too. With its `nodeSelector`, this pod accepts only a node with the label `disk=ssd`. Click **Apply**, and see it wait.
+
+      node-3 has such a disk, but no label yet. Add it. The command has the form `kubectl label node NAME KEY=VALUE`.
+    goals:
+      - title: node-3 has the label disk=ssd
+        object: node/node-3
+        labels: disk=ssd
+      - title: The pod backup runs there
+        object: pod/backup
+        has: { spec: { nodeName: node-3, nodeSelector: { disk: ssd } } }
+        condition: Ready
+    hints:
+      - when: { object: pod/backup, where: "object.spec.nodeName != 'node-3'" }
+        say: The pod got another node, and a pod never moves. Remove a wrong label with `kubectl label node NAME disk-`. Then delete the pod, and apply it again.
+        mistake: kubectl label node node-1 disk=ssd; kubectl apply -f backup.yaml
+      - when: { object: nodes, labels: 'disk,disk!=ssd' }
+        say: The value must be exactly `ssd`. Add `--overwrite` to change a label that exists.
+        mistake: kubectl label node node-3 disk=SSD
+      - when: { object: pod/backup, labels: disk }
+        say: You labelled the pod. The label belongs on the node.
+        mistake: kubectl apply -f backup.yaml; kubectl label pod backup disk=ssd
+      - say: Apply `backup.yaml`, and run `kubectl label node node-3 disk=ssd`.
+    solution: |
+      kubectl apply -f backup.yaml
+      kubectl label node node-3 disk=ssd
+    explanation: 'A `nodeSelector` is one more filter. **Affinity** rules are a more flexible form of it. A **taint** works the other way: it marks a node, and keeps out pods that do not tolerate the mark.'
+    trace: { object: pod/backup }
+review:
+  - The scheduler filters the nodes, scores those that are left, and writes its choice into the pod.
+  - It counts the requests of pods, not what they use.
+  - A pod that fits nowhere stays `Pending`. Its events say why.
+  - The scheduler tries again when the cluster changes.
