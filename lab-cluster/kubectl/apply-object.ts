@@ -27,11 +27,15 @@ export type Applied =
 /** Yields a request and expects its response, or yields a line of warning for the user. */
 export type ApplySteps = Generator<ApiRequest | string, Applied, ApiResponse | undefined>;
 
-/** `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`. */
-export function* applyObject(target: ApplyTarget, query: Readonly<Record<string, string>> | undefined): ApplySteps {
+/** `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`. `annotate` makes the object to send from the manifest. */
+export function* applyObject(
+  target: ApplyTarget,
+  query: Readonly<Record<string, string>> | undefined,
+  annotate: (manifest: JsonMap) => JsonMap = withLastApplied,
+): ApplySteps {
   const { resource, namespace, name } = target;
   const path = objectPath(resource, namespace, name);
-  const wanted = withLastApplied(target.manifest);
+  const wanted = annotate(target.manifest);
   const present = (yield { method: 'GET', path }) as ApiResponse;
   if (present.code === 404) {
     if (query === undefined) return { change: 'created', after: wanted as unknown as KubeObject };

@@ -7,6 +7,7 @@ import type { ApiRequest, ObjectList } from '../../api/shared/requests/request.t
 import { parseLabelSelector } from '../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../api/shared/selectors/selector.ts';
 import type { Task } from '../../sim/sim.ts';
+import { kustomized } from '../kustomize/build.ts';
 import { apiVersionOf, collectionPath, objectPath, qualified } from '../resources.ts';
 import { isMap, type JsonMap, sortedJson, stringAt } from '../values.ts';
 import { type Context, statusOf } from './context.ts';
@@ -17,6 +18,7 @@ import { type ManifestFile, objectsOfFile, readManifestFiles } from './manifest-
 
 export const fileFlags = {
   filename: { type: 'strings', short: 'f', help: 'A file or folder with the objects, or - for standard input.' },
+  kustomize: { type: 'string', short: 'k', help: 'A folder with a kustomization.yaml.' },
   recursive: { type: 'boolean', short: 'R', help: 'Also read the folders inside the folder of -f.' },
 } as const satisfies Flags;
 
@@ -36,6 +38,7 @@ export const allNamespacesFlag = {
 export interface Selection {
   readonly args?: readonly string[];
   readonly filename?: readonly string[];
+  readonly kustomize?: string;
   readonly recursive?: boolean;
   readonly selector?: string;
   readonly 'field-selector'?: string;
@@ -106,8 +109,8 @@ export function* findObjects(ctx: Context, selection: Selection): Task<Found> {
 /** Resolves types and reads files, without asking the server for objects. */
 export function* planQueries(ctx: Context, selection: Selection): Task<Plan> {
   const { args = [], filename = [] } = selection;
-  if (filename.length === 0 && selection.files === undefined) return yield* planArguments(ctx, selection);
-  const files = [...(filename.length > 0 ? yield* readManifestFiles(ctx, filename, selection) : []), ...(selection.files ?? [])];
+  if (filename.length === 0 && !selection.kustomize && selection.files === undefined) return yield* planArguments(ctx, selection);
+  const files = [...(yield* selectedFiles(ctx, selection)), ...(selection.files ?? [])];
   if (args.length > 0) fail('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well');
   const queries: (Query | KubectlError)[] = [];
   for (const file of files)
@@ -120,6 +123,15 @@ export function* planQueries(ctx: Context, selection: Selection): Task<Plan> {
     (query) => query instanceof KubectlError || matchesRequirements(parsed.value, (query.manifest as Partial<KubeObject>).metadata?.labels),
   );
   return { queries: selected, isSingle: queries.length === 1 && (filename.length === 0 || files[0]?.source === filename[0]) };
+}
+
+/** The texts that `-f` or `-k` names. */
+export function* selectedFiles(ctx: Context, selection: Selection): Task<readonly ManifestFile[]> {
+  const { filename = [], kustomize = '' } = selection;
+  if (kustomize === '') return filename.length > 0 ? yield* readManifestFiles(ctx, filename, selection) : [];
+  if (filename.length > 0) fail('only one of -f or -k can be specified');
+  if (selection.recursive === true) fail("the -k flag can't be used with -f or -R");
+  return [{ source: kustomize, text: kustomized(ctx.process, kustomize) }];
 }
 
 /** The path of the object or collection. */

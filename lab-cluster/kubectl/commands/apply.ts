@@ -3,22 +3,23 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import type { Task } from '../../sim/sim.ts';
 import { lastApplied, withLastApplied } from '../apply-object.ts';
-import { pathOf, selectorFlag } from '../cli/builder.ts';
+import { fileFlags, pathOf, selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { FlagValues } from '../cli/flags.ts';
 import { jsonText } from '../print/go-values.ts';
-import { listOf } from '../print/printer.ts';
+import { listOf, printFlags } from '../print/printer.ts';
+import { valueAt } from '../values.ts';
 import { applyManager, applyOnClient, applyOnServer, serverSideFlags } from '../write/apply-manifest.ts';
 import { deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
 import { findPrunable, pruneFlags } from '../write/prune.ts';
-import { findTargets, forEach, type Manifest, manifestFlags, readManifests, withSource } from '../write/targets.ts';
-import { allFlag, createWriter, recordFlag, validateFlag, writeFlags, type Writer } from '../write/writer.ts';
+import { findTargets, forEach, type Manifest, readManifests, withSource } from '../write/targets.ts';
+import { allFlag, createWriter, dryRunFlag, recordFlag, validateFlag, writeFlags, type Writer } from '../write/writer.ts';
 import { readDocument } from '../yaml-documents.ts';
 
 const applyFlags = {
   ...writeFlags,
-  ...manifestFlags,
+  ...fileFlags,
   ...selectorFlag,
   ...allFlag,
   ...validateFlag,
@@ -36,7 +37,7 @@ const viewLastApplied = defineCommand({
   summary: 'View the latest last-applied-configuration annotations of a resource/object',
   usage: '(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)',
   completes: 'objects',
-  flags: { ...manifestFlags, ...selectorFlag, ...allFlag, output: { type: 'string', short: 'o', default: 'yaml', help: 'yaml or json.' } },
+  flags: { ...fileFlags, ...selectorFlag, ...allFlag, output: { type: 'string', short: 'o', default: 'yaml', help: 'yaml or json.' } },
   *run(ctx, { args, flags }) {
     if (flags.output !== 'yaml' && flags.output !== 'json')
       throw ctx.usageError(`Unexpected -o output mode: ${flags.output}, the flag 'output' must be one of yaml|json`);
@@ -52,12 +53,37 @@ const viewLastApplied = defineCommand({
   },
 });
 
+const setLastApplied = defineCommand({
+  name: 'set-last-applied',
+  summary: 'Set the last-applied-configuration annotation on a live object to match the contents of a file',
+  usage: '-f FILENAME',
+  flags: {
+    ...printFlags,
+    ...dryRunFlag,
+    ...fileFlags,
+    'create-annotation': { type: 'boolean', help: 'Create the annotation if the object has none.' },
+  },
+  *run(ctx, line) {
+    const writer = yield* createWriter(ctx, line);
+    const { manifests, errors } = yield* readManifests(ctx, { ...line.flags, args: line.args });
+    yield* forEach(manifests, errors, function* (target) {
+      const live = yield* ctx.request({ method: 'GET', path: pathOf(target) });
+      if (live.metadata.annotations?.[lastApplied] === undefined && !line.flags['create-annotation'])
+        fail(
+          `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
+        );
+      const annotations = { [lastApplied]: valueAt(withLastApplied(target.manifest), ['metadata', 'annotations', lastApplied]) };
+      yield* writer.report(writer.isLocal ? live : yield* writer.patch(target, 'merge', { metadata: { annotations } }), 'configured');
+    });
+  },
+});
+
 export const apply = defineCommand({
   name: 'apply',
   summary: 'Apply a configuration to a resource by file name or stdin',
   usage: '(-f FILENAME | -k DIRECTORY)',
   example: 'kubectl apply -f web.yaml\nkubectl apply -f manifests/ --dry-run=server',
-  subcommands: [viewLastApplied],
+  subcommands: [setLastApplied, viewLastApplied],
   flags: applyFlags,
   *run(ctx, line) {
     const { args, flags } = line;
@@ -100,7 +126,7 @@ function checkFlags(flags: ApplyFlags, { dryRun }: Writer): void {
 function* applyOne(writer: Writer, target: Manifest, flags: ApplyFlags): Task<{ readonly change: string; readonly after: KubeObject }> {
   if (flags['server-side']) return { change: 'serverside-applied', after: yield* applyOnServer(writer, target) };
   try {
-    return yield* applyOnClient(writer, target, (text) => writer.ctx.complain(text));
+    return yield* applyOnClient(writer, target, 'apply');
   } catch (error) {
     const { status, message } = caught(error);
     const isRefusedChange = (status?.code === 409 || status?.code === 422) && message.startsWith('error when applying patch');

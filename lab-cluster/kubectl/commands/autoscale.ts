@@ -4,7 +4,8 @@ import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { createObject, requireFlags } from '../create/generator.ts';
 import type { JsonMap } from '../values.ts';
-import { findTargets, forEach, manifestFlags } from '../write/targets.ts';
+import { findTargets, forEach } from '../write/targets.ts';
+import { fileFlags } from '../cli/builder.ts';
 import { createWriter, recordFlag, saveConfigFlag, writeFlags } from '../write/writer.ts';
 
 const DEPRECATED =
@@ -18,7 +19,7 @@ export const autoscale = defineCommand({
   completes: 'objects',
   flags: {
     ...writeFlags,
-    ...manifestFlags,
+    ...fileFlags,
     ...saveConfigFlag,
     ...recordFlag,
     name: { type: 'string', help: 'The name of the autoscaler. The default is that of the object.' },

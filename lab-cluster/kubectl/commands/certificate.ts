@@ -4,7 +4,8 @@ import { type Command, defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { printFlags } from '../print/printer.ts';
 import { type JsonMap, valueAt } from '../values.ts';
-import { findTargets, forEach, hasFiles, manifestFlags } from '../write/targets.ts';
+import { findTargets, forEach, hasFiles } from '../write/targets.ts';
+import { fileFlags } from '../cli/builder.ts';
 import { createWriter } from '../write/writer.ts';
 
 export const certificate = defineCommand({
@@ -20,7 +21,7 @@ function defineDecision(verb: string, type: string, opposite: string): Command {
     summary: `${verb} a certificate signing request`,
     usage: '(-f FILENAME | NAME)',
     completes: { namesOf: 'certificatesigningrequests' },
-    flags: { ...printFlags, ...manifestFlags, force: { type: 'boolean', help: `Update the request even if it is already ${done}.` } },
+    flags: { ...printFlags, ...fileFlags, force: { type: 'boolean', help: `Update the request even if it is already ${done}.` } },
     *run(ctx, line) {
       const { flags } = line;
       const writer = yield* createWriter(ctx, line);

@@ -1,5 +1,5 @@
 // `kubectl create`: creates the objects of manifests. Its subcommands create one object from flags.
-import { selectorFlag } from '../cli/builder.ts';
+import { fileFlags, selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { configMap, secret } from '../create/config-data.ts';
@@ -8,7 +8,8 @@ import { namespace, podDisruptionBudget, priorityClass, quota } from '../create/
 import { clusterRole, clusterRoleBinding, role, roleBinding } from '../create/rbac.ts';
 import { serviceAccount, token } from '../create/service-account.ts';
 import { cronJob, deployment, job } from '../create/workloads.ts';
-import { forEach, manifestFlags, readManifests, withSource } from '../write/targets.ts';
+import { rawFlag, sendRaw } from '../write/raw-write.ts';
+import { forEach, readManifests, withSource } from '../write/targets.ts';
 import { createWriter, recordFlag, saveConfigFlag, validateFlag, writeFlags } from '../write/writer.ts';
 
 export const create = defineCommand({
@@ -35,8 +36,9 @@ export const create = defineCommand({
     serviceAccount,
     token,
   ],
-  flags: { ...writeFlags, ...manifestFlags, ...selectorFlag, ...validateFlag, ...saveConfigFlag, ...recordFlag },
+  flags: { ...writeFlags, ...fileFlags, ...rawFlag, ...selectorFlag, ...validateFlag, ...saveConfigFlag, ...recordFlag },
   *run(ctx, line) {
+    if (line.flags.raw !== '') return yield* sendRaw(ctx, 'POST', line.flags);
     const writer = yield* createWriter(ctx, line, 'kubectl-create');
     const { manifests, errors } = yield* readManifests(ctx, { ...line.flags, args: line.args });
     if (manifests.length === 0 && errors.length === 0) fail('no objects passed to create');

@@ -3,6 +3,7 @@ import type { Task } from '../../sim/sim.ts';
 import {
   allNamespacesFlag,
   fieldSelectorFlag,
+  fileFlags,
   findObjects,
   planQueries,
   type Query,
@@ -14,7 +15,8 @@ import type { Context } from '../cli/context.ts';
 import { caught, fail, KubectlError } from '../cli/errors.ts';
 import { objectName } from '../kubectl-words.ts';
 import { deletedText, deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
-import { forEach, manifestFlags, withSource } from '../write/targets.ts';
+import { rawFlag, sendRaw } from '../write/raw-write.ts';
+import { forEach, withSource } from '../write/targets.ts';
 import { allFlag, createWriter, dryRunFlag } from '../write/writer.ts';
 
 const IMMEDIATE =
@@ -27,7 +29,8 @@ export const deleteCommand = defineCommand({
   example: 'kubectl delete pod web\nkubectl delete pods -l app=web\nkubectl delete -f web.yaml',
   completes: 'objects',
   flags: {
-    ...manifestFlags,
+    ...fileFlags,
+    ...rawFlag,
     ...selectorFlag,
     ...fieldSelectorFlag,
     ...allNamespacesFlag,
@@ -42,6 +45,7 @@ export const deleteCommand = defineCommand({
   },
   *run(ctx, line) {
     const { args, flags } = line;
+    if (line.flags.raw !== '') return yield* sendRaw(ctx, 'DELETE', line.flags);
     const options = deleteOptions({ ...flags, 'grace-period': gracePeriodOf(flags) });
     if (flags.output !== '' && flags.output !== 'name') fail(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
     if (flags.all && flags.selector !== '') fail('cannot set --all and --selector at the same time');

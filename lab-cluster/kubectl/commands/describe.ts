@@ -26,7 +26,7 @@ kubectl describe pods web`,
     'show-events': { type: 'boolean', default: true, help: 'Also print the events of each object.' },
   },
   *run(ctx, { args, flags }) {
-    if (args.length === 0 && flags.filename.length === 0)
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '')
       fail('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n');
     let { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
     const [type = '', prefix = ''] = args;

@@ -10,7 +10,8 @@ import { type JsonMap, valueAt } from '../values.ts';
 import { integerOf, intOrString, labelsOf } from '../write/flag-values.ts';
 import { overridden, overrideFlags } from '../write/overrides.ts';
 import { podSpecOf } from '../write/pod-spec.ts';
-import { findTargets, forEach, manifestFlags } from '../write/targets.ts';
+import { findTargets, forEach } from '../write/targets.ts';
+import { fileFlags } from '../cli/builder.ts';
 import { createWriter, recordFlag, saveConfigFlag, writeFlags } from '../write/writer.ts';
 import { qualified } from '../resources.ts';
 
@@ -44,7 +45,7 @@ export const expose = defineCommand({
   usage: '(-f FILENAME | TYPE NAME) [--port=port] [--target-port=number-or-name] [--name=name] [--type=type]',
   example: 'kubectl expose deployment web --port=80 --target-port=8080',
   completes: 'objects',
-  flags: { ...writeFlags, ...manifestFlags, ...saveConfigFlag, ...recordFlag, ...overrideFlags, ...serviceFlags },
+  flags: { ...writeFlags, ...fileFlags, ...saveConfigFlag, ...recordFlag, ...overrideFlags, ...serviceFlags },
   *run(ctx, line) {
     const { args, flags } = line;
     const writer = yield* createWriter(ctx, line, 'kubectl-expose');

@@ -86,7 +86,7 @@ kubectl get pods -l app=web --watch`,
       if (flags.output !== '') throw ctx.usageError('--raw and --output are mutually exclusive');
       return yield* printRaw(ctx, flags.raw);
     }
-    if (args.length === 0 && flags.filename.length === 0) {
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
       yield* ctx.complain(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
       );

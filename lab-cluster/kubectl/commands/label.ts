@@ -2,12 +2,13 @@
 import { aggregate } from '../../api/shared/errors/aggregate.ts';
 import { labelValue } from '../../api/shared/names/names.ts';
 import type { Task } from '../../sim/sim.ts';
-import { allNamespacesFlag, fieldSelectorFlag, selectorFlag, type Target } from '../cli/builder.ts';
+import { allNamespacesFlag, fieldSelectorFlag, fileFlags, selectorFlag, type Target } from '../cli/builder.ts';
 import { type Command, defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { isEqual, type JsonMap } from '../values.ts';
 import { patchLocally } from '../write/local-patch.ts';
-import { cut, findTargets, forEach, hasFiles, localFlag, manifestFlags, splitChanges } from '../write/targets.ts';
+import { findTargets, forEach, hasFiles, localFlag, splitChanges } from '../write/targets.ts';
+import { cut } from '../write/flag-values.ts';
 import { allFlag, CHANGE_CAUSE, createWriter, recordFlag, writeFlags, type Writer } from '../write/writer.ts';
 
 type Noun = 'label' | 'annotation';
@@ -26,7 +27,7 @@ function definePairCommand(name: string, noun: Noun): Command {
     completes: 'objects',
     flags: {
       ...writeFlags,
-      ...manifestFlags,
+      ...fileFlags,
       ...selectorFlag,
       ...fieldSelectorFlag,
       ...allNamespacesFlag,

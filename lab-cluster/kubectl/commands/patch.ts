@@ -5,7 +5,8 @@ import { readText } from '../cli/files.ts';
 import type { Context } from '../cli/context.ts';
 import { isEqual, type JsonMap } from '../values.ts';
 import { PATCH_TYPES, patchLocally } from '../write/local-patch.ts';
-import { findTargets, forEach, localFlag, manifestFlags } from '../write/targets.ts';
+import { findTargets, forEach, localFlag } from '../write/targets.ts';
+import { fileFlags } from '../cli/builder.ts';
 import { createWriter, subpath, writeFlags } from '../write/writer.ts';
 import { readDocument } from '../yaml-documents.ts';
 
@@ -17,7 +18,7 @@ export const patch = defineCommand({
   completes: 'objects',
   flags: {
     ...writeFlags,
-    ...manifestFlags,
+    ...fileFlags,
     ...localFlag,
     patch: { type: 'string', short: 'p', help: 'The patch, in JSON or YAML.' },
     'patch-file': { type: 'string', help: 'A file with the patch.' },

@@ -14,12 +14,15 @@ import { create } from './create.ts';
 import { debug } from './debug.ts';
 import { deleteCommand } from './delete.ts';
 import { describe } from './describe.ts';
+import { diff } from './diff.ts';
 import { cordon, drain, uncordon } from './drain.ts';
+import { edit } from './edit.ts';
 import { events } from './events.ts';
 import { exec } from './exec.ts';
 import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
+import { kustomize } from './kustomize.ts';
 import { annotate, label } from './label.ts';
 import { logs } from './logs.ts';
 import { options } from './options.ts';
@@ -38,6 +41,7 @@ import { wait } from './wait.ts';
 
 export const commands: readonly Command[] = [
   // Basic commands
+  edit,
   create,
   expose,
   run,
@@ -73,6 +77,8 @@ export const commands: readonly Command[] = [
   events,
 
   // Advanced commands
+  diff,
+  kustomize,
   apply,
   patch,
   replace,

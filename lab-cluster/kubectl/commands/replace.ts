@@ -5,7 +5,9 @@ import { defineCommand } from '../cli/command.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { FlagValues } from '../cli/flags.ts';
 import { deletedText, deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
-import { forEach, hasFiles, type Manifest, manifestFlags, readManifests, withSource } from '../write/targets.ts';
+import { rawFlag, sendRaw } from '../write/raw-write.ts';
+import { forEach, hasFiles, type Manifest, readManifests, withSource } from '../write/targets.ts';
+import { fileFlags } from '../cli/builder.ts';
 import { createWriter, recordFlag, saveConfigFlag, subpath, validateFlag, writeFlags, type Writer } from '../write/writer.ts';
 
 export const replace = defineCommand({
@@ -15,7 +17,8 @@ export const replace = defineCommand({
   example: 'kubectl replace -f web.yaml\nkubectl replace --force -f pod.yaml',
   flags: {
     ...writeFlags,
-    ...manifestFlags,
+    ...fileFlags,
+    ...rawFlag,
     ...validateFlag,
     ...saveConfigFlag,
     ...recordFlag,
@@ -25,6 +28,7 @@ export const replace = defineCommand({
   },
   *run(ctx, line) {
     const { flags } = line;
+    if (line.flags.raw !== '') return yield* sendRaw(ctx, 'PUT', line.flags);
     const writer = yield* createWriter(ctx, line, 'kubectl-replace');
     if (!flags.force && flags['grace-period'] >= 0) fail('--grace-period must have --force specified');
     if (!flags.force && flags.timeout !== 0) fail('--timeout must have --force specified');

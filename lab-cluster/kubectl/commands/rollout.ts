@@ -3,7 +3,7 @@ import type { PodTemplateSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Task } from '../../sim/sim.ts';
-import { findObjects, type Found, type Selection, selectorFlag, type Target } from '../cli/builder.ts';
+import { fileFlags, findObjects, type Found, type Selection, selectorFlag, type Target } from '../cli/builder.ts';
 import { type Command, defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { fail } from '../cli/errors.ts';
@@ -13,15 +13,16 @@ import { qualified } from '../resources.ts';
 import { type Revision, revisionsOf } from '../revisions.ts';
 import { isEqual, type JsonMap, valueAt } from '../values.ts';
 import { followObject } from '../write/follow-object.ts';
+import { patchLocally } from '../write/local-patch.ts';
 import { progressOf, type Workload } from '../write/rollout-progress.ts';
-import { forEach, hasFiles, manifestFlags, withPrefix } from '../write/targets.ts';
+import { forEach, hasFiles, withPrefix } from '../write/targets.ts';
 import { templateText } from '../write/template-text.ts';
 import { CHANGE_CAUSE, createWriter, dryRunFlag, managerFlag, type Writer } from '../write/writer.ts';
 
 const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 const shared = { usage: '(TYPE NAME | TYPE/NAME) [flags]', completes: 'objects' } as const;
-const targetFlags = { ...manifestFlags, ...selectorFlag } as const;
+const targetFlags = { ...fileFlags, ...selectorFlag } as const;
 
 const status = defineCommand({
   ...shared,
@@ -64,7 +65,7 @@ const history = defineCommand({
       const shown = all.filter(({ number }) => flags.revision === 0 || number === flags.revision);
       const [first] = shown;
       if (flags.revision > 0 && first === undefined) fail('unable to find the specified revision');
-      if (flags.output !== '') for (const { record } of shown) yield* writer.reportTyped(record, '');
+      if (flags.output !== '') for (const revision of shown) yield* writer.reportTyped(objectAt(target.object, revision), '');
       else if (first === undefined) yield* writer.report(target.object, '\nNo rollout history found.');
       else if (flags.revision > 0)
         yield* writer.report(target.object, `with revision #${first.number}\n${templateText(recordedTemplate(first))}`);
@@ -168,6 +169,11 @@ function* readRevisions(ctx: Context, { object, resource, namespace }: Target, f
     object,
     items.map((item) => ({ ...item, apiVersion: 'apps/v1', kind })),
   );
+}
+
+/** What `-o` prints for a revision. */
+function objectAt(workload: KubeObject, { record, patch }: Revision): object {
+  return record.kind === 'ReplicaSet' ? record : patchLocally(workload as unknown as JsonMap, 'strategic-merge', patch);
 }
 
 /** A ReplicaSet's template is shown with its hash and the cause of the change. */

@@ -15,10 +15,9 @@ import { attachWhenStarted } from '../pods/attach-pod.ts';
 import { streamFlags } from '../pods/pod-session.ts';
 import type { JsonMap } from '../values.ts';
 import { deletedText, deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
-import { integerOf, labelsOf } from '../write/flag-values.ts';
+import { cut, integerOf, labelsOf } from '../write/flag-values.ts';
 import { followObject } from '../write/follow-object.ts';
 import { overridden, overrideFlags } from '../write/overrides.ts';
-import { cut } from '../write/targets.ts';
 import { createWriter, type Place, recordFlag, saveConfigFlag, writeFlags, type Writer } from '../write/writer.ts';
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];

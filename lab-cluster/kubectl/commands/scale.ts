@@ -2,14 +2,14 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
-import { selectorFlag, type Target } from '../cli/builder.ts';
+import { fileFlags, selectorFlag, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail, failIfAny } from '../cli/errors.ts';
 import { requireFlags } from '../create/generator.ts';
 import { printFlags } from '../print/printer.ts';
 import { valueAt } from '../values.ts';
 import { followObject } from '../write/follow-object.ts';
-import { findTargets, manifestFlags } from '../write/targets.ts';
+import { findTargets } from '../write/targets.ts';
 import { allFlag, CHANGE_CAUSE, createWriter, dryRunFlag, recordFlag, subpath, type Writer } from '../write/writer.ts';
 
 export const scale = defineCommand({
@@ -21,7 +21,7 @@ export const scale = defineCommand({
   flags: {
     ...printFlags,
     ...dryRunFlag,
-    ...manifestFlags,
+    ...fileFlags,
     ...selectorFlag,
     ...allFlag,
     ...recordFlag,

@@ -5,13 +5,14 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { latinOfBase64 } from '../../api/shared/text/base64.ts';
 import type { Task } from '../../sim/sim.ts';
 import { toText } from '../../unix/bytes.ts';
-import { findObjects, selectorFlag, type Target } from '../cli/builder.ts';
+import { fileFlags, findObjects, selectorFlag, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import { valueAt } from '../values.ts';
 import { changeObjects, containersNamed, podSpecIn } from '../write/change-objects.ts';
-import { cut, findTargets, forEach, hasFiles, localFlag, manifestFlags } from '../write/targets.ts';
+import { findTargets, forEach, hasFiles, localFlag } from '../write/targets.ts';
+import { cut } from '../write/flag-values.ts';
 import { allFlag, createWriter, writeFlags } from '../write/writer.ts';
 
 export const setEnv = defineCommand({
@@ -22,7 +23,7 @@ export const setEnv = defineCommand({
   completes: 'objects',
   flags: {
     ...writeFlags,
-    ...manifestFlags,
+    ...fileFlags,
     ...selectorFlag,
     ...allFlag,
     ...localFlag,

@@ -1,17 +1,17 @@
 // `kubectl set`: changes one aspect of objects, such as their images. `set-env.ts` has the environment.
-import { selectorFlag } from '../cli/builder.ts';
+import { fileFlags, selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { subjectFlags, subjectsOf } from '../create/rbac.ts';
 import { isEqual, type JsonMap, valueAt } from '../values.ts';
 import { changeObjects, containersNamed, podSpecIn } from '../write/change-objects.ts';
-import { quantitiesOf, selectorOf } from '../write/flag-values.ts';
-import { cut, findTargets, localFlag, manifestFlags, splitChanges } from '../write/targets.ts';
+import { cut, quantitiesOf, selectorOf } from '../write/flag-values.ts';
+import { findTargets, localFlag, splitChanges } from '../write/targets.ts';
 import { allFlag, createWriter, recordFlag, writeFlags } from '../write/writer.ts';
 import { setEnv } from './set-env.ts';
 
 const MANAGER = 'kubectl-set';
-const setFlags = { ...writeFlags, ...manifestFlags, ...selectorFlag, ...allFlag, ...localFlag, ...recordFlag } as const;
+const setFlags = { ...writeFlags, ...fileFlags, ...selectorFlag, ...allFlag, ...localFlag, ...recordFlag } as const;
 
 const image = defineCommand({
   name: 'image',

@@ -8,7 +8,8 @@ import { findResource } from '../cli/discovery.ts';
 import { fail } from '../cli/errors.ts';
 import { type JsonMap, valueAt } from '../values.ts';
 import { patchLocally } from '../write/local-patch.ts';
-import { cut, findTargets, forEach } from '../write/targets.ts';
+import { findTargets, forEach } from '../write/targets.ts';
+import { cut } from '../write/flag-values.ts';
 import { allFlag, createWriter, validateFlag, writeFlags } from '../write/writer.ts';
 
 interface Taint {

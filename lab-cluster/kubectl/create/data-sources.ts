@@ -9,7 +9,7 @@ import type { Bytes, Process } from '../../unix/program.ts';
 import { fail } from '../cli/errors.ts';
 import { readBytes, readText } from '../cli/files.ts';
 import { escapedForHtml, type JsonMap, sortedJson } from '../values.ts';
-import { cut } from '../write/targets.ts';
+import { cut } from '../write/flag-values.ts';
 
 export interface DataSources {
   readonly 'from-file': readonly string[];

@@ -4,8 +4,7 @@ import { type Command, defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
 import type { JsonMap } from '../values.ts';
-import { intOrString } from '../write/flag-values.ts';
-import { cut } from '../write/targets.ts';
+import { cut, intOrString } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';
 
 export const service = defineCommand({

@@ -5,8 +5,7 @@ import { findResource } from '../cli/discovery.ts';
 import { fail, KubectlError } from '../cli/errors.ts';
 import type { FlagValues } from '../cli/flags.ts';
 import type { JsonMap } from '../values.ts';
-import { labelsOf } from '../write/flag-values.ts';
-import { cut } from '../write/targets.ts';
+import { cut, labelsOf } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';

@@ -1,6 +1,6 @@
 // Prints JSON values as Go's `fmt` and `encoding/json` print maps and slices.
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
-import { isMap, type JsonMap } from '../values.ts';
+import { escapedForHtml, isMap, type JsonMap } from '../values.ts';
 
 /** `%v`: `map[app:web]`, `[a b]`. */
 export function plainText(value: unknown): string {
@@ -33,12 +33,12 @@ export function typeName(value: unknown): string {
 
 /** JSON with sorted keys. With an indent of 0 it is one line. */
 export function jsonText(value: unknown, indent = 4): string {
-  return escapeHtml(jsonLines(value, ' '.repeat(indent), indent === 0 ? '' : '\n'));
+  return escapedForHtml(jsonLines(value, ' '.repeat(indent), indent === 0 ? '' : '\n'));
 }
 
 /** Indented JSON with the keys in their given order, as Go writes a struct. */
 export function structJsonText(value: unknown, indent = 4): string {
-  return escapeHtml(JSON.stringify(value, undefined, indent));
+  return escapedForHtml(JSON.stringify(value, undefined, indent));
 }
 
 export function sortedEntries<T>(map: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] {
@@ -58,10 +58,6 @@ function jsonLines(value: unknown, step: string, margin: string): string {
         ([key, part]) => `${JSON.stringify(key)}:${step === '' ? '' : ' '}${jsonLines(part, step, inner)}`,
       );
   return parts.length === 0 ? `${open}${close}` : `${open}${inner}${parts.join(`,${inner}`)}${margin}${close}`;
-}
-
-function escapeHtml(json: string): string {
-  return json.replace(/[<>&\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** The text between the quotes of a Go literal, with its escapes resolved. Undefined if one is invalid. */

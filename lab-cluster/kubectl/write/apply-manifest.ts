@@ -1,10 +1,10 @@
 // Applies one manifest from the command line, on the client's or the server's side. apply and diff use it.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
-import { type Applied, applyObject } from '../apply-object.ts';
+import { type Applied, applyObject, withLastApplied } from '../apply-object.ts';
 import { caught, fail, type KubectlError, statusError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
-import { escapedForHtml, sortedJson, stringAt } from '../values.ts';
+import { escapedForHtml, type JsonMap, sortedJson, stringAt } from '../values.ts';
 import type { Manifest } from './targets.ts';
 import type { Writer } from './writer.ts';
 
@@ -31,18 +31,18 @@ export function applyManager(flags: { readonly 'server-side': boolean; readonly 
   return flags['server-side'] ? 'kubectl' : 'kubectl-client-side-apply';
 }
 
-/** `warn` gets the warnings of the client. */
+/** A `preview` prints no warning of the client, and leaves the annotation with the last manifest as it is. */
 export function* applyOnClient(
   { ctx, isLocal, query }: Writer,
   target: Manifest,
-  warn: (line: string) => Task<void>,
+  purpose: 'apply' | 'preview',
 ): Task<Exclude<Applied, { change: 'failed' }>> {
   checkName(target);
-  const steps = applyObject(target, isLocal ? undefined : query);
+  const steps = applyObject(target, isLocal ? undefined : query, purpose === 'apply' ? withLastApplied : withAnnotations);
   let step = steps.next();
   while (step.done !== true) {
     if (typeof step.value === 'string') {
-      yield* warn(`${step.value}\n`);
+      if (purpose === 'apply') yield* ctx.complain(`${step.value}\n`);
       step = steps.next();
     } else {
       // As text, the body gets the same decoding errors as that of a client outside the simulation.
@@ -64,6 +64,12 @@ export function* applyOnServer(writer: Writer, target: Manifest): Task<KubeObjec
     if (error.status?.reason === 'Conflict') fail(`${error.message}\n${CONFLICT_ADVICE}`);
     throw error;
   }
+}
+
+/** Without the empty map, the patch would remove all annotations. */
+function withAnnotations(manifest: JsonMap): JsonMap {
+  const metadata = manifest['metadata'] as JsonMap;
+  return { ...manifest, metadata: { ...metadata, annotations: metadata['annotations'] ?? {} } };
 }
 
 function checkName(target: Manifest): void {

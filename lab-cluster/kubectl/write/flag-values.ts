@@ -47,3 +47,9 @@ export function intOrString(text: string): number | string {
 export function integerOf(text: string): number {
   return /^[-+]?\d+$/.test(text) ? Number(text) : fail(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
+
+/** Splits at the first `separator`. The second part is undefined if there is none. */
+export function cut(text: string, separator: string): readonly [string, string | undefined] {
+  const at = text.indexOf(separator);
+  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
+}

@@ -5,7 +5,8 @@ import { mergePatch } from '../../apiserver/patch/merge-patch.ts';
 import { strategicMergePatch } from '../../apiserver/patch/strategic-merge-patch.ts';
 import { fail } from '../cli/errors.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
-import type { PatchType } from './writer.ts';
+
+export type PatchType = 'strategic-merge' | 'merge' | 'json' | 'apply';
 
 /** By the value of `--type` and `--override-type`. */
 export const PATCH_TYPES: ReadonlyMap<string, PatchType> = new Map([

@@ -1,18 +1,16 @@
 // Finds the objects that a writing command changes, and handles each of them, also after an error.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
-import { fileFlags, findObjects, type Found, planQueries, type Query, type Selection, type Target } from '../cli/builder.ts';
+import { findObjects, type Found, planQueries, type Query, selectedFiles, type Selection, type Target } from '../cli/builder.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny, KubectlError, statusError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
-import { type ManifestFile, objectsOfFile, readManifestFiles } from '../cli/manifest-files.ts';
+import { objectsOfFile } from '../cli/manifest-files.ts';
 import { type JsonMap, stringAt } from '../values.ts';
 
 export const localFlag = {
   local: { type: 'boolean', help: 'Change the objects of -f and print them, without asking the server.' },
 } as const satisfies Flags;
-
-export const manifestFlags = { ...fileFlags } as const satisfies Flags;
 
 export interface Manifest extends Query {
   readonly name: string;
@@ -30,8 +28,8 @@ Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'`;
 
-export function hasFiles({ filename = [] }: Selection): boolean {
-  return filename.length > 0;
+export function hasFiles({ filename = [], kustomize = '' }: Selection): boolean {
+  return filename.length > 0 || kustomize !== '';
 }
 
 /** Reads the objects of `-f` for a command that takes no other arguments. */
@@ -41,7 +39,7 @@ export function* readManifests(ctx: Context, selection: Selection & { readonly v
   if (!hasFiles(selection)) fail('must specify one of -f and -k');
   const isValidated = validate !== 'false' && validate !== 'ignore';
   const found: (Query | KubectlError)[] = [];
-  for (const file of yield* filesOf(ctx, selection))
+  for (const file of yield* selectedFiles(ctx, selection))
     for (const object of objectsOfFile(file)) {
       const missing = ['apiVersion', 'kind'].filter((key) => !stringAt(object, key)).map((key) => `${key} not set`);
       if (object instanceof KubectlError) found.push(object);
@@ -52,10 +50,6 @@ export function* readManifests(ctx: Context, selection: Selection & { readonly v
     manifests: found.filter((query): query is Manifest => !(query instanceof KubectlError)),
     errors: found.filter((query) => query instanceof KubectlError),
   };
-}
-
-function filesOf(ctx: Context, selection: Selection): Task<readonly ManifestFile[]> {
-  return readManifestFiles(ctx, selection.filename ?? [], selection);
 }
 
 function invalidManifest(source: string, problems: readonly string[]): KubectlError {
@@ -71,7 +65,7 @@ export function* findTargets(ctx: Context, selection: Selection & { readonly loc
   if (!hasFiles(selection) || (selection.args ?? []).length > 0) fail(LOCAL_NEEDS_FILE);
   const targets: Target[] = [];
   const errors: KubectlError[] = [];
-  for (const file of yield* filesOf(ctx, selection))
+  for (const file of yield* selectedFiles(ctx, selection))
     for (const object of objectsOfFile(file)) {
       const files = [{ source: file.source, text: JSON.stringify(object) }];
       for (const query of object instanceof KubectlError ? [object] : (yield* planQueries(ctx, { files })).queries) {
@@ -124,10 +118,4 @@ export function splitChanges(args: readonly string[], what: string): { readonly 
   const late = args.slice(first).find((arg) => !isChange(arg));
   if (late !== undefined) fail(`all resources must be specified before ${what} changes: ${late}`);
   return { objects: args.slice(0, first), changes: args.slice(first) };
-}
-
-/** Splits at the first `separator`. The second part is undefined if there is none. */
-export function cut(text: string, separator: string): readonly [string, string | undefined] {
-  const at = text.indexOf(separator);
-  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
 }

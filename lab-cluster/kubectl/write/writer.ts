@@ -9,6 +9,7 @@ import type { CommandLine, Flags } from '../cli/flags.ts';
 import { createPrinter, type Printer, printFlags } from '../print/printer.ts';
 import { collectionPath, objectPath, type Resource } from '../resources.ts';
 import { escapedForHtml, isMap, type JsonMap } from '../values.ts';
+import type { PatchType } from './local-patch.ts';
 import { typed } from './typed-object.ts';
 
 export const dryRunFlag = {
@@ -47,7 +48,6 @@ export const allFlag = { all: { type: 'boolean', help: 'Select all objects of th
 
 export const writeFlags = { ...printFlags, ...dryRunFlag, ...managerFlag } as const satisfies Flags;
 
-export type PatchType = 'strategic-merge' | 'merge' | 'json' | 'apply';
 export interface Place extends Pick<Query, 'namespace' | 'name'> {
   readonly resource: Resource;
 }
