@@ -2,6 +2,7 @@
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), and an untrusted
 // folder (restricted). --only host, drive, screens, lesson or restricted runs one part. --packaged tests the .vsix that exists, without
 // a new build. --update-media copies a screenshot to the README's picture.
+// --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 import { copyFile, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -39,6 +40,7 @@ try {
     await runInNewWindow('extension/test/drive/user-session.ts', 'userSession');
   }
   if (!only || only === 'screens') await runInNewWindow('extension/test/drive/screens.ts', 'screenSizes');
+  if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
   if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
   if (!only || only === 'restricted') await runInUntrustedFolder();
 } finally {

@@ -13,8 +13,9 @@ import { createReport } from './lib/report.mjs';
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 const isChosen = (name) => words.length === 0 || words.some((word) => name.includes(word));
 const themes = ['dark', 'light', 'hc', 'hclight'];
-/** One panel for each layout: narrow, upright, sideways, and with the explanation at the side. */
+/** One panel for each layout: a zoomed window, narrow, upright, sideways, and with the explanation at the side. */
 const panels = [
+  { width: 304, height: 500 },
   { width: 430, height: 590 },
   { width: 560, height: 640 },
   { width: 760, height: 700 },
@@ -37,7 +38,7 @@ report.end();
 
 async function test(name, hash, run) {
   if (!isChosen(name)) return;
-  const { page, errors } = await site.open(hash, panels[3]);
+  const { page, errors } = await site.open(hash, panels.at(-1));
   await run(page).catch((error) => errors.push(error.message));
   if (errors.length === 0) report.pass(name);
   else report.fail(name, errors.join('\n'));

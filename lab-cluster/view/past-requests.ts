@@ -28,6 +28,8 @@ export function findRequests(trace: TraceReader, search: string, limit: number):
   const found: PastRequest[] = [];
   for (const request of requests(trace, isListed)) {
     if (found.length >= limit) break;
+    // The cluster's own housekeeping would fill the first screen.
+    if (words.length === 0 && request.who !== 'You' && request.object.includes('/kube-')) continue;
     const text = searchedText(request);
     if (words.every((word) => text.includes(word))) found.push(withFirstCause(trace, request));
   }
@@ -124,5 +126,10 @@ function withFirstCause(trace: TraceReader, request: PastRequest): PastRequest {
   const row = (id: SpanId) => storedRow(trace, id);
   const start = row(request.span);
   const first = start === undefined || request.who === 'You' ? undefined : causesOf(start, row).findLast(({ span }) => span > 0);
-  return first === undefined ? request : { ...request, firstCause: first.text };
+  if (first === undefined) return request;
+  const step = row(first.span);
+  return {
+    ...request,
+    firstCause: step?.kind === 'life' && step.verb === 'start' && step.code === 0 ? `${actorTitle(step.component)} started` : first.text,
+  };
 }

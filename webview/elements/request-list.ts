@@ -65,7 +65,7 @@ export class RequestList extends ViewElement {
     return html`<section class="requests" aria-labelledby="requests-title" @keydown=${this.#keys}>
       <div class="requests-head">
         <h2 id="requests-title">Past requests</h2>
-        <input type="text" spellcheck="false" aria-label="Search past requests" placeholder="delete web" .value=${this.search}
+        <input type="text" spellcheck="false" aria-label="Search past requests" placeholder="Search, for example: delete web" .value=${this.search}
           @input=${() => conductor.showRequests(this.field.value)}>
         ${iconButton({ label: 'Close past requests (Esc)', content: icon('close'), act: conductor.closeRequests })}
       </div>
@@ -106,7 +106,7 @@ export class RequestList extends ViewElement {
 }
 
 function summary(amount: number): string {
-  const hint = 'Add “get”, “list”, “status”, “event” or “lease” to see those requests.';
+  const hint = 'Add “get”, “list”, “status”, “event”, “lease” or “kube-system” to see those requests.';
   if (amount === 0) {
     return `No request in the trace has all these words. The trace drops its oldest steps. ${hint}`;
   }

@@ -1,5 +1,5 @@
 // Tests at common screen sizes that the cluster view shows its sentence about what happened: after Apply, and for a packet, a rejected
-// manifest, a missing image and a crash loop. Then looks into containers.
+// manifest, a missing image and a crash loop. Then searches past requests, and looks into containers.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
@@ -49,14 +49,14 @@ async function setPanel(page: Page, state: 'visible' | 'hidden'): Promise<void> 
   await panel.waitFor({ state });
 }
 
-async function applyNew(context: StepContext, file: string, text: string): Promise<void> {
+export async function applyNew(context: StepContext, file: string, text: string): Promise<void> {
   writeFileSync(path.join(context.folder, file), text);
   await openFile(context.page, file);
   await codeLens(context.page, 'Apply').first().waitFor();
   await runCommand(context.page, 'Apply File');
 }
 
-function untilAnswer(page: Page, words: RegExp): Promise<void> {
+export function untilAnswer(page: Page, words: RegExp): Promise<void> {
   return clusterPage(page).then((frame) => frame.locator('kl-inspector .answer p').filter({ hasText: words }).first().waitFor());
 }
 
@@ -123,6 +123,23 @@ export const screenSizes: readonly Step[] = [
         (words) => words.includes('crash'),
       );
       await takeScreens(context, 'crash');
+    },
+  },
+  {
+    name: 'the menu of a pod in the picture scales its Deployment, and past requests say who deleted the pod',
+    async act({ page }) {
+      const frame = await clusterPage(page);
+      await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right' });
+      await frame.getByRole('menuitem', { name: 'Scale crash' }).click();
+      await page.locator('.quick-input-widget:visible input').first().fill('0');
+      await page.keyboard.press('Enter');
+      await readyPods(frame, 'crash', 0);
+      await returnToLive(frame);
+      await runCommand(page, 'Search Past Requests');
+      await frame.getByRole('textbox').fill('delete crash');
+      await frame.getByRole('button', { name: /^ReplicaSet controller ?: delete Pod crash/ }).click();
+      await untilAnswer(page, /ReplicaSet controller.* delet/);
+      await returnToLive(frame);
     },
   },
   ...insideContainers,

@@ -24,6 +24,7 @@ const themes = {
   dark: { label: 'Dark Modern', className: 'vs-dark' },
   light: { label: 'Light Modern', className: 'vs' },
   contrast: { label: 'Dark High Contrast', className: 'hc-black' },
+  contrastLight: { label: 'Light High Contrast', className: 'hc-light' },
 } as const;
 
 /**
@@ -43,7 +44,7 @@ export async function takeScreenshots(
 }
 
 /** Uses the command palette, because the workbench in the browser does not always notice a change of its settings file. */
-async function changeTheme({ page }: StepContext, theme: keyof typeof themes): Promise<void> {
+export async function changeTheme({ page }: StepContext, theme: keyof typeof themes): Promise<void> {
   const { label, className } = themes[theme];
   await retry(async (timeout) => {
     await runCommand(page, 'Preferences: Color Theme');

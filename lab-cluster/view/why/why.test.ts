@@ -58,6 +58,22 @@ describe('why', () => {
     expect([...steps, next].join('\n')).toContain(adds);
   });
 
+  test('leads from every cause to a stored object, or to a step with a trace', () => {
+    const { pods, loops, services, nodes } = cluster.picture();
+    const objects = [
+      ...pods.map(({ namespace, name }) => `pods/${namespace}/${name}`),
+      ...services.map(({ namespace, name }) => `services/${namespace}/${name}`),
+      ...nodes.map(({ name }) => `nodes/${name}`),
+      ...loops.map(({ key }) => key),
+    ];
+    const reasons = objects.flatMap((object) => cluster.explain({ object }).reasons);
+    const spans = new Set(reasons.flatMap(({ span, object }) => (object === undefined ? [span] : [])));
+    const named = reasons.flatMap(({ object }) => object ?? []);
+    expect(Math.min(spans.size, named.length)).toBeGreaterThan(5);
+    expect(named.filter((object) => cluster.objectAt(object) === undefined)).toEqual([]);
+    expect([...spans].filter((span) => cluster.episode(span, 1).spans.length === 0)).toEqual([]);
+  });
+
   test('gives a next step for every problem', () => {
     const silent = faults.filter(({ object }) => why(object).isProblem && why(object).next === '');
     expect(silent.map(({ object }) => object)).toEqual([]);
