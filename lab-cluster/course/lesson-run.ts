@@ -11,6 +11,8 @@ import { Progress } from './progress.ts';
 type Files = Readonly<Record<string, string>>;
 
 const BOOT_LIMIT_US = 120_000_000;
+/** The metrics server is the last add-on that gets ready. */
+const ADD_ONS_READY_US = 35_000_000;
 /** Longer than the eviction of a failed node's pods takes. */
 const WAIT_LIMIT_US = 600_000_000;
 
@@ -33,6 +35,7 @@ export function startHeadless(lesson: Lesson, files: Files = lesson.files): Less
 
 /** Brings a cluster that has just started into the lesson's starting state. */
 export function prepare(lesson: Lesson, cluster: Cluster): Progress {
+  cluster.runUntil(ADD_ONS_READY_US);
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
     const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) } });

@@ -20,7 +20,8 @@ export function differenceOf(actual: unknown, wanted: unknown, path = ''): strin
     return undefined;
   }
   if (isSame(actual, wanted, path)) return undefined;
-  return actual === undefined ? `no ${path}` : `${path} ${shown(actual)}, not ${shown(wanted)}`;
+  const found = actual ?? (typeof wanted === 'number' && /replicas$/i.test(path) ? 0 : undefined);
+  return found === undefined ? `no ${path}` : `${path} ${shown(found)}, not ${shown(wanted)}`;
 }
 
 function listDifference(actual: readonly unknown[], wanted: readonly unknown[], path: string): string | undefined {

@@ -1,22 +1,68 @@
 // The causal trace that explains a task: the steps that led to the newest change of its objects.
+import { findKind } from '../api/registry.ts';
+import type { KubeObject } from '../api/shared/object/object.ts';
+import { registryKey } from '../apiserver/storage/registry-key.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
+import type { SpanRow } from '../view/picture-types.ts';
+import { spanRow, storedRow, type TraceReader } from '../view/span-row.ts';
+import { phrase } from '../view/step-actions.ts';
+import { actorTitle } from '../view/titles.ts';
 import type { Lesson } from './lesson.ts';
 import type { TraceStep } from './lesson-state.ts';
 import { pathOf, selected } from './selection.ts';
+
+/** A longer chain keeps its first step and its last ones. */
+const MOST_STEPS = 7;
+const ACTING = new Set(['reconcile', 'decide', 'sync']);
 
 /** Oldest first. Empty if the task names no objects, or they do not exist. */
 export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number): readonly TraceStep[] {
   const selection = tasks[index]?.trace;
   if (selection === undefined) return [];
-  const all = selected(cluster, selection);
-  // A rollout ends by deleting an old pod, but the new pods explain its result. In a drill, a stuck deletion may be the problem.
-  const staying = kind === 'drill' ? all : all.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-  const newestFirst = (staying.length > 0 ? staying : all)
-    .toSorted((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion))
-    .map((object) => pathOf(selection, object));
-  const object = (kind === 'drill' ? newestFirst.find((path) => cluster.why(path)?.isProblem === true) : undefined) ?? newestFirst[0];
-  if (object === undefined) return [];
-  const steps = cluster.explain({ object }).reasons.toReversed();
+  const newestFirst = selected(cluster, selection).toSorted(
+    (a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion),
+  );
+  const problemOf = (object: KubeObject): string | undefined => {
+    const why = cluster.why(pathOf(selection, object));
+    return why?.isProblem === true ? why.text.replace(/\.$/, '') : undefined;
+  };
+  // A rollout ends by deleting an old pod, but the new pods explain its result.
+  const isTelling = (object: KubeObject): boolean =>
+    kind === 'drill' ? problemOf(object) !== undefined : object.metadata.deletionTimestamp === undefined;
+  const object = newestFirst.find(isTelling) ?? newestFirst[0];
+  const { trace } = cluster.parts.kernel;
+  const write = object && newestWrite(trace, object);
+  if (object === undefined || write === undefined) return [];
   // The learner did not make the starting state of a drill.
-  return kind === 'drill' ? steps.map(({ text, span }) => ({ text: text.replace(/^You /, 'A colleague '), span })) : steps;
+  const steps = stepsTo(write, trace, kind === 'drill' ? 'A colleague' : 'You');
+  const problem = kind === 'drill' ? problemOf(object) : undefined;
+  return problem === undefined ? steps : [...steps, { text: problem, span: write.id }];
+}
+
+function newestWrite(trace: TraceReader, { kind: name, metadata }: KubeObject): SpanRow | undefined {
+  const kind = findKind(name);
+  const key = kind && registryKey(kind, metadata.namespace, metadata.name);
+  const writes = [false, true].flatMap((isBackground) => {
+    for (const record of trace.newestFirst(isBackground)) if (record.kind === 'commit' && record.object === key) return [spanRow(record)];
+    return [];
+  });
+  return writes.toSorted((a, b) => b.startUs - a.startUs)[0];
+}
+
+function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly TraceStep[] {
+  const steps: TraceStep[] = [];
+  for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
+    const text = textOf(row, user, steps.length === 0);
+    if (text !== '' && text !== steps[0]?.text) steps.unshift({ text, span: row.id });
+  }
+  return steps.length <= MOST_STEPS ? steps : [...steps.slice(0, 1), ...steps.slice(1 - MOST_STEPS)];
+}
+
+/** Empty for a step that only passes something on. A report of a status counts only as the last step. */
+function textOf({ kind, component, verb, object, did, wrote, decided }: SpanRow, user: string, isLast: boolean): string {
+  if (kind === 'input') return phrase(verb, object) && `${user} ${phrase(verb, object)}`;
+  if (!ACTING.has(kind)) return '';
+  if (did !== '') return `${actorTitle(component)} ${did}`;
+  const report = (wrote || decided).replace(/\.$/, '');
+  return isLast && report !== '' ? `${actorTitle(component)}: ${report}` : '';
 }

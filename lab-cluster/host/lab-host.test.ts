@@ -1,115 +1,18 @@
 // Tests a cluster that is controlled with messages: its methods, its speed, its pauses and its date.
 import { describe, expect, test } from 'vitest';
-import type { ApiResponse, Episode, KubeObject, ObjectList, PacketWalk, PictureDelta } from '../index.ts';
+import type { ApiResponse, Episode, KubeObject, ObjectList, PacketWalk } from '../index.ts';
+import { HostedLab } from '../testing/hosted-lab.ts';
 import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
-import { LabHost } from './lab-host.ts';
 import { methods } from './methods/registry.ts';
-import type { Platform } from './pace.ts';
-import type { LabMessage, LabMethod, LabMethods, LabRequest, LabState } from './protocol.ts';
 
-const NOON_MS = Date.UTC(2026, 5, 1, 12);
-
-/** A platform whose clock and timers the test controls. */
-class FakePlatform implements Platform {
-  ms = 0;
-  timers: { atMs: number; act: () => void }[] = [];
-
-  /** How much the clock advances each time it is read, so that a slice reaches its end. */
-  tickMs = 0;
-
-  nowMs(): number {
-    this.ms += this.tickMs;
-    return this.ms;
-  }
-
-  /** How long the computer has slept. Sleep changes the date, but delays the timers. */
-  sleptMs = 0;
-
-  dateMs(): number {
-    return NOON_MS + this.ms + this.sleptMs;
-  }
-
-  after(ms: number, act: () => void): () => void {
-    const timer = { atMs: this.ms + ms, act };
-    this.timers.push(timer);
-    return () => {
-      this.timers = this.timers.filter((each) => each !== timer);
-    };
-  }
-
-  /** Advances real time, runs the timers that are due, and waits for promises. */
-  async advance(ms: number): Promise<void> {
-    const endMs = this.ms + ms;
-    for (;;) {
-      await Promise.resolve();
-      const due = this.timers.filter(({ atMs }) => atMs <= endMs).sort((a, b) => a.atMs - b.atMs)[0];
-      if (due === undefined) break;
-      this.timers = this.timers.filter((each) => each !== due);
-      this.ms = Math.max(this.ms, due.atMs);
-      due.act();
-    }
-    this.ms = endMs;
-    for (let i = 0; i < 20; i++) await Promise.resolve();
-  }
-}
-
-class Lab {
-  readonly platform = new FakePlatform();
-  readonly messages: LabMessage[] = [];
-  readonly #host = new LabHost((message) => this.messages.push(structuredClone(message)), this.platform);
-  #id = 0;
-
-  async call<M extends LabMethod>(method: M, params: LabMethods[M]['params'], waitMs = 0): Promise<LabMethods[M]['result']> {
-    const id = ++this.#id;
-    const done = this.#host.receive({ id, method, params });
-    await this.platform.advance(waitMs);
-    await Promise.race([done, Promise.resolve()]);
-    return this.#answer<M>(id, method);
-  }
-
-  #answer<M extends LabMethod>(id: number, method: M): LabMethods[M]['result'] {
-    const answer = this.messages.find((message) => 'id' in message && message.id === id);
-    if (answer === undefined) throw new Error(`${method} was not answered`);
-    if ('error' in answer) throw new Error(answer.error);
-    return (answer as { result: LabMethods[M]['result'] }).result;
-  }
-
-  /** Sends a request without advancing real time, and returns a promise of the answer. */
-  send<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
-    const id = ++this.#id;
-    const answer = this.#host.receive({ id, method, params }).then(() => this.#answer<M>(id, method));
-    // A test may await the answer only after it was rejected, which Node would report as unhandled.
-    answer.catch(() => undefined);
-    return answer;
-  }
-
-  /** Sends a request that the types would not allow, and returns the error message. */
-  async raw(request: unknown): Promise<string> {
-    const before = this.messages.length;
-    await this.#host.receive(request as LabRequest);
-    const answers = this.messages.slice(before).filter((message) => 'id' in message);
-    expect(answers).toHaveLength(1);
-    return (answers[0] as { error: string }).error;
-  }
-
-  get state(): LabState {
-    const states = this.messages.filter((message) => 'event' in message && message.event === 'state');
-    return (states.at(-1) as { state: LabState }).state;
-  }
-
-  get deltas(): PictureDelta[] {
-    return this.messages.flatMap((message) => ('event' in message && message.event === 'picture' ? [message.delta] : []));
-  }
-}
-
-async function startedLab(paused = false): Promise<Lab> {
-  const lab = new Lab();
+async function startedLab(paused = false): Promise<HostedLab> {
+  const lab = new HostedLab();
   const state = await lab.call('start', { seed: 1, paused }, 1);
   expect(state.phase).toBe('running');
   return lab;
 }
 
-const apply = (lab: Lab, path: string, body: unknown, waitMs: number): Promise<ApiResponse> =>
+const apply = (lab: HostedLab, path: string, body: unknown, waitMs: number): Promise<ApiResponse> =>
   lab.call('api', { method: 'POST', path, headers: { 'user-agent': 'kubectl' }, body }, waitMs);
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
@@ -279,7 +182,7 @@ describe('a cluster controlled with messages', () => {
   });
 
   test('does not start with invalid numbers', async () => {
-    const lab = new Lab();
+    const lab = new HostedLab();
     for (const [options, words] of [
       [{ seed: Number.NaN }, 'seed must be a whole number, not NaN'],
       [{ workers: 0 }, 'workers must be a whole number from 1 to 5000, not 0'],
@@ -322,20 +225,20 @@ describe('a cluster whose date follows the real one', () => {
   const HOUR_MS = 3_600_000;
   const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
-  async function startedWithRealDate(): Promise<Lab> {
-    const lab = new Lab();
+  async function startedWithRealDate(): Promise<HostedLab> {
+    const lab = new HostedLab();
     await lab.call('start', { seed: 1, timeOfDay: true }, 1);
     return lab;
   }
 
   /** The difference between the creation time of a new object and the real time, in seconds. */
-  async function secondsOff(lab: Lab, name: string): Promise<number> {
+  async function secondsOff(lab: HostedLab, name: string): Promise<number> {
     const { body } = await apply(lab, CONFIG_MAPS, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }, 100);
     return Math.abs(Date.parse((body as KubeObject).metadata.creationTimestamp ?? '') - lab.platform.dateMs()) / 1000;
   }
 
   /** The rows that `kubectl get` prints. */
-  async function rows(lab: Lab, path: string): Promise<readonly (readonly unknown[])[]> {
+  async function rows(lab: HostedLab, path: string): Promise<readonly (readonly unknown[])[]> {
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
     const { body } = await lab.call('api', { method: 'GET', path, headers }, 100);
     return (body as unknown as { readonly rows: readonly { readonly cells: readonly unknown[] }[] }).rows.map(({ cells }) => cells);
@@ -345,7 +248,7 @@ describe('a cluster whose date follows the real one', () => {
     [
       'a pause of an hour',
       '60m',
-      async (lab: Lab) => {
+      async (lab: HostedLab) => {
         await lab.call('pause', null);
         await lab.platform.advance(HOUR_MS);
         await lab.call('resume', null);
@@ -354,7 +257,7 @@ describe('a cluster whose date follows the real one', () => {
     [
       'the computer slept for eight hours and its timers stood still',
       '8h',
-      async (lab: Lab) => {
+      async (lab: HostedLab) => {
         lab.platform.sleptMs += 8 * HOUR_MS;
         await lab.platform.advance(100);
       },
@@ -362,7 +265,7 @@ describe('a cluster whose date follows the real one', () => {
     [
       'its timers fired eight hours late',
       '8h',
-      async (lab: Lab) => {
+      async (lab: HostedLab) => {
         lab.platform.ms += 8 * HOUR_MS;
         await lab.platform.advance(100);
       },

@@ -5,7 +5,8 @@ export const running = defineCheck({
   key: 'running',
   read: (reader) => reader.requiredText('running') ?? '',
   test(process, { cluster }) {
-    const holds = cluster.parts.kernel.isRunning(process);
+    // The members of etcd have numbers.
+    const holds = [process, `${process}-0`].some((name) => cluster.parts.kernel.isRunning(name));
     return { holds, text: `${process} ${holds ? 'runs' : 'does not run'}.` };
   },
 });

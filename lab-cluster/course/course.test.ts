@@ -1,0 +1,158 @@
+// Tests checks, the author's trials, grading and drafts in whole clusters.
+import { beforeAll, describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { trialsOf } from './check-lesson.ts';
+import { draftLesson } from './draft-lesson.ts';
+import { grade } from './grade.ts';
+import type { Lesson } from './lesson.ts';
+import { LessonRun, startHeadless } from './lesson-run.ts';
+import { Progress } from './progress.ts';
+import { readLesson } from './read-lesson.ts';
+
+function lessonOf(fields: object | string, files: Readonly<Record<string, string>> = {}): Lesson {
+  const read = readLesson({ 'lesson.yaml': typeof fields === 'string' ? fields : stringify({ title: 'T', ...fields }), ...files });
+  if ('problems' in read) throw new Error(read.problems.join('\n'));
+  return read.lesson;
+}
+
+const task = (goal: object, more: object = {}): object => ({ title: 'A', goals: [{ title: 'G', ...goal }], ...more });
+const NEVER = { title: 'N', object: 'secret/never' };
+const problemsOf = (lesson: Lesson): readonly string[] =>
+  [...trialsOf(lesson)].flatMap(({ field, problem }) => (problem === undefined ? [] : [`${field}: ${problem}`]));
+
+describe('a check', () => {
+  let cluster: Progress['cluster'];
+  beforeAll(() => {
+    const start = `kubectl create deployment web --image=nginx:1.27 --replicas=2
+      kubectl expose deployment web --port=80
+      kubectl expose deployment web --name=wrong --port=81
+      kubectl run client --image=busybox -- sh -c 'echo hello 42; sleep infinity'
+      kubectl create rolebinding jane --clusterrole=view --user=jane`;
+    ({ cluster } = startHeadless(lessonOf({ start, tasks: [task(NEVER)] })).progress);
+  });
+  const runOf = (goal: object): LessonRun =>
+    new LessonRun(new Progress(lessonOf({ tasks: [{ title: 'A', goals: [{ title: 'G', ...goal }, NEVER] }] }), cluster), {});
+  const goalOf = ({ progress }: LessonRun): unknown => progress.state().tasks[0]?.goals[0];
+
+  test.each([
+    [{ object: 'deploy/web', condition: 'Available', has: { status: { readyReplicas: 2 } } }, ''],
+    [{ object: 'deploy/web', has: { spec: { replicas: 3 } } }, 'Deployment web has spec.replicas 2, not 3.'],
+    [{ object: 'deploy/web', namespace: 'shop' }, 'There is no Deployment web in the namespace shop.'],
+    [{ object: 'deploy/coredns', namespace: '*' }, ''],
+    [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods.'],
+    [{ object: 'pods', labels: 'app=web', together: 'objects[0].spec.nodeName != objects[1].spec.nodeName' }, ''],
+    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client is not yet as the goal asks.'],
+    [{ not: { object: 'pod/client' } }, 'Pod client exists.'],
+    [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
+    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not have the text.'],
+    [{ reach: 'service/web', from: { object: 'pod/client' } }, ''],
+    [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
+    [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],
+    [{ can: 'list', resource: 'pods', as: 'jane', namespace: '*' }, 'jane may not list pods in the whole cluster.'],
+    [{ any: [{ running: 'nothing' }, { running: 'kubelet/node-1' }] }, ''],
+  ])('%j finds %j, and changes nothing', (goal, found) => {
+    const { traceHash } = cluster;
+    expect(goalOf(runOf(goal))).toEqual({ isMet: found === '', found, isLost: false });
+    expect(cluster.traceHash).toBe(traceHash);
+  });
+
+  test.each([
+    [{ requested: 'list', resource: 'nodes' }, 'sleep 20', 'kubectl get nodes'],
+    [{ requested: 'read', resource: 'secrets', code: 403 }, 'kubectl get secrets', 'kubectl get secrets --as jane'],
+    [{ printed: '^two$' }, 'echo one two', 'echo two'],
+    [{ sent: 'answered' }, 'kubelab packet svc/wrong --from pod/client', 'kubelab packet svc/web --from pod/client'],
+    [{ once: { object: 'cm/brief' } }, 'sleep 2', 'kubectl create cm brief; kubectl delete cm brief'],
+    [
+      { holds: { object: 'cm/kept' }, for: '30s' },
+      'kubectl create cm kept; sleep 20; kubectl delete cm kept; kubectl create cm kept; sleep 20',
+      'sleep 15',
+    ],
+  ])('%j is met after the second script only', (goal, first, second) => {
+    const run = runOf(goal);
+    run.type(first);
+    expect(goalOf(run)).toMatchObject({ isMet: false });
+    run.type(second);
+    expect(goalOf(run)).toMatchObject({ isMet: true });
+  });
+
+  test('that must always hold is lost after one write that breaks it', () => {
+    const run = runOf({ always: { object: 'cm/forbidden', count: 0 } });
+    expect(goalOf(run)).toMatchObject({ isMet: true });
+    run.type('kubectl create cm forbidden; kubectl delete cm forbidden');
+    expect(goalOf(run)).toEqual({ isMet: false, isLost: true, found: 'At one moment it did not hold. ConfigMap forbidden exists.' });
+  });
+});
+
+describe("the author's trials", () => {
+  const solution = 'kubectl create cm a';
+
+  test.each([
+    [{ start: 'false', tasks: [task(NEVER)] }, 'start: ends with exit code 1'],
+    [{ tasks: [task({ object: 'node/node-1' }, { solution })] }, 'tasks[0]: it is done at once'],
+    [{ tasks: [task({ holds: { running: 'etcd' }, for: '10s' }, { solution })] }, 'tasks[0]: it gets done by waiting'],
+    [{ tasks: [task({ object: 'cm/b' }, { solution })] }, 'tasks[0].solution: does not meet "G" (There is no ConfigMap b.)'],
+  ])('find what is wrong with %j', (fields, problem) => {
+    expect(problemsOf(lessonOf(fields))).toEqual([problem]);
+  });
+
+  test('find a mistake that passes, and one that gets another hint', () => {
+    const hints = [
+      { say: 'x', when: { object: 'cm/b' }, mistake: solution },
+      { say: 'y', when: { object: 'cm/c' }, mistake: 'kubectl create cm b >/dev/null' },
+    ];
+    expect(problemsOf(lessonOf({ tasks: [task({ object: 'cm/a' }, { solution, hints })] }))).toEqual([
+      'tasks[0].hints[0]: the task passes. The script printed: configmap/a created',
+      'tasks[0].hints[1]: its `when` does not hold',
+    ]);
+  });
+});
+
+describe('a grade', () => {
+  const manifest = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\n`;
+  const question = {
+    ask: 'Q',
+    choices: [
+      { text: 'a', why: 'w' },
+      { text: 'b', why: 'w', right: true },
+    ],
+  };
+  const tasks = [
+    { title: 'Q', question },
+    task({ object: 'cm/a' }, { solution: 'kubectl create cm a' }),
+    task({ object: 'cm/b' }, { open: 'b.yaml' }),
+  ];
+  const lesson = lessonOf({ tasks }, { 'files/b.yaml': manifest('todo'), 'setup/secret': 'x' });
+  const metBy = (files: Readonly<Record<string, string>>): readonly boolean[] =>
+    grade(lesson, files).flatMap(({ goals }) => goals.map(({ isMet }) => isMet));
+
+  test('counts manifests, scripts for each task, and one script for all', () => {
+    expect(metBy({ "it's -a.yml": manifest('a'), 'b.yaml': manifest('b') })).toEqual([true, true]);
+    expect(metBy({ 'task-3.sh': 'kubectl create cm b\r\n' })).toEqual([false, true]);
+    expect(metBy({ 'solution.sh': 'kubectl create cm b; cat setup/secret || kubectl create cm a' })).toEqual([true, true]);
+  });
+
+  test('ends for a script that does not', () => {
+    expect(metBy({ 'solution.sh': 'kubectl create cm a; kubectl get pods --watch' })).toEqual([true, false]);
+  });
+});
+
+test('a recorded lesson has goals from what its commands changed, and passes its trials', () => {
+  const scripts = [
+    'kubectl create deployment web --image=nginx:1.27 --replicas=2\nkubectl create secret generic key --from-literal=a=b',
+    'kubectl set image deployment/web nginx=nginx:1.28',
+    'kubectl delete $(kubectl get pods -o name | head -1)',
+    'kubectl get nodes',
+    'kubectl delete deployment web\nkubelab component kube-scheduler stop',
+  ];
+  const text = draftLesson({ title: 'Mine: "a"', steps: scripts.map((script, index) => ({ title: `Step ${index}`, script })) });
+  const lesson = lessonOf(text);
+  expect(lesson.tasks.map(({ goals }) => goals.map(({ title }) => title))).toEqual([
+    ['The Deployment web exists', 'The Secret key exists'],
+    ['The Deployment web is changed'],
+    ['You sent a request to delete pods'],
+    ['You sent a request to list nodes'],
+    ['The Deployment web is gone', 'kube-scheduler is stopped'],
+  ]);
+  expect(text).toContain('image: nginx:1.28');
+  expect(problemsOf(lesson)).toEqual([]);
+});

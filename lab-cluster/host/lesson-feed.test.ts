@@ -1,0 +1,109 @@
+// Tests a lesson in a cluster that is controlled with messages: progress, questions, undo, skip, reset and "what if?".
+import { expect, test } from 'vitest';
+import type { LessonState } from '../index.ts';
+import { HostedLab } from '../testing/hosted-lab.ts';
+import { deploymentManifest } from '../testing/manifests.ts';
+
+const folder = {
+  'files/note.txt': 'first',
+  'lesson.yaml': `title: T
+start: kubectl create configmap given
+tasks:
+  - title: Create
+    goals: [{ title: A pod exists, object: pods, labels: app=web }]
+    hints: [{ say: general }, { say: wrong name, when: { object: deploy/other } }]
+    solution: kubectl create deployment web --image=nginx; echo second > note.txt
+    trace: { object: pods }
+  - title: Predict
+    question: { ask: Q, pause: true, outcome: echo shown, choices: [{ text: a, why: w }, { text: b, why: w, right: true }] }
+    goals: [{ title: It runs, object: pods, condition: Ready }]
+  - title: Delete
+    goals: [{ title: It is gone, object: deploy/web, count: 0 }]
+    solution: kubectl delete deployment web
+`,
+};
+
+async function inLesson(task = 0): Promise<HostedLab> {
+  const lab = new HostedLab();
+  await lab.call('startLesson', { folder, task }, 1);
+  return lab;
+}
+
+const progressOf = (lab: HostedLab): LessonState | undefined =>
+  lab.messages.filter((each) => 'event' in each && each.event === 'lesson').at(-1)?.state;
+const statusesOf = (lab: HostedLab): readonly string[] | undefined => progressOf(lab)?.tasks.map(({ status }) => status);
+const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
+const create = (lab: HostedLab, name: string): Promise<unknown> =>
+  lab.call('api', { method: 'POST', path: DEPLOYMENTS, body: deploymentManifest(name, 1) }, 5_000);
+const exists = async (lab: HostedLab, path: string): Promise<boolean> => (await lab.call('api', { method: 'GET', path })).code === 200;
+
+test('pauses at the write that finishes a task, and continues after the answer', async () => {
+  const lab = await inLesson();
+  expect(lab.state).toMatchObject({ paused: false, newest: 0 });
+  await create(lab, 'web');
+  expect(progressOf(lab)).toMatchObject({ current: 1, waitsForAnswer: true });
+  expect(lab.state.paused).toBe(true);
+  const { pods } = await lab.call('picture', { cursor: { at: 'live' } });
+  expect(pods.filter(({ namespace }) => namespace === 'default').map(({ node }) => node)).toEqual(['']);
+  expect(progressOf(lab)?.tasks[0]?.trace[0]?.text).toMatch(/^You created Deployment web/);
+  await expect(lab.call('answerQuestion', { choice: 2 })).rejects.toThrow('the question has no choice 2');
+  await lab.call('answerQuestion', { choice: 0 }, 10_000);
+  expect(progressOf(lab)).toMatchObject({ current: 2, tasks: [{}, { status: 'done', answer: 0, outcome: 'shown\n' }, {}] });
+});
+
+test('puts the hint for a mistake first, and undoes changes one by one, but not the starting state', async () => {
+  const lab = await inLesson();
+  await create(lab, 'other');
+  expect(progressOf(lab)?.tasks[0]?.hints).toEqual([1, 0]);
+  await create(lab, 'web');
+  expect(await lab.call('undoInLesson', null)).toBe(true);
+  expect(statusesOf(lab)).toEqual(['current', 'ahead', 'ahead']);
+  expect([lab.state.paused, await exists(lab, `${DEPLOYMENTS}/web`), await exists(lab, `${DEPLOYMENTS}/other`)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  expect(await lab.call('undoInLesson', null)).toBe(true);
+  expect(progressOf(lab)?.tasks[0]?.hints).toEqual([0]);
+  expect(await lab.call('undoInLesson', null)).toBe(false);
+  expect(await exists(lab, '/api/v1/namespaces/default/configmaps/given')).toBe(true);
+});
+
+test('skips a task with its solution, and keeps the results of earlier tasks', async () => {
+  const lab = await inLesson();
+  await create(lab, 'web');
+  const { files } = await lab.call('skipTask', null, 1);
+  expect(files).toEqual({ 'note.txt': 'second\n' });
+  expect(statusesOf(lab)).toEqual(['done', 'skipped', 'current']);
+  await lab.call('skipTask', null, 1);
+  expect(progressOf(lab)?.current).toBe(3);
+});
+
+test('restores the starting state at a reset, and ends with the start of another cluster', async () => {
+  const lab = await inLesson(2);
+  expect(await exists(lab, `${DEPLOYMENTS}/web`)).toBe(true);
+  await lab.call('startLesson', { folder }, 1);
+  expect([await exists(lab, `${DEPLOYMENTS}/web`), progressOf(lab)?.current]).toEqual([false, 0]);
+  await lab.call('start', {}, 1);
+  expect(progressOf(lab)).toBeUndefined();
+});
+
+test('tries a script on a copy, which leaves the cluster and the progress as they are', async () => {
+  const lab = await inLesson(2);
+  const { output, changes, goals } = await lab.call('whatIf', { script: 'kubectl delete deployment web' });
+  expect(output).toMatch(/^deployment.apps "web" deleted/);
+  expect(changes.map(({ object, change }) => `${object.split('/')[0]} ${change}`)).toEqual([
+    'deployments deleted',
+    'replicasets deleted',
+    'pods deleted',
+  ]);
+  expect(goals).toMatchObject([{ isMet: true }]);
+  expect([await exists(lab, `${DEPLOYMENTS}/web`), progressOf(lab)?.current]).toEqual([true, 2]);
+});
+
+test('says why a lesson cannot start, and keeps its cluster running', async () => {
+  const lab = new HostedLab();
+  const broken = { 'lesson.yaml': folder['lesson.yaml'].replace('kubectl create configmap given', 'cat absent') };
+  await expect(lab.call('startLesson', { folder: broken }, 1)).rejects.toThrow('start: ends with exit code 1: cat: absent: No such file');
+  expect(lab.state).toMatchObject({ phase: 'running', paused: false });
+});
