@@ -1,0 +1,141 @@
+title: Jobs and CronJobs
+chapter: Kinds of workload
+summary: Run work that ends, retry it when it fails, and repeat it by the clock.
+minutes: 7
+tasks:
+  - title: Run something once
+    analogy: Job
+    text: |
+      A Deployment restarts a program whenever it ends. A **Job** is for programs that should end, such as a report or a backup.
+
+      Create one, and watch its pod run and complete.
+
+      ```sh
+      kubectl create job hello \
+        --image=busybox:1.37 -- echo hello
+      ```
+    goals:
+      - title: The Job hello is complete
+        object: job/hello
+        condition: Complete
+    hints:
+      - when: { object: pod/hello }
+        say: "`kubectl run` creates a bare pod, whose container restarts each time it ends. Use `kubectl create job`."
+        mistake: kubectl run hello --image=busybox:1.37 -- echo hello
+      - when: { object: deployment/hello }
+        say: A Deployment treats every end of its program as a crash. Delete it, and use `kubectl create job`.
+        mistake: kubectl create deployment hello --image=busybox:1.37 -- echo hello
+      - say: Everything after `--` is the command that the container runs.
+    solution: kubectl create job hello --image=busybox:1.37 -- echo hello
+    explanation: The program ended with exit code 0, so the Job counts one success and stops. Its pod stays as `Completed`, so that you can still read its log.
+    trace: { object: job/hello }
+
+  - title: Share the work
+    open: invoices.yaml
+    text: |
+      This Job sends one invoice. `completions` says how many pods must succeed, and `parallelism` how many may run at once.
+
+      Make it send **4** invoices, **2** at a time. Then click **Apply** above the manifest.
+    goals:
+      - title: The Job invoices runs 2 pods at a time
+        object: job/invoices
+        has: { spec: { parallelism: 2 } }
+      - title: 4 of its pods have succeeded
+        object: job/invoices
+        has: { spec: { completions: 4 } }
+        condition: Complete
+    hints:
+      - when: { object: job/invoices, has: { spec: { completions: 2, parallelism: 4 } } }
+        say: The two numbers are swapped. `completions` of a Job cannot change, so run `kubectl delete job invoices` before you apply the corrected file.
+        mistake: |
+          sed -i 's/completions: 1/completions: 2/; s/parallelism: 1/parallelism: 4/' invoices.yaml
+          kubectl apply -f invoices.yaml
+      - when: { object: job/invoices, has: { spec: { completions: 1 } } }
+        say: The Job still has `completions` 1, and this field cannot change. Run `kubectl delete job invoices`, set it to 4, and apply again.
+        mistake: kubectl apply -f invoices.yaml
+      - when: { object: job/invoices, has: { spec: { completions: 4, parallelism: 1 } } }
+        say: The pods run one after the other. Set `parallelism` to 2, and apply again.
+        mistake: |
+          sed -i 's/completions: 1/completions: 4/' invoices.yaml
+          kubectl apply -f invoices.yaml
+      - say: Both fields are directly below `spec`.
+    solution: |
+      sed -i 's/completions: 1/completions: 4/' invoices.yaml
+      sed -i 's/parallelism: 1/parallelism: 2/' invoices.yaml
+      kubectl apply -f invoices.yaml
+    explanation: The Job controller started two pods, and another one whenever a pod had succeeded, until it had counted four.
+    trace: { object: job/invoices }
+
+  - title: Predict a failure
+    open: import.yaml
+    text: |
+      The program of the Job `import` always fails. The Job has `backoffLimit: 2`, the number of retries.
+
+      After your answer the Job is applied, and a minute passes.
+    question:
+      ask: How many pods will the Job create?
+      choices:
+        - text: One
+          why: A Job retries. With `restartPolicy` Never, each try is a new pod.
+        - text: Three
+          right: true
+          why: One first try and two retries. Then the Job gives up.
+        - text: New ones for ever
+          why: A Deployment never gives up, but a Job does when it reaches `backoffLimit`.
+      outcome: |
+        kubectl apply -f import.yaml
+        sleep 60
+        kubectl get pods -l job-name=import
+    explanation: The controller waited 10 s before the first retry and 20 s before the second. Then it marked the Job as `Failed`. The pods stay, because their logs tell you what went wrong.
+    trace: { object: job/import }
+
+  - title: Repeat it by the clock
+    open: backup.yaml
+    analogy: CronJob
+    text: |
+      A **CronJob** creates a Job at the times of its `schedule`. This one runs at 3:00 each night. A `*` means "every".
+
+      Make it run **every minute**, and apply it.
+    goals:
+      - title: The CronJob backup runs every minute
+        object: cronjob/backup
+        where: object.spec.schedule.matches('^ *(\\*|\\*/1|0-59)( +\\*){4} *$')
+    hints:
+      - when: { object: cronjob/backup, has: { spec: { schedule: 1 * * * * } } }
+        say: A `1` in the first place means "at minute 1 of each hour". For every minute, write `*`.
+        mistake: |
+          sed -i 's/"0 3 /"1 * /' backup.yaml
+          kubectl apply -f backup.yaml
+      - when: { object: cronjob/backup, has: { spec: { schedule: '* 3 * * *' } } }
+        say: This schedule runs every minute, but only from 3:00 to 3:59. The hour needs a `*`, too.
+        mistake: |
+          sed -i 's/"0 3 /"* 3 /' backup.yaml
+          kubectl apply -f backup.yaml
+      - say: The schedule has five places, and all five must say "every". Keep the quotes.
+    solution: |
+      sed -i 's/"0 3 /"* * /' backup.yaml
+      kubectl apply -f backup.yaml
+    explanation: The CronJob is stored, and nothing runs yet. Its controller waits for the next full minute.
+
+  - title: Let five minutes pass
+    text: After your answer, five minutes of the cluster's time pass at once. The CronJob creates a Job in each.
+    question:
+      ask: How many Jobs of `backup` will exist then?
+      choices:
+        - text: Three
+          right: true
+          why: A CronJob keeps its last three successful Jobs, and deletes older ones.
+        - text: Five
+          why: Five have run, but a CronJob deletes its oldest Jobs.
+        - text: One, which ran five times
+          why: Each run is a new Job with a new pod.
+      outcome: |
+        sleep 300
+        until [ -z "$(kubectl get cronjob backup -o 'jsonpath={.status.active}')" ]; do sleep 2; done
+        kubectl get jobs
+    explanation: A CronJob creates Jobs, and each Job creates pods. `successfulJobsHistoryLimit` says how many finished Jobs stay, by default 3.
+    trace: { object: cronjob/backup }
+review:
+  - A Job runs pods until enough of them have succeeded.
+  - It retries failed pods with growing pauses, up to `backoffLimit`.
+  - A CronJob creates a new Job at each time of its schedule.

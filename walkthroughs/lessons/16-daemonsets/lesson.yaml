@@ -1,0 +1,120 @@
+title: DaemonSets
+chapter: Kinds of workload
+summary: Run one pod on every node, or on every node of a kind.
+minutes: 6
+cluster: { preset: kubeadm }
+start: kubectl apply -f setup/
+tasks:
+  - title: One pod for each node
+    open: agent.yaml
+    analogy: DaemonSet
+    text: |
+      Programs that collect logs or set up the network must run on every node. A **DaemonSet** does that, so it has no `replicas`.
+
+      This cluster has four nodes: three workers and `control-plane`. After your answer, `agent.yaml` is applied.
+    question:
+      ask: How many pods will the DaemonSet get?
+      choices:
+        - text: One
+          why: One is the default of a Deployment. A DaemonSet counts nodes.
+        - text: Four
+          why: Almost. The node `control-plane` has a taint, which keeps pods away.
+        - text: Three
+          right: true
+          why: One for each worker. The node `control-plane` has a taint, which keeps pods away.
+      outcome: kubectl apply -f agent.yaml
+    goals:
+      - title: The DaemonSet agent has 3 ready pods
+        object: daemonset/agent
+        where: object.status.numberReady >= 3
+    hints:
+      - say: The pods start by themselves. If you have changed the file, undo that and click **Apply**.
+    explanation: The DaemonSet controller created a pod for each node that the pod may run on, and tied it to that node.
+    trace: { object: pods, labels: app=agent }
+
+  - title: Cover the control plane
+    open: agent.yaml
+    text: |
+      A **taint** on a node keeps away all pods that have no matching **toleration**.
+
+      The agent must run on `control-plane`, too. Remove the `# ` before the three lines of `tolerations`, and apply the file.
+    goals:
+      - title: An agent runs on control-plane
+        object: pods
+        labels: app=agent
+        has: { spec: { nodeName: control-plane } }
+        condition: Ready
+      - title: The node keeps its taint
+        object: node/control-plane
+        has: { spec: { taints: [{ key: node-role.kubernetes.io/control-plane }] } }
+    hints:
+      - when: { not: { object: node/control-plane, has: { spec: { taints: [{ key: node-role.kubernetes.io/control-plane }] } } } }
+        say: Without its taint, the node accepts every pod. Click **Undo**, and give only the agent a toleration.
+        mistake: kubectl taint node control-plane node-role.kubernetes.io/control-plane-
+      - when: { object: daemonset/agent, has: { spec: { template: { spec: { tolerations: [{ effect: NoExecute }] } } } } }
+        say: A toleration must have the effect of the taint, which is `NoSchedule`.
+        mistake: |
+          sed -i 's/# //; s/NoSchedule/NoExecute/' agent.yaml
+          kubectl apply -f agent.yaml
+      - say: "`tolerations` must begin in the same column as `containers`."
+    solution: |
+      sed -i 's/# //' agent.yaml
+      kubectl apply -f agent.yaml
+    explanation: The pod may now run on four nodes, so the controller added a fourth. The template has changed, so it also replaces the other three, one node at a time.
+    trace: { object: pods, labels: app=agent }
+
+  - title: Only some nodes
+    text: |
+      The DaemonSet `gpu-driver` has no pods. Its `nodeSelector` asks for a label that no node has.
+
+      ```sh
+      kubectl get daemonset gpu-driver
+      ```
+
+      `node-2` has got a graphics card. Give it that label, with `kubectl label node NAME KEY=VALUE`.
+    goals:
+      - title: gpu-driver runs on node-2, and only there
+        all:
+          - { object: pods, labels: app=gpu-driver, has: { spec: { nodeName: node-2 } }, condition: Ready }
+          - { object: pods, labels: app=gpu-driver, count: 1 }
+    hints:
+      - when: { object: nodes, labels: 'gpu,gpu!=nvidia' }
+        say: The value must be exactly `nvidia`. To change a label, add `--overwrite` to the command.
+        mistake: kubectl label node node-2 gpu=true
+      - when: { object: nodes, labels: 'gpu=nvidia,kubernetes.io/hostname!=node-2' }
+        say: Another node has the label, too. `kubectl label node NAME gpu-` removes it.
+        mistake: kubectl label nodes --all gpu=nvidia
+      - when: { object: daemonset/gpu-driver, labels: gpu }
+        say: You labelled the DaemonSet. A `nodeSelector` looks at the labels of nodes.
+        mistake: kubectl label daemonset gpu-driver gpu=nvidia
+      - say: The column `NODE SELECTOR` shows the label.
+    solution: kubectl label node node-2 gpu=nvidia
+    explanation: You changed a node, and the DaemonSet stayed as it was. Its controller watches nodes, so a new or changed node gets its pod at once.
+    trace: { object: pods, labels: app=gpu-driver }
+
+  - title: Take the label away
+    text: The graphics card is broken. After your answer, the label is removed from `node-2`.
+    question:
+      ask: What happens to the pod of gpu-driver?
+      choices:
+        - text: It keeps running
+          why: A pod of a Deployment would, because only the scheduler reads its selector. The DaemonSet controller checks again.
+        - text: It is deleted
+          right: true
+          why: No node fits any more, so the DaemonSet wants no pod.
+        - text: It moves to another node
+          why: Pods never move, and no other node has the label.
+      outcome: kubectl label node node-2 gpu-
+    goals:
+      - title: gpu-driver has no pods
+        object: pods
+        labels: app=gpu-driver
+        count: 0
+    hints:
+      - say: "`kubectl get nodes -l gpu` lists the nodes that still have the label."
+    explanation: The controller keeps exactly one pod on each fitting node, and none elsewhere. kube-proxy runs in this way, too, in the namespace `kube-system`.
+    trace: { object: daemonset/gpu-driver }
+review:
+  - A DaemonSet runs one pod on each node that fits.
+  - Tolerations add tainted nodes, and a `nodeSelector` picks nodes by label.
+  - When nodes come, go or change, the pods follow.

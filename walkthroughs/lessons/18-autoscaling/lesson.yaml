@@ -1,0 +1,121 @@
+title: Autoscaling
+chapter: Kinds of workload
+summary: Let the load decide how many pods run.
+minutes: 8
+start: |
+  kubectl apply -f shop.yaml -f setup/
+  kubectl expose deployment shop --port=80
+  sleep 40
+tasks:
+  - title: See what a pod uses
+    analogy: metrics-server
+    text: |
+      The **metrics server** asks each kubelet how much CPU and memory its pods use. `1000m` is one whole CPU.
+
+      ```sh
+      kubectl top pods
+      ```
+    goals:
+      - title: You have seen the usage of the shop
+        printed: '^shop-\S+\s+\d+m'
+    hints:
+      - when: { printed: '^node-1\s+\d+m' }
+        say: That is the usage of the nodes. Ask for `pods`.
+        mistake: kubectl top nodes
+      - say: Click **Run** beside the command.
+    solution: kubectl top pods
+    explanation: The shop has no customers yet, so it uses almost no CPU.
+
+  - title: Create an autoscaler
+    analogy: HorizontalPodAutoscaler
+    text: |
+      A **HorizontalPodAutoscaler** sets `replicas` for you. This one keeps the pods at 50 % CPU, with 1 to 5 pods.
+
+      ```sh
+      kubectl autoscale deployment shop \
+        --cpu=50% --min=1 --max=5
+      ```
+    goals:
+      - title: An autoscaler may run 1 to 5 pods of the shop
+        object: hpa
+        has: { spec: { scaleTargetRef: { name: shop }, minReplicas: 1, maxReplicas: 5 } }
+    hints:
+      - when: { object: hpa, has: { spec: { scaleTargetRef: { name: customers } } } }
+        say: This autoscaler is for `customers`. Delete it with `kubectl delete hpa customers`, and name `shop`.
+        mistake: kubectl autoscale deployment customers --cpu=50% --min=1 --max=5
+      - when: { object: hpa/shop }
+        say: The autoscaler has other limits. Delete it with `kubectl delete hpa shop`, and use `--min=1 --max=5`.
+        mistake: kubectl autoscale deployment shop --cpu=50% --max=10
+      - say: Click **Run** beside the command.
+    solution: kubectl autoscale deployment shop --cpu=50% --min=1 --max=5
+    explanation: The autoscaler looks at the metrics every 15 s. `kubectl get hpa` shows `<unknown>` as their value, and the next task repairs that.
+
+  - title: 50 % of what?
+    open: shop.yaml
+    text: |
+      The percentage is a share of the pod's CPU **request**: the amount that it asks the scheduler for. The shop requests nothing, so the autoscaler cannot compute it.
+
+      Remove the `# ` before the three lines of `resources`, and apply the file.
+    goals:
+      - title: The shop's pod requests 200m CPU
+        object: pods
+        labels: app=shop
+        has: { spec: { containers: [{ resources: { requests: { cpu: 200m } } }] } }
+        condition: Ready
+    hints:
+      - when: { object: deployment/shop, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 200 } } }] } } } } }
+        say: Without the `m`, the pod asks for 200 whole CPUs, and fits on no node. Write `200m`.
+        mistake: kubectl set resources deployment shop --requests=cpu=200
+      - say: "`resources` must begin in the same column as `ports`."
+    solution: |
+      sed -i 's/# //' shop.yaml
+      kubectl apply -f shop.yaml
+    explanation: The target is now 100m for each pod, half of its request.
+    trace: { object: pods, labels: app=shop }
+
+  - title: Open the shop
+    text: |
+      The Deployment `customers` sends requests to the shop. Start it:
+
+      ```sh
+      kubectl scale deployment customers \
+        --replicas=1
+      ```
+
+      New metrics take up to a minute. Click **+10 s** in the cluster view until more pods appear.
+    goals:
+      - title: The autoscaler has added pods
+        all:
+          - { object: hpa, where: object.status.desiredReplicas >= 2 }
+          - { object: deployment/shop, where: object.status.readyReplicas >= 2 }
+          - { object: deployment/customers, where: object.spec.replicas >= 1 }
+    hints:
+      - when: { all: [{ object: deployment/customers, has: { spec: { replicas: 0 } } }, { object: deployment/shop, where: object.spec.replicas > 1 }] }
+        say: You scaled the shop by hand, and the autoscaler will undo that. Scale `customers`, so that the load grows.
+        mistake: kubectl scale deployment shop --replicas=3
+      - say: "`kubectl get hpa` shows the measured usage beside the target."
+    solution: kubectl scale deployment customers --replicas=1
+    explanation: The autoscaler computes pods × usage ÷ target, and rounds up. It wrote only `replicas` of the Deployment. The other controllers did the rest.
+    trace: { object: deployment/shop }
+
+  - title: Close the shop
+    text: After your answer, the customers leave, and two minutes pass.
+    question:
+      ask: How many pods will the shop have then?
+      choices:
+        - text: Still several
+          right: true
+          why: The autoscaler waits five minutes before it removes pods, because the load may return.
+        - text: One
+          why: Later, yes. The autoscaler adds pods at once, but waits five minutes before it removes them.
+        - text: None
+          why: It never goes below `--min`, which is 1.
+      outcome: |
+        kubectl scale deployment customers --replicas=0
+        sleep 120
+        kubectl get hpa
+    explanation: This wait is the stabilization window. If you skip four more minutes, the extra pods go. When pods fit on no node, another program, the cluster autoscaler, adds nodes.
+review:
+  - The metrics server measures what pods use.
+  - An autoscaler compares that with their requests, and sets `replicas`.
+  - It adds pods quickly, and removes them slowly.

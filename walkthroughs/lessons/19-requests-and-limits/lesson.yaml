@@ -1,0 +1,134 @@
+title: Requests, limits and eviction
+chapter: Kinds of workload
+summary: Say what a pod needs and may use, and see what happens when memory runs out.
+minutes: 8
+cluster: { workers: 1 }
+tasks:
+  - title: Go over the limit
+    open: cache.yaml
+    text: |
+      A **request** is what the scheduler reserves for a container. A **limit** is the most that the kernel lets it use.
+
+      The cache needs 150 MiB of memory, and has a limit of 100. After your answer it is applied.
+    question:
+      ask: What happens to its container?
+      choices:
+        - text: It stays Pending
+          why: The scheduler looks only at requests, and 50 MiB fit.
+        - text: It runs more slowly
+          why: That happens above a CPU limit. Memory cannot be slowed down.
+        - text: It is killed
+          right: true
+          why: The kernel kills a container that goes over its memory limit.
+      outcome: kubectl apply -f cache.yaml
+    goals:
+      - title: The container was OOMKilled
+        once:
+          object: pods
+          labels: app=cache
+          has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } }
+    hints:
+      - say: The pod starts and fails by itself. If you have changed the file, undo that and click **Apply**.
+    explanation: "`OOMKilled` means out of memory, and comes with exit code 137. The kubelet starts the container again, with growing pauses."
+    trace: { object: pods, labels: app=cache }
+
+  - title: Give it enough
+    open: cache.yaml
+    text: Raise the memory limit to `200Mi`, and apply the file.
+    goals:
+      - title: The cache runs with a limit of at least 160Mi
+        holds:
+          object: pods
+          labels: app=cache
+          where: quantity(object.spec.containers[0].resources.limits.memory).compareTo(quantity('160Mi')) >= 0
+          condition: Ready
+        for: 2s
+    hints:
+      - when: { object: deployment/cache, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: null } } }] } } } } }
+        say: Without a limit, one leak can take all memory of the node. Put the limit back, with `200Mi`.
+        mistake: |
+          sed -i '/memory: 100Mi/d' cache.yaml
+          kubectl apply -f cache.yaml
+      - when: { printed: 'must be less than or equal to memory limit' }
+        say: You raised the request above the limit, which the API server rejects. Change `memory` below `limits`.
+        mistake: |
+          sed -i 's/50Mi/200Mi/' cache.yaml
+          kubectl apply -f cache.yaml
+      - when: { object: deployment/cache, where: "object.spec.template.spec.containers[0].resources.limits.memory in ['150Mi', '150M']" }
+        say: The program needs a little more than the 150 MiB that it fills. Leave some room, with `200Mi`.
+        mistake: kubectl set resources deployment cache --limits=memory=150Mi
+      - say: The limit is the last line of the file. Keep the unit `Mi`.
+    solution: |
+      sed -i 's/100Mi/200Mi/' cache.yaml
+      kubectl apply -f cache.yaml
+    explanation: The cache runs. It uses three times its request, which is allowed as long as the node has memory to spare.
+    trace: { object: pods, labels: app=cache }
+
+  - title: Make it Guaranteed
+    open: cache.yaml
+    text: |
+      Each pod gets a **quality of service** class:
+
+      - `BestEffort`: no requests, no limits
+      - `Burstable`: some, like the cache now
+      - `Guaranteed`: requests equal limits, for CPU and memory
+
+      Make the cache `Guaranteed`.
+    goals:
+      - title: The cache runs with the class Guaranteed
+        holds: { object: pods, labels: app=cache, has: { status: { qosClass: Guaranteed } }, condition: Ready }
+        for: 2s
+    hints:
+      - when: { object: pods, labels: app=cache, has: { status: { qosClass: Guaranteed }, spec: { containers: [{ resources: { limits: { memory: 50Mi } } }] } } }
+        say: You lowered the limits to the requests, so the cache is killed again. Raise the requests instead.
+        mistake: kubectl set resources deployment cache --limits=cpu=100m,memory=50Mi
+      - when:
+          object: deployment/cache
+          where: object.spec.template.spec.containers.exists(c, c.resources.requests.memory == c.resources.limits.memory && c.resources.requests.cpu != c.resources.limits.cpu)
+        say: The memory is equal now. The CPU request must equal its limit, too.
+        mistake: kubectl set resources deployment cache --requests=memory=200Mi
+      - when:
+          object: deployment/cache
+          where: object.spec.template.spec.containers.exists(c, c.resources.requests.memory != c.resources.limits.memory && c.resources.requests.cpu == c.resources.limits.cpu)
+        say: The CPU is equal now. The memory request must equal its limit, too.
+        mistake: kubectl set resources deployment cache --requests=cpu=500m
+      - say: Set both values below `requests` to those below `limits`. `kubectl describe pod` shows the result as `QoS Class`.
+    solution: |
+      sed -i 's/50Mi/200Mi/; s/100m/500m/' cache.yaml
+      kubectl apply -f cache.yaml
+    explanation: The API server computes the class when it creates a pod. A Guaranteed pod can never use more than the scheduler has reserved for it.
+    trace: { object: pods, labels: app=cache }
+
+  - title: Run out of memory
+    open: leak.yaml
+    analogy: kubelet
+    text: |
+      The pod `leak` requests nothing and has no limit. After your answer it fills the memory of the only node.
+
+      The kubelet must then **evict** a pod: end it, to save the node.
+    question:
+      ask: Which pod does the kubelet evict?
+      choices:
+        - text: cache, because it is older
+          why: Age does not count. The cache stays below its request, which protects it.
+        - text: leak, because it is far above its request
+          right: true
+          why: The kubelet first evicts pods that use more than they request.
+        - text: All pods of the node
+          why: It evicts one pod at a time, and stops when enough memory is free.
+      outcome: |
+        kubectl apply -f leak.yaml
+        sleep 30
+        kubectl get pods
+    goals:
+      - title: The pod leak was evicted
+        object: pod/leak
+        has: { status: { reason: Evicted } }
+    hints:
+      - say: If you have changed `leak.yaml`, undo that and click **Apply**.
+    explanation: The node reported `MemoryPressure`, and the kubelet ended the pod. A `BestEffort` pod requests nothing, so it is always above its request.
+    trace: { object: pod/leak }
+review:
+  - The scheduler reserves requests, and the kernel enforces limits.
+  - Above its memory limit a container is killed. Above its CPU limit it slows down.
+  - A node that runs out of memory first evicts pods that use more than they request.

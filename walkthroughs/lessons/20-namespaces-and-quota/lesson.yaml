@@ -1,0 +1,118 @@
+title: Namespaces and quota
+chapter: Access and rules
+summary: Divide a cluster between teams, and give each a budget.
+minutes: 6
+start: kubectl create deployment web --image=nginx:1.27
+tasks:
+  - title: Create a namespace
+    analogy: Namespace
+    text: |
+      A **namespace** groups the objects of one team or project. So far you have worked in the namespace `default`.
+
+      ```sh
+      kubectl create namespace dev
+      ```
+    goals:
+      - title: The namespace dev exists
+        object: namespace/dev
+    hints:
+      - when: { object: namespaces, where: "object.metadata.name != 'default' && !object.metadata.name.startsWith('kube-')" }
+        say: Your namespace has another name. The next tasks need `dev`.
+        mistake: kubectl create namespace development
+      - say: Click **Run** beside the command.
+    solution: kubectl create namespace dev
+    explanation: Controllers noticed the new namespace, and gave it a ServiceAccount `default` and the cluster's certificate.
+    trace: { object: serviceaccount/default, namespace: dev }
+
+  - title: Use a name twice
+    text: |
+      `default` already has a Deployment `web`. A name must be unique only within its namespace.
+
+      Create a second Deployment `web` in `dev`, with the image `nginx:1.27`. The flag `-n dev` chooses the namespace.
+    goals:
+      - title: The Deployment web in dev is available
+        object: deployment/web
+        namespace: dev
+        condition: Available
+    hints:
+      - when: { requested: create, resource: deployments, code: 409 }
+        say: The request went to `default`, where the name is taken. Add `-n dev`.
+        mistake: kubectl create deployment web --image=nginx:1.27
+      - when: { object: pod/web, namespace: dev }
+        say: "`kubectl run` creates a single pod. Delete it, and use `kubectl create deployment`."
+        mistake: kubectl run web --image=nginx:1.27 -n dev
+      - say: The command begins with `kubectl create deployment web --image=nginx:1.27`.
+    solution: kubectl create deployment web --image=nginx:1.27 -n dev
+    explanation: Both run on the same nodes, and can reach each other. A namespace separates names, permissions and budgets. `kubectl get pods -A` lists the pods of all namespaces.
+    trace: { object: pods, namespace: dev }
+
+  - title: Set a budget
+    open: quota.yaml
+    analogy: ResourceQuota
+    text: |
+      A **ResourceQuota** limits what a namespace may use in total: pods, CPU, memory, disks.
+
+      Allow `dev` at most **3** pods, and apply the file.
+    goals:
+      - title: dev may have 3 pods
+        object: resourcequotas
+        namespace: dev
+        has: { status: { hard: { pods: 3 } } }
+    hints:
+      - when: { object: resourcequotas, namespace: dev, has: { spec: { hard: { pods: 10 } } } }
+        say: The quota still allows 10 pods. Change the number, and apply again.
+        mistake: kubectl apply -f quota.yaml
+      - when: { object: resourcequotas, namespace: default }
+        say: This quota is in `default`, and limits only that namespace. Delete it, and create it in `dev`.
+        mistake: kubectl create quota budget --hard=pods=3
+      - say: The number is the last line of the file.
+    solution: |
+      sed -i 's/"10"/"3"/' quota.yaml
+      kubectl apply -f quota.yaml
+    explanation: The quota controller counted what `dev` uses already, and wrote that into the quota's status.
+    trace: { object: resourcequotas, namespace: dev }
+
+  - title: Ask for too much
+    text: After your answer, `web` in `dev` is scaled to 5 replicas.
+    question:
+      ask: What happens?
+      choices:
+        - text: kubectl prints an error
+          why: The quota counts pods, and kubectl changes only the Deployment. That request succeeds.
+        - text: 3 pods run, and 2 are Pending
+          why: A pending pod would count, too. The two pods are never created.
+        - text: 3 pods run, and no others exist
+          right: true
+          why: The API server rejects the ReplicaSet controller's requests for the last two.
+      outcome: |
+        kubectl scale deployment web -n dev --replicas=5
+        sleep 5
+        kubectl get deployment web -n dev
+    explanation: Your command succeeded, and the error went to the controller. You find it in the events of the ReplicaSet, or with **Why?** on the Deployment.
+    trace: { object: replicasets, namespace: dev }
+
+  - title: End the project
+    text: |
+      Delete the namespace `dev` with one command, and watch what goes with it. The `web` in `default` must stay.
+    goals:
+      - title: The namespace dev is gone
+        all:
+          - { object: namespace/dev, count: 0 }
+          - { object: namespace/dev, count: 0, where: has(object.metadata.deletionTimestamp) }
+      - title: web in default still runs
+        object: deployment/web
+        condition: Available
+    hints:
+      - when: { not: { object: deployment/web } }
+        say: Without `-n`, your command deleted `web` in `default`. Click **Undo**.
+        mistake: kubectl delete deployment web
+      - when: { all: [{ object: namespace/dev }, { not: { object: deployment/web, namespace: dev } }] }
+        say: The Deployment is gone, but the namespace and its quota are still there. Delete the namespace itself.
+        mistake: kubectl delete deployment web -n dev
+      - say: The command is `kubectl delete namespace NAME`. It takes some seconds.
+    solution: kubectl delete namespace dev
+    explanation: The namespace stayed `Terminating` until its controller had deleted every object in it. Nothing asks for a confirmation.
+review:
+  - A name is unique within its namespace. `-n` chooses one, and `-A` means all.
+  - A quota makes the API server reject objects that exceed the budget.
+  - Deleting a namespace deletes everything in it.

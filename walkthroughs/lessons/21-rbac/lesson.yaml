@@ -1,0 +1,145 @@
+title: RBAC
+chapter: Access and rules
+summary: Decide which user may do what, with roles and bindings.
+minutes: 8
+start: |
+  kubectl create deployment web --image=nginx:1.27
+  kubectl create serviceaccount monitor
+tasks:
+  - title: Be somebody else
+    text: |
+      The API server first checks who sends a request, and then whether that user may do it. You are the administrator, and may do everything.
+
+      With `--as`, you can act as another user. Try the new colleague, Jane:
+
+      ```sh
+      kubectl get pods --as jane
+      ```
+    goals:
+      - title: The API server has refused Jane
+        requested: read
+        resource: pods
+        code: 403
+    hints:
+      - when: { requested: list, resource: pods }
+        say: That request was your own, so it was allowed. Add `--as jane`.
+        mistake: kubectl get pods
+      - say: Click **Run** beside the command. The error is the expected result.
+    solution: kubectl get pods --as jane || true
+    explanation: With role-based access control, **RBAC**, everything is forbidden until a rule allows it. The error names what a rule needs, which is the verb, the resource and the API group.
+
+  - title: Write down a rule
+    open: role.yaml
+    analogy: Role
+    text: A **Role** is a list of things that are allowed in one namespace. After your answer, this one is applied.
+    question:
+      ask: May Jane list pods then?
+      choices:
+        - text: Yes, everybody may
+          why: A Role names no user, so it gives nothing to anybody.
+        - text: "No"
+          right: true
+          why: A Role names no user. A binding must give it to her.
+      outcome: |
+        kubectl apply -f role.yaml
+        kubectl auth can-i list pods --as jane
+    explanation: A Role says what, and a binding says who. So one Role can serve many users. `kubectl auth can-i` tests a permission without using it.
+
+  - title: Give it to Jane
+    analogy: RoleBinding
+    text: |
+      A **RoleBinding** gives a Role to users. Complete this command, so that the user `jane` gets the Role `reader`:
+
+      `kubectl create rolebinding jane-reads --role=… --user=…`
+    goals:
+      - title: Jane may list pods
+        can: list
+        resource: pods
+        as: jane
+      - title: Jane may not delete them
+        not: { can: delete, resource: pods, as: jane }
+    hints:
+      - when: { can: delete, resource: pods, as: jane }
+        say: This role allows far more than reading. Delete the binding, and use `--role=reader`.
+        mistake: kubectl create rolebinding jane-reads --clusterrole=admin --user=jane
+      - when: { object: rolebindings, has: { roleRef: { kind: ClusterRole, name: reader } } }
+        say: "`--clusterrole` names a ClusterRole, and `reader` is a Role. Delete the binding, and use `--role`."
+        mistake: kubectl create rolebinding jane-reads --clusterrole=reader --user=jane
+      - when: { object: rolebindings, has: { subjects: [{ name: Jane }] } }
+        say: Names of users are case-sensitive, and the API server does not check that a user exists. Delete the binding, and write `jane`.
+        mistake: kubectl create rolebinding jane-reads --role=reader --user=Jane
+      - say: Put `reader` and `jane` in place of the dots. Then try `kubectl get pods --as jane` again.
+    solution: kubectl create rolebinding jane-reads --role=reader --user=jane
+    explanation: The binding works at once, and only in the namespace `default`. Kubernetes has no objects for users. It takes their names from certificates and tokens.
+
+  - title: Add Deployments
+    open: role.yaml
+    text: |
+      Jane must list Deployments, too. Add a second rule to the Role, and apply it.
+
+      Each resource belongs to an **API group**. Pods are in the core group, `""`. This command shows the group of Deployments, before the `/`:
+
+      ```sh
+      kubectl api-resources | grep deploy
+      ```
+    goals:
+      - title: Jane may list Deployments and pods
+        all: [{ can: list, resource: deployments, as: jane }, { can: list, resource: pods, as: jane }]
+      - title: Jane may not read Secrets
+        not: { can: get, resource: secrets, as: jane }
+    hints:
+      - when: { can: get, resource: secrets, as: jane }
+        say: A `*` allows every resource, and that includes Secrets. Name `deployments`.
+        mistake: |
+          sed -i 's/\[""\]/["*"]/; s/\[pods\]/["*"]/' role.yaml
+          kubectl apply -f role.yaml
+      - when: { object: role/reader, where: "object.rules.exists(r, 'deployments' in r.resources && !('apps' in r.apiGroups))" }
+        say: The rule names `deployments` in the wrong group. It needs `apps`, without a version.
+        mistake: |
+          sed -i 's/\[pods\]/[pods, deployments]/' role.yaml
+          kubectl apply -f role.yaml
+      - when: { object: role/reader, where: "object.rules.exists(r, r.resources.exists(n, n in ['deployment', 'Deployment', 'deploy']))" }
+        say: A rule needs the plural in lower case, `deployments`.
+        mistake: |
+          printf '  - {apiGroups: [apps], resources: [deployment], verbs: [list]}\n' >> role.yaml
+          kubectl apply -f role.yaml
+      - say: Copy the three lines of the first rule. In the copy, change the group to `apps` and the resource to `deployments`.
+    solution: |
+      cat >> role.yaml <<'END'
+        - apiGroups: [apps]
+          resources: [deployments]
+          verbs: [get, list]
+      END
+      kubectl apply -f role.yaml
+    explanation: Rules only add permissions. RBAC has no rule that forbids something.
+
+  - title: Let a program in
+    analogy: ServiceAccount
+    text: |
+      Programs in pods use a **ServiceAccount** as their user. The account `monitor` must see the pods of **all** namespaces.
+
+      That needs a **ClusterRoleBinding**. Create one for the built-in ClusterRole `view`, with `--serviceaccount=default:monitor`.
+    goals:
+      - title: monitor may list pods everywhere
+        can: list
+        resource: pods
+        namespace: '*'
+        as: system:serviceaccount:default:monitor
+      - title: monitor may not delete them
+        not: { can: delete, resource: pods, as: 'system:serviceaccount:default:monitor' }
+    hints:
+      - when: { can: delete, resource: pods, as: 'system:serviceaccount:default:monitor' }
+        say: With this role, a fault in the monitor could destroy the cluster. Delete the binding, and use `view`.
+        mistake: kubectl create clusterrolebinding monitor --clusterrole=cluster-admin --serviceaccount=default:monitor
+      - when: { object: rolebindings, has: { subjects: [{ name: monitor }] } }
+        say: A RoleBinding works in one namespace, even with a ClusterRole. Create a `clusterrolebinding`.
+        mistake: kubectl create rolebinding monitor --clusterrole=view --serviceaccount=default:monitor
+      - say: The command begins with `kubectl create clusterrolebinding monitor --clusterrole=view`.
+    solution: |
+      kubectl create clusterrolebinding monitor \
+        --clusterrole=view --serviceaccount=default:monitor
+    explanation: A pod with `serviceAccountName` monitor gets a token of this account as a file. The scheduler and the controllers have roles, too, and pass the same check.
+review:
+  - Everything is forbidden until a rule allows it.
+  - A Role lists verbs, resources and API groups. A binding gives it to users or ServiceAccounts.
+  - A RoleBinding works in one namespace, a ClusterRoleBinding in all.

@@ -1,0 +1,140 @@
+title: Network policy
+chapter: Access and rules
+summary: Let only the right pods reach a database.
+minutes: 8
+start: |
+  kubectl run db --image=redis:7 --labels=app=db --port=6379 --expose
+  kubectl run api --image=redis:7 --labels=app=api --command -- sleep infinity
+  kubectl run blog --image=redis:7 --labels=app=blog --command -- sleep infinity
+tasks:
+  - title: Everything is open
+    text: |
+      The pod `api` needs the database `db`. The pod `blog` does not, but try it:
+
+      ```sh
+      kubectl exec blog -- redis-cli -h db ping
+      ```
+    goals:
+      - title: The database has answered
+        printed: PONG
+    hints:
+      - say: Click **Run** beside the command.
+    solution: kubectl exec blog -- redis-cli -h db ping
+    explanation: By default every pod can reach every other pod, also across namespaces. An intruder in the blog could read the database.
+
+  - title: Close the database
+    open: deny.yaml
+    analogy: NetworkPolicy
+    text: |
+      A **NetworkPolicy** selects pods, and lists the connections that they may have. `Ingress` means incoming ones.
+
+      This policy selects `db`, and lists nothing. After your answer it is applied.
+    question:
+      ask: Which pods can reach db then?
+      choices:
+        - text: None
+          right: true
+          why: Once a policy selects a pod, only listed connections are allowed.
+        - text: All, because nothing is forbidden
+          why: Policies do not forbid. They allow, and a selected pod gets nothing else.
+        - text: Those of its namespace
+          why: A namespace is no exception. Only listed connections are allowed.
+      outcome: kubectl apply -f deny.yaml
+    goals:
+      - title: api cannot reach db
+        not: { reach: service/db, from: { object: pod/api } }
+    hints:
+      - say: If you have changed `deny.yaml`, undo that and click **Apply**.
+    explanation: The network agent of the node turned the policy into packet rules. They drop packets without an answer, so clients wait until they time out.
+
+  - title: Let the API in
+    open: allow.yaml
+    text: |
+      Now `api` is locked out, too. Put its label in place of `change-me`, and apply the file.
+
+      ```sh
+      kubectl get pods --show-labels
+      ```
+    goals:
+      - title: api reaches db
+        reach: service/db
+        from: { object: pod/api }
+      - title: blog does not
+        holds: { not: { reach: service/db, from: { object: pod/blog } } }
+        for: 1s
+    hints:
+      - when: { object: networkpolicies, count: 0 }
+        say: Without any policy, `db` is open to all pods again. Apply `deny.yaml`, and then the changed `allow.yaml`.
+        mistake: kubectl delete networkpolicy protect-db
+      - when: { reach: service/db, from: { object: pod/blog } }
+        say: Your rule lets `blog` in, too. The selector below `from` must match only the label `app=api`.
+        mistake: |
+          sed -i '/^ *matchLabels:$/{N;/change-me/s/.*/            {}/}' allow.yaml
+          kubectl apply -f allow.yaml
+      - when: { object: networkpolicy/api-to-db, has: { spec: { podSelector: { matchLabels: { app: api } } } } }
+        say: You changed the upper selector, which names the protected pods. It must stay `db`. The clients are below `from`.
+        mistake: |
+          sed -i 's/app: db/app: api/; s/change-me/db/' allow.yaml
+          kubectl apply -f allow.yaml
+      - when: { object: networkpolicy/api-to-db, has: { spec: { ingress: [{ from: [{ podSelector: { matchLabels: { app: change-me } } }] }] } } }
+        say: The policy still allows pods with the label `app=change-me`, and no pod has it. Write `api`.
+        mistake: kubectl apply -f allow.yaml
+      - say: The pod has the label `app=api`.
+    solution: |
+      sed -i 's/change-me/api/' allow.yaml
+      kubectl apply -f allow.yaml
+    explanation: Two policies select `db` now, and their rules add up. A connection passes if any of them allows it, and its answers pass with it.
+
+  - title: Limit the way out
+    open: egress.yaml
+    text: |
+      `Egress` means outgoing connections. This policy lets `api` connect only to `db`. After your answer it is applied, and `api` calls `db` by its name.
+    question:
+      ask: Does the call work?
+      choices:
+        - text: Yes, both policies allow it
+          why: They allow the connection, but `api` first has to find the address.
+        - text: No, the name does not resolve
+          right: true
+          why: A DNS query is an outgoing connection, too, and the policy does not list it.
+        - text: No, the answer is dropped
+          why: Answers of an allowed connection always pass.
+      outcome: |
+        kubectl apply -f egress.yaml
+        sleep 1
+        kubectl exec api -- redis-cli -h db ping
+    explanation: The query to CoreDNS was dropped. Almost every first egress policy has this fault.
+
+  - title: Allow DNS
+    open: egress.yaml
+    text: |
+      Remove the `# ` before the last three lines, and apply the file. Then try again:
+
+      ```sh
+      kubectl exec api -- redis-cli -h db ping
+      ```
+    goals:
+      - title: The database has answered
+        printed: PONG
+      - title: api still cannot reach the metrics server
+        not: { reach: service/metrics-server, namespace: kube-system, from: { object: pod/api } }
+    hints:
+      - when: { not: { object: networkpolicy/api-egress } }
+        say: Without the policy, `api` may connect to everything. Apply the file with the rule for DNS.
+        mistake: kubectl delete networkpolicy api-egress
+      - when: { object: networkpolicy/api-egress, where: "object.spec.egress.exists(e, has(e.ports)) && !object.spec.egress.exists(e, has(e.ports) && e.ports.exists(p, p.protocol == 'UDP'))" }
+        say: A port without `protocol` means TCP, and DNS queries use UDP. Keep the last line, too.
+        mistake: |
+          sed -i '/protocol/d; s/# //' egress.yaml
+          kubectl apply -f egress.yaml
+      - say: "`- ports` must begin in the same column as `- to`, so that it is a second rule."
+    solution: |
+      sed -i 's/# //' egress.yaml
+      kubectl apply -f egress.yaml
+      sleep 1
+      kubectl exec api -- redis-cli -h db ping
+    explanation: A connection needs both ends to agree, the egress of the client and the ingress of the server. The cluster view shows the path that this one took.
+review:
+  - A pod that no policy selects accepts every connection.
+  - A selected pod allows only what its policies list together.
+  - An egress policy must allow DNS, too.

@@ -1,0 +1,132 @@
+title: A node fails
+chapter: Failures
+summary: Switch a machine off, and follow the clock until its pods are replaced.
+minutes: 7
+start: |
+  kubectl apply -f setup/
+  kubectl expose deployment web --port=80 --type=LoadBalancer
+tasks:
+  - title: Pull the plug
+    text: |
+      `web` has one pod on each node. Every 10 s each kubelet renews a **Lease**, its heartbeat.
+
+      Switch the machine of `node-1` off. Its kubelet cannot even say goodbye.
+
+      ```sh
+      kubelab machine node-1 off
+      ```
+    goals:
+      - title: node-1 is off
+        all: [{ not: { running: kubelet/node-1 } }, { not: { running: containerd/node-1 } }, { running: kubelet/node-2 }, { running: kubelet/node-3 }]
+    hints:
+      - when: { not: { object: node/node-1 } }
+        say: You deleted the Node object, but its machine still runs. Click **Undo**, and switch the machine off.
+        mistake: kubectl delete node node-1
+      - when: { any: [{ not: { running: kubelet/node-2 } }, { not: { running: kubelet/node-3 } }] }
+        say: Another machine is off. Switch it on again with `kubelab machine NAME on`, and switch off `node-1`.
+        mistake: kubelab machine node-2 off
+      - when: { object: node/node-1, has: { spec: { unschedulable: true } } }
+        say: A cordoned node only gets no new pods. Run `kubectl uncordon node-1`, and switch the machine off.
+        mistake: kubectl cordon node-1
+      - say: Click **Run** beside the command, or right-click the node in the tree.
+    solution: kubelab machine node-1 off
+    explanation: The pod on `node-1` has stopped, but nothing has told the control plane. `kubectl get pods` still says `Running`.
+
+  - title: When is it noticed?
+    analogy: node-lifecycle-controller
+    text: The node lifecycle controller looks at the heartbeats. After your answer, time passes until it reacts.
+    question:
+      pause: true
+      ask: How long after the last heartbeat is the node NotReady?
+      choices:
+        - text: At once
+          why: A dead machine sends no message. The controller can only wait for heartbeats that stay away.
+        - text: After 50 seconds
+          right: true
+          why: That is the grace period since Kubernetes 1.32. Older texts say 40 s.
+        - text: After 5 minutes
+          why: That is the wait before pods are evicted. The node is marked much sooner.
+      outcome: |
+        kubectl wait node/node-1 --for=condition=Ready=Unknown --timeout=60s > /dev/null
+        sleep 6
+        kubectl get nodes
+    explanation: The controller marked the node and its pods as not ready, and tainted the node as unreachable. The Service now sends requests only to the other two pods.
+    trace: { object: node/node-1 }
+
+  - title: When is the pod replaced?
+    text: |
+      The control plane cannot tell a dead machine from a broken cable. The pod may still run, and the node may return in a moment.
+
+      After your answer, time passes until a new pod appears.
+    question:
+      pause: true
+      ask: How much longer does the cluster wait?
+      choices:
+        - text: Not at all
+          why: Each short outage would then restart many pods.
+        - text: Until an administrator acts
+          why: That is true of a StatefulSet's pod, which must never run twice. A Deployment heals by itself.
+        - text: 5 minutes
+          right: true
+          why: By default each pod tolerates an unreachable node for 300 s.
+      outcome: |
+        for round in $(seq 32); do
+          [ "$(kubectl get pods -o name | wc -l)" -gt 3 ] && break
+          sleep 10
+        done
+        sleep 3
+        kubectl get pods
+    explanation: When the toleration ran out, the taint eviction controller deleted the pod, and the ReplicaSet created another. The old one stays `Terminating`, because only its kubelet can confirm its end.
+    trace: { object: pods, labels: app=web }
+
+  - title: Bring it back
+    text: |
+      Switch `node-1` on again. Watch whether a pod returns to it.
+    goals:
+      - title: node-1 is Ready
+        object: node/node-1
+        condition: Ready
+      - title: The old pod is gone
+        object: pods
+        labels: app=web
+        where: has(object.metadata.deletionTimestamp)
+        count: 0
+    hints:
+      - when: { all: [{ requested: delete, resource: pods }, { not: { running: kubelet/node-1 } }] }
+        say: Deleting the pod does not repair its node. Run `kubelab machine node-1 on`.
+        mistake: kubectl delete pods --field-selector=spec.nodeName=node-1 --force
+      - say: It is the command of the first task, with `on`.
+    solution: kubelab machine node-1 on
+    explanation: The kubelet reported again, and removed the deleted pod. The node stays empty, because Kubernetes never moves a running pod.
+    trace: { object: node/node-1 }
+
+  - title: Plan the next outage
+    text: |
+      `node-2` needs an update. `kubectl drain` stops new pods from landing on a node, and evicts those that it has. Their replacements start at once.
+
+      Drain `node-2`. If kubectl refuses, its message names the flags that it needs.
+    goals:
+      - title: node-2 accepts no new pods
+        object: node/node-2
+        has: { spec: { unschedulable: true } }
+      - title: All 3 pods are ready on other nodes
+        object: pods
+        labels: app=web
+        where: object.spec.nodeName != 'node-2'
+        condition: Ready
+        count: 3
+    hints:
+      - when: { printed: cannot delete DaemonSet-managed Pods }
+        say: The pod of kube-proxy belongs on every node, and can stay. Add `--ignore-daemonsets`.
+        mistake: kubectl drain node-2
+      - when: { all: [{ object: node/node-2, has: { spec: { unschedulable: true } } }, { object: pods, labels: app=web, has: { spec: { nodeName: node-2 } } }] }
+        say: The node is cordoned, but its pods are still there. `kubectl drain` evicts them.
+        mistake: kubectl cordon node-2
+      - say: Run `kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data`.
+    solution: kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data
+    explanation: This took seconds instead of six minutes, because the cluster did not have to guess. After the update, `kubectl uncordon` opens the node again.
+    trace: { object: pods, labels: app=web }
+review:
+  - 50 s after its last heartbeat a node is NotReady, and its pods get no more requests.
+  - 300 s later its pods are evicted and replaced.
+  - For planned work, drain the node first.
