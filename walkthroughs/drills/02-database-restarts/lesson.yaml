@@ -1,0 +1,60 @@
+kind: drill
+title: The database restarts
+chapter: Troubleshooting
+exams: [ CKA, CKAD ]
+summary: A container ends again and again.
+minutes: 6
+start: |
+  kubectl apply -f setup/
+  sleep 15
+tasks:
+  - title: The database restarts
+    text: |
+      The pod of the Deployment `db` restarts again and again. Make it run.
+
+      The company forbids passwords in manifests. Everything that you need is in the namespace `default`.
+    goals:
+      - title: db stays ready
+        points: 3
+        holds:
+          object: deployment/db
+          has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+          where: object.status.observedGeneration == object.metadata.generation
+        for: 5s
+      - title: Its password comes from the existing Secret
+        points: 2
+        object: deployment/db
+        where: object.spec.template.spec.containers[0].env.exists(e, e.name == 'POSTGRES_PASSWORD' && e.valueFrom.secretKeyRef.name == 'db-login' && e.valueFrom.secretKeyRef.key == 'password')
+    hints:
+      - when:
+          object: deployment/db
+          where: object.spec.template.spec.containers[0].env.exists(e, e.name == 'POSTGRES_PASSWORD' && has(e.value))
+        say: The database runs, but its password is now in the manifest. Take it from the Secret, with `valueFrom.secretKeyRef`.
+        mistake: kubectl set env deployment/db POSTGRES_PASSWORD=secret
+      - when:
+          object: deployment/db
+          where: object.spec.template.spec.containers[0].env.exists(e, e.name == 'POSTGRES_HOST_AUTH_METHOD')
+        say: With `trust`, every client gets in without a password. Remove this variable, and give the database its password.
+        mistake: kubectl set env deployment/db POSTGRES_HOST_AUTH_METHOD=trust
+      - when:
+          object: deployment/db
+          where: object.spec.template.spec.containers[0].env.exists(e, e.name == 'PASSWORD')
+        say: The variable is named after the key of the Secret. The program reads `POSTGRES_PASSWORD`, so add `--prefix=POSTGRES_`.
+        mistake: kubectl set env deployment/db --from=secret/db-login
+      - when: { object: deployment/db, where: has(object.spec.template.metadata.annotations) }
+        say: The kubelet restarts it all the time already. `kubectl logs` shows why it ends.
+        mistake: kubectl rollout restart deployment db
+      - when: { requested: delete, resource: pods }
+        say: New pods come from the same template, so they have the same fault. `kubectl logs` shows why the program ends.
+        mistake: kubectl delete pods -l app=db --wait=false
+      - say: "`kubectl logs deployment/db` shows the last words of the program."
+      - say: "`kubectl get secrets` lists what you can use. The variable needs `valueFrom.secretKeyRef`."
+    solution: |
+      # The log asks for POSTGRES_PASSWORD. The Secret db-login has the key "password".
+      kubectl set env deployment/db --from=secret/db-login --prefix=POSTGRES_
+    explanation: The variable `POSTGRES_PASSWORD` now refers to the key of the Secret.
+    trace: { object: pods, labels: app=db }
+review:
+  - The container had no `POSTGRES_PASSWORD`.
+  - PostgreSQL printed an error, and ended with exit code 1.
+  - The kubelet restarted it with growing pauses, which shows as `CrashLoopBackOff`.

@@ -1,0 +1,71 @@
+kind: drill
+title: The search finds no node
+chapter: Workloads and scheduling
+exams: [ CKA, CKAD ]
+summary: A pod that needs a fast disk stays Pending.
+minutes: 5
+start: |
+  kubectl apply -f setup/
+  kubectl label node node-3 disk=ssd
+  kubectl label node node-1 node-2 disk=hdd
+tasks:
+  - title: The search finds no node
+    text: |
+      The Deployment `search` must run only on nodes with an SSD. `node-3` has one, and the others do not. Its 2 pods are `Pending`.
+
+      The labels of the nodes belong to another team, and must not change.
+    goals:
+      - title: search has 2 ready pods
+        points: 3
+        object: deployment/search
+        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        where: object.status.observedGeneration == object.metadata.generation
+      - title: It asks for nodes with an SSD
+        points: 2
+        any:
+          - { object: deployment/search, has: { spec: { template: { spec: { nodeSelector: { disk: ssd } } } } } }
+          - object: deployment/search
+            has:
+              spec:
+                template:
+                  spec:
+                    affinity:
+                      nodeAffinity:
+                        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: [ { key: disk, values: [ ssd ] } ] } ] }
+      - title: The labels of the nodes are unchanged
+        points: 0
+        all:
+          - { object: nodes, labels: disktype, count: 0 }
+          - { object: nodes, labels: disk=ssd, count: 1 }
+    hints:
+      - when: { object: nodes, labels: disktype }
+        say: That works, but the labels of the nodes must not change. Click **Undo**, and change the Deployment.
+        mistake: kubectl label node node-3 disktype=ssd
+      - when: { object: deployment/search, where: size(object.spec.template.spec.nodeSelector) > 1 }
+        say: The selector now has both keys, and a node must match all. Remove the old key.
+        mistake: |
+          kubectl patch deployment search -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
+      - when: { object: deployment/search, where: has(object.spec.template.spec.nodeName) }
+        say: "`nodeName` ties the pods to one machine. Ask for the label, so that any node with an SSD will do."
+        mistake: |
+          kubectl patch deployment search --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"},{"op":"add","path":"/spec/template/spec/nodeName","value":"node-3"}]'
+      - when:
+          object: deployment/search
+          has: { spec: { template: { spec: { nodeSelector: null, affinity: null } } } }
+        say: Without a selector, the pods also land on slow disks. Select the label that the nodes really have.
+        mistake: |
+          kubectl patch deployment search --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
+      - when: { requested: delete, resource: pods }
+        say: New pods come from the same template, so they have the same fault. Compare their selector with the labels of the nodes.
+        mistake: kubectl delete pods -l app=search --wait=false
+      - say: Compare the `nodeSelector` with `kubectl get nodes --show-labels`.
+      - say: The key differs. `kubectl edit deployment search` lets you change it.
+    solution: |
+      # The nodes have the label disk, and the pods ask for disktype.
+      kubectl patch deployment search -p '{"spec":{"template":{"spec":{"nodeSelector":{"disktype":null,"disk":"ssd"}}}}}'
+    explanation: The selector now names a label that `node-3` has.
+    trace: { object: pods, labels: app=search }
+review:
+  - The pods asked for `disktype=ssd`, and the node has `disk=ssd`.
+  - No node matched the selector.
+  - The scheduler left the pods Pending.

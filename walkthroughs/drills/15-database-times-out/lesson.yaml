@@ -1,0 +1,63 @@
+kind: drill
+title: The database times out
+chapter: Services and networking
+exams: [ CKA, CKAD ]
+summary: Since an application moved, it cannot connect.
+minutes: 8
+start: kubectl apply -f setup/
+tasks:
+  - title: The database times out
+    text: |
+      The pod `api` has moved to the namespace `shop`. Since then, its connections to the Service `db` in `data` time out.
+
+      Let it in. No other pod may reach the database.
+    goals:
+      - title: api in shop reaches db
+        points: 5
+        holds: { reach: service/db, namespace: data, from: { object: pod/api, namespace: shop } }
+        for: 1s
+      - title: blog in shop does not
+        points: 0
+        not: { reach: service/db, namespace: data, from: { object: pod/blog, namespace: shop } }
+      - title: api in test does not
+        points: 0
+        not: { reach: service/db, namespace: data, from: { object: pod/api, namespace: test } }
+    hints:
+      - when: { object: networkpolicies, namespace: data, count: 0 }
+        say: Without the policy, every pod reaches the database. Click **Undo**, and change it.
+        mistake: kubectl delete networkpolicy db -n data
+      - when:
+          object: networkpolicy/db
+          namespace: data
+          where: size(object.spec.ingress[0].from) > 1 && object.spec.ingress[0].from.exists(f, !has(f.podSelector))
+        say: Two items in `from` mean "or". Put `namespaceSelector` and `podSelector` into one item, with one dash.
+        mistake: |
+          kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"shop"}}},{"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":6379}]}]}}'
+      - when: { reach: service/db, namespace: data, from: { object: pod/blog, namespace: shop } }
+        say: The whole namespace gets in now. The item needs a `podSelector`, too.
+        mistake: |
+          kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"shop"}}}],"ports":[{"port":6379}]}]}}'
+      - when: { reach: service/db, namespace: data, from: { object: pod/api, namespace: test } }
+        say: An empty `namespaceSelector` matches all namespaces. Name `shop`.
+        mistake: |
+          kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{},"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":6379}]}]}}'
+      - when:
+          all:
+            - object: networkpolicy/db
+              namespace: data
+              has: { spec: { ingress: [ { from: [ { namespaceSelector: { matchLabels: { name: shop } } } ] } ] } }
+            - { object: namespaces, labels: name=shop, count: 0 }
+        say: The namespace has no label `name`. Every namespace has `kubernetes.io/metadata.name`.
+        mistake: |
+          kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"name":"shop"}},"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":6379}]}]}}'
+      - say: A timeout often means that packets are dropped. Run `kubectl describe networkpolicy -n data`.
+      - say: A `podSelector` alone matches only pods in the namespace of the policy.
+    solution: |
+      # One item with both selectors: these pods in that namespace.
+      kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"shop"}},"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":6379}]}]}}'
+    explanation: Both selectors are in one item, so a client must match both.
+    trace: { object: networkpolicy/db, namespace: data }
+review:
+  - The policy allowed `app=api` with a `podSelector` alone.
+  - That means pods in its own namespace, `data`.
+  - Packets from `shop` were dropped, so the client waited until it timed out.

@@ -1,0 +1,57 @@
+kind: drill
+title: The app never gets past Init
+chapter: Application design and deployment
+exams: [ CKAD ]
+summary: A pod waits before its first container.
+minutes: 6
+start: kubectl apply -f setup/
+tasks:
+  - title: The app never gets past Init
+    text: |
+      The pod of `app` shows `Init:0/1`, and stays there. Its database `db` runs.
+
+      Make it start. The Deployment `app` is correct, and must stay as it is.
+    goals:
+      - title: The database has the name that app expects
+        points: 2
+        reach: service/database
+        port: 6379
+        from: { object: node/node-1 }
+      - title: app is ready
+        points: 3
+        object: deployment/app
+        has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        where: object.status.observedGeneration == object.metadata.generation
+      - title: app still waits for its database
+        points: 0
+        object: deployment/app
+        has: { spec: { template: { spec: { initContainers: [ { name: wait } ] } } } }
+    hints:
+      - when:
+          not: { object: deployment/app, has: { spec: { template: { spec: { initContainers: [ { name: wait } ] } } } } }
+        say: The app starts now, but without a database that it can find. Click **Undo**, and read the log of the init container.
+        mistake: |
+          kubectl patch deployment app --type=json -p '[{"op":"remove","path":"/spec/template/spec/initContainers"}]'
+      - when: { all: [ { object: service/db }, { not: { object: service/database } } ] }
+        say: The Service has the name of its Deployment. The app calls another name, which `--name` sets.
+        mistake: kubectl expose deployment db --port=6379
+      - when: { object: service/database, has: { spec: { selector: { app: database } } } }
+        say: This Service selects `app=database`, which no pod has. Delete it, and use `kubectl expose`.
+        mistake: kubectl create service clusterip database --tcp=6379:6379
+      - when: { object: service/database, where: "object.spec.ports.all(p, p.port != 6379)" }
+        say: The name is right, but the app calls another port. It stands in the log.
+        mistake: kubectl expose deployment db --name=database --port=80
+      - when: { requested: delete, resource: pods }
+        say: The new pod waits, too. Read the log of its init container, with `-c`.
+        mistake: kubectl delete pods -l app=app --wait=false
+      - say: "`kubectl logs deployment/app -c wait` shows what it waits for."
+      - say: A Service gives pods a name. Run `kubectl get services`.
+    solution: |
+      # The init container waits for the name "database", and no Service has it.
+      kubectl expose deployment db --name=database --port=6379
+    explanation: The name resolves now. The init container ended, and the kubelet started the app.
+    trace: { object: pods, labels: app=app }
+review:
+  - No Service had the name `database`.
+  - The init container tried that name in a loop.
+  - The containers of a pod start only after its init containers have succeeded.

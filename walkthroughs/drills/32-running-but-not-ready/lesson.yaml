@@ -1,0 +1,70 @@
+kind: drill
+title: Running, but never ready
+chapter: Observability
+exams: [ CKA, CKAD ]
+summary: Healthy pods get no requests.
+minutes: 5
+start: |
+  kubectl apply -f setup/
+  sleep 15
+tasks:
+  - title: Running, but never ready
+    text: |
+      Both pods of `site` are `Running`, and their page works. Still, the Service refuses every call.
+
+      ```sh
+      kubectl exec client -- \
+        wget -qO- -T 3 http://site
+      ```
+
+      The pods must keep an HTTP check.
+    goals:
+      - title: site has 2 ready pods
+        points: 3
+        object: deployment/site
+        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        where: object.status.observedGeneration == object.metadata.generation
+      - title: client reaches the Service
+        points: 2
+        reach: service/site
+        from: { object: pod/client }
+      - title: The pods have an HTTP check
+        points: 0
+        object: deployment/site
+        has: { spec: { template: { spec: { containers: [ { readinessProbe: { httpGet: {} } } ] } } } }
+    hints:
+      - when:
+          object: deployment/site
+          has: { spec: { template: { spec: { containers: [ { readinessProbe: null } ] } } } }
+        say: Without a probe, a pod gets requests as soon as it starts, even if it is broken. Click **Undo**, and correct the probe.
+        mistake: |
+          kubectl patch deployment site --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
+      - when: { object: service/site, has: { spec: { publishNotReadyAddresses: true } } }
+        say: Now the Service also uses broken pods. Click **Undo**, and find out why these are not ready.
+        mistake: kubectl patch service site -p '{"spec":{"publishNotReadyAddresses":true}}'
+      - when:
+          object: deployment/site
+          where: object.spec.template.spec.containers[0].readinessProbe.httpGet.port != 80
+        say: "The port was right: the server answers there, with an error code."
+        mistake: |
+          kubectl patch deployment site --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":8080}]'
+      - when:
+          object: deployment/site
+          where: has(object.spec.template.spec.containers[0].readinessProbe.initialDelaySeconds)
+        say: The server is not slow. The event shows which code it answers with.
+        mistake: |
+          kubectl patch deployment site --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/readinessProbe/initialDelaySeconds","value":30}]'
+      - when: { requested: delete, resource: pods }
+        say: New pods come from the same template, so they have the same fault. Read their events.
+        mistake: kubectl delete pods -l app=site --wait=false
+      - say: The event `Unhealthy` has the answer that the probe gets.
+      - say: 404 means that the server has no such path. It does serve `/`.
+    solution: |
+      # nginx has no page /healthz.
+      kubectl patch deployment site --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
+    explanation: The probe gets 200 now, so the pods are ready and are endpoints of the Service.
+    trace: { object: pods, labels: app=site }
+review:
+  - The readiness probe asked for `/healthz`, and got 404.
+  - The kubelet reported the pods as not ready.
+  - The Service had no ready endpoints, and refused connections.

@@ -1,0 +1,64 @@
+kind: drill
+title: The old app never comes up
+chapter: Observability
+exams: [ CKAD ]
+summary: A slow program is restarted before it is ready.
+minutes: 8
+start: |
+  kubectl apply -f setup/
+  sleep 45
+tasks:
+  - title: The old app never comes up
+    text: |
+      `legacy` needs 20 s to start, and works well on a laptop. Here it restarts again and again.
+
+      Make it come up. If it hangs later, that must still be noticed within 15 s. **+10 s** in the cluster view shortens the waits.
+    goals:
+      - title: legacy is ready
+        points: 5
+        object: deployment/legacy
+        has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        where: object.status.observedGeneration == object.metadata.generation
+      - title: A hang is noticed within 15 s
+        points: 0
+        object: deployment/legacy
+        where: object.spec.template.spec.containers[0].livenessProbe.periodSeconds * object.spec.template.spec.containers[0].livenessProbe.failureThreshold <= 15
+    hints:
+      - when:
+          object: deployment/legacy
+          has: { spec: { template: { spec: { containers: [ { livenessProbe: null } ] } } } }
+        say: It starts now, but a hang would never be noticed. Click **Undo**, and give only the start more time.
+        mistake: |
+          kubectl patch deployment legacy --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
+      - when:
+          object: deployment/legacy
+          where: object.spec.template.spec.containers[0].livenessProbe.periodSeconds * object.spec.template.spec.containers[0].livenessProbe.failureThreshold > 15
+        say: That also delays the reaction to a hang. Give only the start more time.
+        mistake: |
+          kubectl patch deployment legacy --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/livenessProbe/failureThreshold","value":20}]'
+      - when:
+          object: deployment/legacy
+          where: object.spec.template.spec.containers[0].startupProbe.periodSeconds * object.spec.template.spec.containers[0].startupProbe.failureThreshold < 20
+        say: A startup probe is right, but this one gives up too soon. It allows `periodSeconds` × `failureThreshold`.
+        mistake: |
+          kubectl patch deployment legacy --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/startupProbe","value":{"httpGet":{"path":"/","port":8080},"periodSeconds":3}}]'
+      - when:
+          object: deployment/legacy
+          where: has(object.spec.template.spec.containers[0].readinessProbe.initialDelaySeconds) && !has(object.spec.template.spec.containers[0].livenessProbe.initialDelaySeconds)
+        say: The readiness probe never restarts a container. The events name the probe that does.
+        mistake: |
+          kubectl patch deployment legacy --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/readinessProbe/initialDelaySeconds","value":30}]'
+      - when: { requested: delete, resource: pods }
+        say: New pods come from the same template, so they have the same fault. Their events say who ends the container.
+        mistake: kubectl delete pods -l app=legacy --wait=false
+      - say: Read the event `Killing`, and compute how long that probe waits.
+      - say: A `startupProbe` holds the other probes back until it has succeeded once.
+    solution: |
+      # The liveness probe gives up after 9 s.
+      kubectl patch deployment legacy --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/startupProbe","value":{"httpGet":{"path":"/","port":8080},"periodSeconds":3,"failureThreshold":20}}]'
+    explanation: The startup probe allows a minute for the start. After that, the strict liveness probe takes over.
+    trace: { object: pods, labels: app=legacy }
+review:
+  - The liveness probe failed three times in the first 9 s.
+  - The kubelet restarted the container, which needs 20 s.
+  - So no start ever finished.
