@@ -120,7 +120,7 @@ tasks:
         condition: Ready
         where: object.spec.containers.exists(c, c.image.contains('redis'))
     hints:
-      - when: { printed: 'Invalid value: "My_Cache"' }
+      - when: { requested: any, resource: pods, code: 422 }
         say: That is the rejection. A pod's name may have only small letters, digits, `-` and `.`. Change `name` in line 4.
         mistake: kubectl apply -f cache.yaml
       - say: 'Line 4 must be `name: cache`, with two spaces before it.'
