@@ -1,0 +1,175 @@
+title: Services
+chapter: Network
+summary: Give changing pods one address, and see how a packet finds one of them.
+minutes: 9
+start: |
+  kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0 --replicas=3 --port=8080
+  kubectl run client --image=curlimages/curl:8.14.1 -- sleep infinity
+tasks:
+  - title: Give the pods one address
+    open: service.yaml
+    text: |
+      Each pod has its own IP address, and its replacement gets another. See the addresses and labels:
+
+      ```sh
+      kubectl get pods -o wide --show-labels
+      ```
+
+      A **Service** gives a group of pods one address that stays. Its `selector` finds them by label. Make it select the three pods of `web`, and click **Apply**.
+    analogy: Service
+    goals:
+      - title: The Service web leads to the pods of web
+        reach: service/web
+        port: 80
+        from: { object: pod/client }
+    hints:
+      - when: { object: service/web, has: { spec: { selector: { app: change-me } } } }
+        say: No pod has the label `app=change-me`. The API server accepts that, but the Service leads nowhere. Copy the value from the column `LABELS`.
+        mistake: kubectl apply -f service.yaml
+      - when: { object: service/web, where: "object.spec.selector.app.startsWith('web-')" }
+        say: A selector names a label, not a pod. All three pods have the label `app=web`.
+        mistake: sed 's/change-me/web-1/' service.yaml | kubectl apply -f -
+      - when: { object: service/web, where: 'object.spec.ports[0].targetPort != 8080' }
+        say: These pods listen on port 8080, so `targetPort` must be 8080.
+        mistake: sed 's/change-me/web/; s/8080/80/' service.yaml | kubectl apply -f -
+      - say: Replace `change-me` with `web`.
+    solution: |
+      sed -i 's/change-me/web/' service.yaml
+      kubectl apply -f service.yaml
+    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod.
+    trace: { object: service/web }
+
+  - title: Call the Service
+    text: |
+      `kubectl exec` runs a command inside a pod. Let the pod `client` fetch a page from the Service with `curl`:
+
+      ```sh
+      kubectl exec client -- curl -sS web
+      ```
+
+      Run it at least three times. `Hostname` is the pod that answered.
+    question:
+      ask: Which pod answers when you call the Service several times?
+      choices:
+        - text: Always the nearest one
+          why: By default, a Service treats the pods on all nodes alike.
+        - text: Each pod in turn
+          why: Some clusters are set up that way, but the default rules keep no order.
+        - text: A random one for each connection
+          right: true
+          why: Each pod is equally likely, so the same pod may answer twice in a row.
+    goals:
+      - title: You have got three answers
+        printed: '(?s)(Hostname: web-.*){3}'
+    hints:
+      - when: { printed: 'Could not resolve host' }
+        say: The name `web` exists only inside the cluster. Run curl in the pod, with `kubectl exec client --` before it.
+        mistake: curl -sS web
+      - say: Click **Run** three times.
+    solution: for i in 1 2 3; do kubectl exec client -- curl -sS web; done
+    explanation: The client knows only the Service. It does not need to know how many pods there are, or where they run.
+
+  - title: Watch the endpoints
+    text: |
+      The addresses behind a Service are its **endpoints**. An **EndpointSlice** lists them:
+
+      ```sh
+      kubectl get endpointslices
+      ```
+
+      Scale the Deployment `web` to five pods with `kubectl scale`. Then list the endpoints again.
+    analogy: endpointslice-controller
+    goals:
+      - title: The Service web has five ready endpoints
+        object: endpointslices
+        labels: kubernetes.io/service-name=web
+        where: object.endpoints.filter(e, e.conditions.ready).size() >= 5
+      - title: You have seen the longer list
+        printed: '\+ \d+ more|(?s:Addresses: .*){5}|(10\.244\.[\d.]+:8080,?){5}'
+    hints:
+      - when: { requested: any, resource: services/scale, code: 404 }
+        say: A Service has no replicas. Scale the Deployment, and the Service follows.
+        mistake: kubectl scale service web --replicas=5
+      - when: { object: deployment/web, has: { status: { readyReplicas: 5 } } }
+        say: Five pods are ready. Now list the endpoints again.
+        mistake: kubectl scale deployment web --replicas=5
+      - say: Run `kubectl scale deployment web --replicas=5`.
+    solution: |
+      kubectl scale deployment web --replicas=5
+      sleep 5
+      kubectl get endpointslices
+    explanation: You did not change the Service. The EndpointSlice controller watches the pods that match its selector, and keeps the list up to date.
+    trace: { object: service/web }
+
+  - title: Follow a packet
+    text: |
+      Each node runs **kube-proxy**, which watches Services and their endpoints. Send a packet from `client` to the Service, and follow it in the cluster view:
+
+      ```sh
+      kubelab packet service/web --from pod/client
+      ```
+
+      In the terminal, find the line with `rewrites the destination`.
+    analogy: kube-proxy
+    question:
+      ask: Where does the Service's address become the address of a pod?
+      choices:
+        - text: In the kernel of the client's node
+          right: true
+          why: kube-proxy has written rules there in advance. The kernel applies them to each connection.
+        - text: In the API server
+          why: The API server stores the Service, but your application's packets never pass it.
+        - text: In a pod that belongs to the Service
+          why: A Service has no process of its own. No machine has its address.
+    goals:
+      - title: You have followed a packet to a pod
+        any: [{ printed: rewrites the destination }, { sent: answered }]
+    hints:
+      - when: { printed: only inside the cluster }
+        say: A cluster IP works only inside the cluster. Add `--from pod/client`.
+        mistake: kubelab packet service/web
+      - say: Click **Run**. In the output, `→` marks the way there, and `←` the reply.
+    solution: kubelab packet service/web --from pod/client
+    explanation: One rule matched the cluster IP, the next chose a pod at random, and a third rewrote the destination. kube-proxy only writes these rules. The packet never passes through it.
+
+  - title: Repair a Service
+    open: shop.yaml
+    text: |
+      A colleague wrote `shop.yaml`. It has two manifests. Apply both, and call the Service when the pod runs:
+
+      ```sh
+      kubectl apply -f shop.yaml
+      ```
+
+      ```sh
+      kubectl exec client -- curl -sS shop
+      ```
+
+      The call fails. Find the mistake in the file, and click **Apply** above the manifest that you changed.
+    goals:
+      - title: The Service shop answers on port 80
+        reach: service/shop
+        port: 80
+        from: { object: pod/client }
+    hints:
+      - when: { all: [{ object: service/shop }, { object: deployment/shop, count: 0 }] }
+        say: The file has two manifests, and you applied only the Service. Apply the Deployment, too.
+        mistake: sed '/^---/,$d' shop.yaml | kubectl apply -f -
+      - when: { object: service/shop, where: 'object.spec.ports.all(p, p.port != 80)' }
+        say: "`port` is what clients call, and must stay 80. The pod's port belongs in `targetPort`."
+        mistake: "sed 's/port: 80$/port: 5678/' shop.yaml | kubectl apply -f -"
+      - when: { object: deployment/shop, has: { spec: { template: { spec: { containers: [{ ports: [{ containerPort: 8080 }] }] } } } } }
+        say: '`containerPort` only documents a port. The program still listens on 5678, so change the Service instead.'
+        mistake: sed 's/5678/8080/' shop.yaml | kubectl apply -f -
+      - say: The selector is right. Compare the Service's `targetPort` with the port of the container.
+    solution: |
+      # The program listens on 5678.
+      sed -i 's/targetPort: 8080/targetPort: 5678/' shop.yaml
+      kubectl apply -f shop.yaml
+    explanation: The packet reached the pod, but nothing listened on port 8080. When a Service fails, check two things first. Does it have endpoints, and is `targetPort` right?
+    trace: { object: service/shop }
+review:
+  - A Service is a stable address for the pods that match its selector.
+  - A controller lists the addresses of these pods in EndpointSlices.
+  - kube-proxy turns the lists into rules on every node. The kernel picks a pod for each connection.
+  - Clients call `port`, and the pods listen on `targetPort`.

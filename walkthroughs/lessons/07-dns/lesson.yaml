@@ -1,0 +1,177 @@
+title: DNS
+chapter: Network
+summary: See how a pod turns the name of a Service into an address, and what breaks without it.
+minutes: 8
+start: |
+  kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0 --replicas=3
+  kubectl expose deployment web --port=80 --target-port=8080 --cluster-ip=10.96.0.80
+  kubectl create namespace shop
+  kubectl create deployment cart -n shop --image=gcr.io/google-samples/hello-app:1.0
+  kubectl expose deployment cart -n shop --port=80 --target-port=8080
+  kubectl run client --image=curlimages/curl:8.14.1 -- sleep infinity
+tasks:
+  - title: Look up a Service
+    text: |
+      **DNS** turns names into addresses. The cluster has its own DNS server, **CoreDNS**, with a name for every Service.
+
+      Let the pod `client` look up the full name of the Service `web`:
+
+      ```sh
+      kubectl exec client -- nslookup web.default.svc.cluster.local
+      ```
+    analogy: coredns
+    goals:
+      - title: You have seen the address for the name
+        printed: 'web\.default\.svc\.cluster\.local\s+Address: 10\.96\.0\.80'
+    hints:
+      - when: { all: [{ printed: 'NXDOMAIN|not found' }, { not: { requested: any, resource: pods/exec } }] }
+        say: Your computer does not use the cluster's DNS server. Run the lookup in the pod, with `kubectl exec client --` before it.
+        mistake: nslookup web.default.svc.cluster.local
+      - say: Click **Run**. The first address is the DNS server, and the last one is the answer.
+    solution: kubectl exec client -- nslookup web.default.svc.cluster.local
+    explanation: The answer, 10.96.0.80, is the Service's cluster IP. The name has the form `SERVICE.NAMESPACE.svc.cluster.local`. A **namespace** is like a folder for objects, and yours is `default`.
+
+  - title: See why short names work
+    text: |
+      In the last lesson, `curl web` was enough. The reason is a file that Kubernetes puts into each container. Print it:
+
+      ```sh
+      kubectl exec client -- cat /etc/resolv.conf
+      ```
+    goals:
+      - title: You have seen the pod's DNS settings
+        printed: search default\.svc\.cluster\.local
+    hints:
+      - say: Click **Run**, and read the line that begins with `search`.
+    solution: kubectl exec client -- cat /etc/resolv.conf
+    explanation: "`nameserver` is the address of CoreDNS. The pod tries a short name with each ending in the `search` line, in order. The first ending has the pod's own namespace."
+
+  - title: Call another namespace
+    text: |
+      The Service `cart` is in the namespace `shop`. The option `-n` chooses a namespace:
+
+      ```sh
+      kubectl get services -n shop
+      ```
+
+      Find a name by which `client` reaches it. Try your idea with `kubectl exec client -- curl -sS NAME`.
+    question:
+      ask: The pod client is in the namespace default. What does `curl cart` do there?
+      outcome: kubectl exec client -- curl -sS cart
+      choices:
+        - text: It gets the page
+          why: The search list adds the namespace default, which has no Service cart.
+        - text: It cannot resolve the name
+          right: true
+          why: No ending in the search list contains the namespace shop.
+        - text: It finds the address, but is blocked
+          why: Namespaces separate names. They do not block packets.
+    goals:
+      - title: A pod of cart has answered
+        printed: 'Hostname: cart-'
+    hints:
+      - when: { printed: 'resolve host: shop' }
+        say: The Service comes first in the name, and then its namespace.
+        mistake: kubectl exec client -- curl -sS shop.cart
+      - when: { printed: 'pods "client" not found' }
+        say: '`-n` tells kubectl where the pod is, and `client` is in `default`. Put `shop` into the name that curl gets.'
+        mistake: kubectl exec -n shop client -- curl -sS cart
+      - say: Add a dot and the namespace to the name of the Service.
+    solution: kubectl exec client -- curl -sS cart.shop
+    explanation: The second ending of the search list turns `cart.shop` into `cart.shop.svc.cluster.local`. So each namespace can have its own `cart`, and others can still reach it.
+
+  - title: Look up the pods themselves
+    open: web-pods.yaml
+    text: |
+      Some clients want to choose a pod themselves, for example among the members of a database. A Service with `clusterIP: None` is **headless**: it has no address of its own.
+
+      Click **Apply**. Then look up the full name of `web-pods` with `nslookup`, as in the first task.
+    goals:
+      - title: The headless Service web-pods exists
+        object: service/web-pods
+        has: { spec: { clusterIP: None } }
+      - title: You have seen the addresses for its name
+        printed: 'web-pods\.default\.svc\.cluster\.local\s+Address: 10\.244\.'
+    hints:
+      - when: { all: [{ printed: 'NXDOMAIN' }, { object: service/web-pods, count: 0 }] }
+        say: '`NXDOMAIN` means that the name does not exist. Apply the file first. CoreDNS may remember the miss for up to 30 seconds.'
+        mistake: kubectl exec client -- nslookup web-pods.default.svc.cluster.local
+      - say: Run `kubectl exec client -- nslookup web-pods.default.svc.cluster.local`.
+    solution: |
+      kubectl apply -f web-pods.yaml
+      sleep 2
+      kubectl exec client -- nslookup web-pods.default.svc.cluster.local
+    explanation: CoreDNS answered with three addresses, one for each ready pod. It reads them from the EndpointSlices, and kube-proxy plays no part.
+    trace: { object: service/web-pods }
+
+  - title: Switch DNS off
+    text: |
+      CoreDNS is an ordinary Deployment in the namespace `kube-system`. Remove its pods:
+
+      ```sh
+      kubectl scale deployment coredns -n kube-system --replicas=0
+      ```
+
+      Then call `web` by name and by address:
+
+      ```sh
+      kubectl exec client -- curl -sS web
+      ```
+
+      ```sh
+      kubectl exec client -- curl -sS 10.96.0.80
+      ```
+    question:
+      ask: Which calls to the Service still work without CoreDNS?
+      choices:
+        - text: None
+          why: The rules of kube-proxy are about addresses. They need no DNS.
+        - text: Calls by name and by address
+          why: The pod has no list of names. It asks CoreDNS each time.
+        - text: Only calls by address
+          right: true
+          why: DNS only finds the address. The packets take their own way.
+    goals:
+      - title: CoreDNS has no pods
+        object: pods
+        namespace: kube-system
+        labels: k8s-app=kube-dns
+        count: 0
+      - title: The call by name has failed
+        printed: 'Could not resolve host|Resolving timed out'
+      - title: The call by address has worked
+        printed: 'Hostname: web-'
+    hints:
+      - when: { all: [{ printed: 'not found|no objects passed' }, { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }] }
+        say: kubectl looked in the namespace `default`. Add `-n kube-system`.
+        mistake: kubectl scale deployment coredns --replicas=0
+      - say: Run all three commands. If the call by name still works, CoreDNS is still stopping. Try again in a few seconds.
+    solution: |
+      kubectl scale deployment coredns -n kube-system --replicas=0
+      sleep 10
+      kubectl exec client -- curl -sS web || true
+      kubectl exec client -- curl -sS 10.96.0.80
+    explanation: This is a useful test on any cluster. If the address works and the name does not, look at DNS.
+
+  - title: Bring DNS back
+    text: |
+      Almost every application calls others by name, so this cluster is badly broken. Give CoreDNS its two pods back.
+    goals:
+      - title: CoreDNS has a ready pod
+        object: pods
+        namespace: kube-system
+        labels: k8s-app=kube-dns
+        condition: Ready
+    hints:
+      - when: { printed: 'not found|no objects passed' }
+        say: CoreDNS is in another namespace. Add `-n kube-system`.
+        mistake: kubectl scale deployment coredns --replicas=2
+      - say: Use the `scale` command of the last task, with `--replicas=2`.
+    solution: kubectl scale deployment coredns -n kube-system --replicas=2
+    explanation: No name was lost. A new CoreDNS pod reads all Services from the API server. Clients reach it through a Service, `kube-dns`, so their settings are still right.
+    trace: { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }
+review:
+  - Every Service has the name `SERVICE.NAMESPACE.svc.cluster.local`.
+  - The short name works in the same namespace. From another one, use `SERVICE.NAMESPACE`.
+  - The name of a headless Service gives the addresses of its pods.
+  - CoreDNS runs in pods. Without it, names fail and addresses still work.

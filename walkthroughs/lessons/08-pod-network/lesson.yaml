@@ -1,0 +1,162 @@
+title: The pod network
+chapter: Network
+summary: Nodes, pods and Services have addresses from three ranges. Find out what assigns each.
+minutes: 8
+start: kubectl apply -f setup/
+tasks:
+  - title: Find the ranges of the nodes
+    text: |
+      Each node has an address, its `InternalIP`. It also has a range of addresses for its pods, its `PodCIDR`. A range such as `10.244.1.0/24` has all addresses that begin with `10.244.1`.
+
+      ```sh
+      kubectl describe nodes | grep -E '^Name:|InternalIP|PodCIDR:'
+      ```
+    analogy: node-ipam-controller
+    goals:
+      - title: You have seen the range of a node
+        printed: '10\.244\.\d+\.0/24'
+    hints:
+      - when: { printed: 'STATUS\s+ROLES' }
+        say: The table of `get nodes` has no column for the range. `describe nodes` shows it.
+        mistake: kubectl get nodes -o wide
+      - say: Click **Run**. `grep` keeps only the lines that matter here.
+    solution: kubectl describe nodes | grep -E '^Name:|InternalIP|PodCIDR:'
+    explanation: A node's address comes from the machines' network, here that of the cloud. The controller manager cuts the pod network, 10.244.0.0/16, into one range for each node.
+
+  - title: Predict a pod's address
+    open: server.yaml
+    text: |
+      With `nodeName`, this pod skips the scheduler and runs on node-2. Click **Apply**. When it runs, look at its address:
+
+      ```sh
+      kubectl get pods -o wide
+      ```
+    question:
+      ask: Which address will the pod get?
+      choices:
+        - text: That of node-2, 10.0.1.2
+          why: Only pods with `hostNetwork` share their node's address. Others get their own.
+        - text: One from the range of node-2
+          right: true
+          why: So each node can assign addresses without asking the others.
+        - text: Any free one in 10.244.0.0/16
+          why: Then every node would need a route for each single pod. Ranges keep the routes few.
+    goals:
+      - title: The pod server is running
+        object: pod/server
+        condition: Ready
+      - title: You have seen its address
+        printed: '^(pod/)?server .*10\.244\.|(?s:Name:\s+server\n.*IP:\s+10\.244\.)'
+    hints:
+      - when: { all: [{ printed: 'READY\s+STATUS' }, { object: pod/server, count: 0 }] }
+        say: The pod does not exist yet. Apply `server.yaml` first.
+        mistake: kubectl get pods -o wide
+      - when: { printed: 'server\s+0/1' }
+        say: A pod gets its address while it starts. List the pods again.
+        mistake: kubectl apply -f server.yaml; kubectl get pods -o wide
+      - say: Apply the file, wait until the pod runs, and click **Run**.
+    solution: |
+      kubectl apply -f server.yaml
+      sleep 5
+      kubectl get pods -o wide
+    explanation: Before the containers start, the runtime calls the node's **network plugin**, through an interface named **CNI**. The plugin connects the pod, and gives it a free address. The kubelet only reports that address.
+    trace: { object: pod/server }
+
+  - title: Cross from node to node
+    text: |
+      The pod `client` runs on node-1. Send a packet straight to `server`, without a Service, and follow it in the cluster view:
+
+      ```sh
+      kubelab packet pod/server --from pod/client
+      ```
+
+      The list `Addresses` at the end says what assigned each address.
+    question:
+      ask: Which sender address does server see?
+      choices:
+        - text: That of the pod client
+          right: true
+          why: Pods reach each other on all nodes without any change of addresses.
+        - text: That of node-1
+          why: A node puts in its own address when a packet leaves the cluster. Between pods it does not.
+        - text: None, because the packet needs a Service
+          why: A Service only adds a stable address. Pods can always call each other's addresses.
+    goals:
+      - title: The packet has been answered
+        any: [{ printed: 'default/server on node-2 answered|Hostname: server' }, { sent: answered }]
+    hints:
+      - when: { printed: 'from the internet' }
+        say: The world outside has no route to pods. Add `--from pod/client`.
+        mistake: kubelab packet pod/server
+      - say: Click **Run**, and compare the addresses in the square brackets.
+    solution: kubelab packet pod/server --from pod/client
+    explanation: node-1 saw that the destination is in the range of node-2. It wrapped the packet in a second packet from node to node, and node-2 unwrapped it. Such a network is an **overlay**.
+
+  - title: Give a Service its address
+    open: service.yaml
+    text: |
+      This Service asks for an address from the pod network. Try it, and read the answer:
+
+      ```sh
+      kubectl apply -f service.yaml
+      ```
+
+      Repair the file, and apply it again. You can choose a valid address, or leave the choice to the cluster.
+    goals:
+      - title: The Service server has an address from the right range
+        object: service/server
+        where: object.spec.clusterIP.startsWith('10.96.')
+      - title: It leads to the pod
+        reach: service/server
+        from: { object: pod/client }
+    hints:
+      - when: { object: service/server, has: { spec: { clusterIP: None } } }
+        say: '`None` makes a headless Service, and you cannot change that later. Delete the Service, remove the line, and apply again.'
+        mistake: sed 's/10.244.1.99/None/' service.yaml | kubectl apply -f -
+      - when: { printed: 'already allocated' }
+        say: Another Service has that address. Choose a different one, or delete the line.
+        mistake: sed 's/10.244.1.99/10.96.0.10/' service.yaml | kubectl apply -f -
+      - when: { requested: any, resource: services, code: 422 }
+        say: Services have a range of their own, 10.96.0.0/16. The easiest repair is to delete the line with `clusterIP`.
+        mistake: kubectl apply -f service.yaml
+      - say: Delete the line with `clusterIP`.
+    solution: |
+      sed -i '/clusterIP/d' service.yaml
+      kubectl apply -f service.yaml
+    explanation: The API server assigns the addresses of Services, from 10.96.0.0/16, while it stores them. No pod or machine has such an address. It exists only in the rules of kube-proxy.
+    trace: { object: service/server }
+
+  - title: Talk inside a pod
+    open: pair.yaml
+    text: |
+      This pod has two containers. `caller` fetches a page from `TARGET` every five seconds. It should call `whoami`, the web server in its own pod.
+
+      An address belongs to the whole pod, so its containers are like programs on one machine. Set `TARGET`, click **Apply**, and read the log:
+
+      ```sh
+      kubectl logs deployment/pair -c caller
+      ```
+    goals:
+      - title: caller gets the page from its own pod
+        logs: pods
+        labels: app=pair
+        container: caller
+        contains: 'Hostname: pair-'
+    hints:
+      - when: { logs: pods, labels: app=pair, container: caller, contains: 'resolve host: whoami' }
+        say: Containers have no names in DNS. Use the name by which every machine calls itself.
+        mistake: sed 's/change-me/whoami/' pair.yaml | kubectl apply -f -
+      - when: { logs: pods, labels: app=pair, container: caller, contains: 'Hostname: server' }
+        say: That answer comes from the other pod, `server`. Call the container in the same pod.
+        mistake: sed 's/change-me/server/' pair.yaml | kubectl apply -f -
+      - say: Replace `change-me` with `localhost`.
+    solution: |
+      sed -i 's/change-me/localhost/' pair.yaml
+      kubectl apply -f pair.yaml
+    explanation: The log now shows the answer of `whoami`. The containers of a pod share one address and one set of ports, and reach each other at `localhost`. For the same reason, two of them cannot listen on the same port.
+    trace: { object: pods, labels: app=pair }
+review:
+  - Nodes get their addresses from the machines' network, and a range for pods from the controller manager.
+  - The network plugin gives each pod an address. Its containers share it.
+  - The API server assigns the addresses of Services, from a third range.
+  - Pods reach each other across nodes with their own addresses.

@@ -1,0 +1,149 @@
+title: Load balancers
+chapter: Network
+summary: Open a Service to the world, first on the nodes and then with a load balancer of the cloud.
+minutes: 8
+start: kubectl apply -f setup/ -f service.yaml
+tasks:
+  - title: Open a port on the nodes
+    open: service.yaml
+    text: |
+      The Service `web` has the type `ClusterIP`, the default. Your terminal is outside the cluster, like your users.
+
+      The type `NodePort` also opens a port on the nodes. Set `type: NodePort`, remove the `#` and its space before `nodePort`, and click **Apply**.
+    question:
+      ask: What happens if your computer calls the cluster IP, 10.96.0.80?
+      outcome: curl -sS -m 2 10.96.0.80
+      choices:
+        - text: A pod answers
+          why: The rules for this address are on the nodes, and your packet never gets there.
+        - text: The API server answers
+          why: The API server has its own address, and does not forward such requests.
+        - text: Nothing answers
+          right: true
+          why: No network outside the cluster has a route to this address.
+    goals:
+      - title: The Service has the node port 30080
+        object: service/web
+        has: { spec: { type: NodePort, ports: [{ port: 80, nodePort: 30080 }] } }
+    hints:
+      - when: { object: service/web, has: { spec: { type: NodePort } } }
+        say: 'The API server chose a port at random. Make the last line `nodePort: 30080`, aligned with `port`, and apply again.'
+        mistake: sed 's/ClusterIP/NodePort/' service.yaml | kubectl apply -f -
+      - when: { printed: 'may not be used when' }
+        say: A Service of type `ClusterIP` cannot have a node port. Change `type`, too.
+        mistake: sed 's/# //' service.yaml | kubectl apply -f -
+      - when: { printed: 'not in the valid range' }
+        say: Node ports are between 30000 and 32767. Use 30080.
+        mistake: sed 's/ClusterIP/NodePort/; s/# //; s/30080/80/' service.yaml | kubectl apply -f -
+      - say: Change line 6 and the last line. `nodePort` must begin in the same column as `port`.
+    solution: |
+      sed -i 's/ClusterIP/NodePort/; s/# //' service.yaml
+      kubectl apply -f service.yaml
+    explanation: The Service keeps its cluster IP. In addition, kube-proxy has written rules for port 30080 of the nodes.
+
+  - title: Call a node
+    text: |
+      Both pods run on node-2. Call port 30080 of node-1, which has the address 10.0.1.1, and watch the cluster view:
+
+      ```sh
+      curl -sS 10.0.1.1:30080
+      ```
+    question:
+      ask: node-1 has no pod of web. What does it do with your request?
+      choices:
+        - text: It forwards it to a pod on node-2
+          right: true
+          why: Every node has the rules for all endpoints of the Service.
+        - text: It refuses the connection
+          why: A node port is open on every node, with or without a pod.
+        - text: It starts a pod
+          why: Requests never start pods. The Deployment says how many there are.
+    goals:
+      - title: A pod has answered
+        printed: 'Hostname: web-'
+    hints:
+      - when: { printed: 'port 80 after' }
+        say: Port 80 belongs to the cluster IP. On a node, call the node port 30080.
+        mistake: curl -sS -m 2 10.0.1.1
+      - say: Click **Run**.
+    solution: |
+      sleep 2
+      curl -sS 10.0.1.1:30080
+    explanation: That works, but users would need an odd port and the address of one node. If that node fails, they are cut off.
+
+  - title: Order a load balancer
+    open: service.yaml
+    text: |
+      A **load balancer** stands outside the cluster. It has one public address, and spreads connections over the healthy nodes. This cluster runs in a cloud, which rents them out.
+
+      Set `type: LoadBalancer`, and click **Apply**. Watch which component acts in the cluster view.
+    analogy: cloud-controller-manager
+    goals:
+      - title: The Service has an external address
+        object: service/web
+        where: object.status.loadBalancer.ingress.size() > 0
+    hints:
+      - when: { requested: any, resource: services, code: 422 }
+        say: Capital letters matter. Write `LoadBalancer`, with a capital L and B.
+        mistake: sed 's/NodePort/Loadbalancer/' service.yaml | kubectl apply -f -
+      - say: Change only line 6.
+    solution: |
+      sed -i 's/type: .*/type: LoadBalancer/' service.yaml
+      kubectl apply -f service.yaml
+    explanation: Kubernetes has no load balancer of its own. The **cloud controller manager** saw the Service, ordered one from the cloud, and wrote its address into the Service's status.
+    trace: { object: service/web }
+
+  - title: Call it from outside
+    text: |
+      Find the address in the column `EXTERNAL-IP`:
+
+      ```sh
+      kubectl get service web
+      ```
+
+      Call that address with `curl`, without a port. Follow the request in the cluster view. In the answer, `RemoteAddr` is the sender that the pod saw.
+    goals:
+      - title: A pod has answered through the load balancer
+        printed: '^Host: (198\.51\.100\.|127\.0\.0\.1|localhost)|(?s:Load balancer: picks.*answers on port)'
+    hints:
+      - when: { printed: '10\.96\.0\.80 port|timed out' }
+        say: Only the address in the column `EXTERNAL-IP` works from outside, and only on port 80.
+        mistake: curl -sS -m 2 10.96.0.80
+      - when: { printed: '^Host: 10\.0\.1\.' }
+        say: That request went straight to a node. Use the address in the column `EXTERNAL-IP`.
+        mistake: curl -sS 10.0.1.1:30080
+      - say: Run `curl 198.51.100.1`, if that is the address in your table.
+    solution: curl -sS "$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
+    explanation: The load balancer knows only nodes. It sent the request to a node port, and the node's rules chose a pod. The node also put in its own address as the sender, so that the reply returns the same way.
+
+  - title: Keep the client's address
+    open: service.yaml
+    text: |
+      Your computer has the address 203.0.113.7, but the pod saw that of a node. That is bad for logs.
+
+      Add `externalTrafficPolicy: Local` below `type`, and click **Apply**. A node then uses only its own pods. Wait a few seconds, call the load balancer again, and read `RemoteAddr`.
+    goals:
+      - title: The Service has the policy Local
+        object: service/web
+        has: { spec: { externalTrafficPolicy: Local } }
+      - title: A pod has seen your address
+        printed: 'RemoteAddr: 203\.0\.113\.7'
+    hints:
+      - when: { object: service/web, has: { spec: { internalTrafficPolicy: Local } } }
+        say: '`internalTrafficPolicy` is about clients inside the cluster. You need `externalTrafficPolicy`.'
+        mistake: kubectl patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'
+      - when: { object: service/web, has: { spec: { externalTrafficPolicy: Local } } }
+        say: The policy is set. Now call the external address with `curl` again. If it hangs, press Ctrl+C and try once more.
+      - say: The new line begins in the same column as `type`.
+    solution: |
+      sed -i 's/^  type: .*/&\n  externalTrafficPolicy: Local/' service.yaml
+      kubectl apply -f service.yaml
+      sleep 15
+      curl -sS "$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
+    explanation: The load balancer's health checks now pass only on node-2, which has the pods. No node forwards to another, so the sender can stay as it is.
+    trace: { object: service/web }
+review:
+  - '`ClusterIP` works inside the cluster. `NodePort` adds a port on every node, and `LoadBalancer` an external address.'
+  - The cloud controller manager orders the load balancer from the cloud.
+  - A request passes the load balancer, a node port and the rules of kube-proxy.
+  - "`externalTrafficPolicy: Local` keeps the client's address, and uses only nodes with a pod."

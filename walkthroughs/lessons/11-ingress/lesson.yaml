@@ -1,0 +1,177 @@
+title: Ingress
+chapter: Network
+summary: Serve three applications from one address, by host name and path.
+minutes: 9
+start: |
+  for app in shop cart blog; do
+    kubectl create deployment $app --image=gcr.io/google-samples/hello-app:1.0
+    kubectl expose deployment $app --port=80 --target-port=8080
+  done
+tasks:
+  - title: Write down a route
+    open: ingress.yaml
+    text: |
+      You run `shop`, `cart` and `blog`, each with a Service. Three load balancers would cost three times as much as one.
+
+      An **Ingress** has rules for HTTP requests. This one sends requests for the host `shop.example` to the Service `shop`. Click **Apply**, and look at it:
+
+      ```sh
+      kubectl get ingress
+      ```
+    question:
+      ask: This is a new cluster. What happens when you create an Ingress?
+      choices:
+        - text: It is stored, and nothing else
+          right: true
+          why: Kubernetes has no built-in controller for Ingresses.
+        - text: kube-proxy writes rules for it
+          why: kube-proxy knows addresses and ports. It never reads an HTTP request.
+        - text: The API server begins to forward requests
+          why: The API server only stores the rules. Your users' requests never pass it.
+    goals:
+      - title: The Ingress site exists
+        object: ingress/site
+      - title: You have looked at it
+        printed: 'site\s+nginx|Ingress Class:'
+    hints:
+      - when: { all: [{ printed: 'No resources found' }, { object: ingress/site, count: 0 }] }
+        say: There is no Ingress yet. Apply `ingress.yaml` first.
+        mistake: kubectl get ingress
+      - say: Apply the file, and then click **Run**.
+    solution: |
+      kubectl apply -f ingress.yaml
+      kubectl get ingress
+    explanation: The column `ADDRESS` is empty. The rules need a program that reads them and receives the requests.
+    trace: { object: ingress/site }
+
+  - title: Install a controller
+    text: |
+      That program is an **ingress controller**: a web server in a pod, which forwards requests as the Ingresses say. Install ingress-nginx:
+
+      ```sh
+      kubectl apply -f ingress-nginx.yaml
+      ```
+
+      It brings one Service of type LoadBalancer. Wait a few seconds, until your Ingress has an address.
+    goals:
+      - title: The Ingress has an address
+        object: ingress/site
+        where: object.status.loadBalancer.ingress.size() > 0
+    hints:
+      - when: { object: ingress/site, where: "object.spec.ingressClassName != 'nginx'" }
+        say: A controller serves only the Ingresses of its class. Set `ingressClassName` back to `nginx`.
+        mistake: "sed 's/Name: nginx/Name: traefik/' ingress.yaml | kubectl apply -f - -f ingress-nginx.yaml"
+      - say: Click **Run**, and wait for the controller's pod.
+    solution: kubectl apply -f ingress-nginx.yaml
+    explanation: The controller found the Ingress by its `ingressClassName`. It wrote the address of its own load balancer into the Ingress's status.
+    trace: { object: pods, namespace: ingress-nginx }
+
+  - title: Visit the shop
+    text: |
+      A browser sends the site's name in the header `Host`. No DNS server knows `shop.example`, so call the address and set the header yourself:
+
+      ```sh
+      curl -sS -H 'Host: shop.example' 198.51.100.1
+      ```
+
+      `Hostname` in the answer is the pod that served you.
+    question:
+      ask: First, what answers a request to the bare address, without that header?
+      outcome: curl -sS 198.51.100.1
+      choices:
+        - text: The shop, because it is the only rule
+          why: The rule is only for the host shop.example.
+        - text: The controller, with 404 Not Found
+          right: true
+          why: The request reaches the controller, but no rule matches its host.
+        - text: Nothing, the connection times out
+          why: The load balancer forwards every connection. It does not read host names.
+    goals:
+      - title: A pod of shop has answered
+        printed: 'Hostname: shop-'
+    hints:
+      - when: { printed: 'Could not resolve host' }
+        say: That name is in no DNS server. Call the address, and put the name into the header.
+        mistake: curl -sS shop.example
+      - say: Click **Run**. `kubectl get ingress` shows the address.
+    solution: "curl -sS -H 'Host: shop.example' 198.51.100.1"
+    explanation: The request passed the load balancer and a node, and reached the controller's pod. The controller read the host, and opened a second connection to a pod of `shop`.
+
+  - title: Route by path
+    open: ingress.yaml
+    text: |
+      Requests for `shop.example/cart` should go to the Service `cart`.
+
+      Copy the seven lines from `- path` to the end, and paste them below. Change the path and the Service's name in the copy. Click **Apply**, and test it:
+
+      ```sh
+      curl -sS -H 'Host: shop.example' 198.51.100.1/cart
+      ```
+    goals:
+      - title: The path / still leads to shop
+        object: ingresses
+        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /, backend: { service: { name: shop } } }] } }] } }
+      - title: The path /cart leads to cart
+        object: ingresses
+        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /cart, backend: { service: { name: cart } } }] } }] } }
+      - title: A pod of cart has answered
+        printed: 'Hostname: cart-'
+    hints:
+      - when: { object: ingress/site, where: "object.spec.rules.all(r, r.http.paths.all(p, p.path != '/'))" }
+        say: You replaced the shop's path. Keep it, and add `/cart` as a second item of `paths`.
+        mistake: "sed 's|path: /|path: /cart|; s/name: shop/name: cart/' ingress.yaml | kubectl apply -f -"
+      - when: { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ path: /cart, backend: { service: { name: shop } } }] } }] } } }
+        say: The new path still leads to `shop`. Change `name` in the copy, too.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|') | kubectl apply -f -"
+      - when: { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ backend: { service: { port: { number: 8080 } } } }] } }] } } }
+        say: An Ingress names the port of the Service, which is 80, and not that of the pod.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/cart/; s/80/8080/') | kubectl apply -f -"
+      - say: 'The copy needs `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column.'
+    solution: |
+      cat >> ingress.yaml <<END
+                - path: /cart
+                  pathType: Prefix
+                  backend:
+                    service:
+                      name: cart
+                      port:
+                        number: 80
+      END
+      kubectl apply -f ingress.yaml
+      sleep 3
+      curl -sS -H 'Host: shop.example' 198.51.100.1/cart
+    explanation: Both paths match `/cart`, and the longest match wins. The controller watches Ingresses, so it used the new rule without a restart.
+    trace: { object: ingress/site }
+
+  - title: Route by host
+    text: |
+      The blog gets a name of its own. Send all requests for `blog.example` to the Service `blog`, and test it with `curl`.
+
+      Add a rule to `ingress.yaml`, or create a second Ingress. This command has the form for the shop: `kubectl create ingress NAME --rule='shop.example/*=shop:80'`.
+    goals:
+      - title: The host blog.example leads to blog
+        object: ingresses
+        has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } }
+      - title: The shop still has its rule
+        object: ingresses
+        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ backend: { service: { name: shop } } }] } }] } }
+      - title: A pod of blog has answered
+        printed: 'Hostname: blog-'
+    hints:
+      - when: { object: ingresses, where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog']) || p.backend.service.port.number != 80))" }
+        say: A rule names a Service or port that does not exist, so the controller answers 503. Use the Service `blog` with port 80.
+        mistake: kubectl create ingress blog --rule='blog.example/*=blog:8080'
+      - when: { object: ingresses, has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } } }
+        say: The rule is there. Now test it with `curl` and the header for `blog.example`.
+        mistake: kubectl create ingress blog --rule='blog.example/*=blog:80'
+      - say: Run `kubectl create ingress blog --rule='blog.example/*=blog:80'`. Then call the same address with the new host.
+    solution: |
+      kubectl create ingress blog --rule='blog.example/*=blog:80'
+      sleep 3
+      curl -sS -H 'Host: blog.example' 198.51.100.1
+    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address.
+review:
+  - An Ingress routes HTTP requests to Services, by host and path.
+  - It does nothing until you install an ingress controller.
+  - The controller runs in pods behind one load balancer, and answers 404 if no rule matches.
+  - 'The newer Gateway API has the same idea: you write routes, and a controller serves them.'
