@@ -1,0 +1,209 @@
+title: Volumes and claims
+chapter: Configuration and health
+summary: Lose some data, and then keep it on a disk that outlives the pod.
+minutes: 9
+start: kubectl apply -f counter.yaml
+tasks:
+  - title: Restart the container
+    open: counter.yaml
+    text: |
+      A container's own files are lost when it ends. A **volume** is a folder that the pod provides; an `emptyDir` is the simplest kind.
+
+      This program counts its starts in the volume at `/data`. End it, so that the kubelet restarts it. Then read the count:
+
+      ```sh
+      kubectl exec deployment/counter -- kill 1
+      ```
+
+      ```sh
+      kubectl logs deployment/counter
+      ```
+    goals:
+      - title: The program has counted a second start
+        logs: pods
+        labels: app=counter
+        matches: Start number ([2-9]|\d\d)
+    hints:
+      - when: { requested: delete, resource: pods }
+        say: You replaced the whole pod, which comes next. Here, end only the program, with the first command.
+        mistake: kubectl delete pod -l app=counter
+      - say: Run the first command. `kill 1` ends the container's main process.
+    solution: kubectl exec deployment/counter -- kill 1
+    explanation: The log now says `Start number 2`. The container is new, but the pod is the same, and the volume belongs to the pod.
+    trace: { object: pods, labels: app=counter }
+
+  - title: Replace the pod
+    text: |
+      Now delete the pod, as every rollout does. When its replacement runs, read the count:
+
+      ```sh
+      kubectl delete pod -l app=counter
+      ```
+
+      ```sh
+      kubectl logs deployment/counter
+      ```
+    question:
+      ask: The count is 2. Which number will the new pod print?
+      choices:
+        - text: '3'
+          why: The new pod has a volume with the same name, but it is another folder.
+        - text: '1'
+          right: true
+          why: An emptyDir is created with its pod, and deleted with it.
+        - text: 3 on the same node, and 1 on another
+          why: Even on the same node, each pod gets a new, empty folder.
+    goals:
+      - title: You have deleted the pod
+        requested: delete
+        resource: pods
+      - title: You have read the new count
+        printed: Start number 1$
+    hints:
+      - when: { object: deployment/counter, count: 0 }
+        say: You deleted the Deployment, so no new pod comes. Apply `counter.yaml` again, and delete only the pod.
+        mistake: kubectl delete deployment counter
+      - say: Run both commands. If the container is still starting, read the log again.
+    solution: |
+      kubectl delete pod -l app=counter
+      sleep 5
+      kubectl logs deployment/counter
+    explanation: The data is gone. An `emptyDir` suits caches and temporary files, but not a database.
+    trace: { object: pods, labels: app=counter }
+
+  - title: Claim a disk
+    open: claim.yaml
+    text: |
+      A **PersistentVolumeClaim** asks for storage that is independent of any pod. This one asks for 1 GiB. `ReadWriteOnce` means that one node at a time can use it.
+
+      Click **Apply**. Then read the claim's status and events; `pvc` is short for its kind:
+
+      ```sh
+      kubectl describe pvc counter-data
+      ```
+    analogy: PersistentVolumeClaim
+    goals:
+      - title: The claim counter-data exists
+        object: pvc/counter-data
+      - title: You have seen its status
+        printed: Pending|Bound
+    hints:
+      - when: { all: [{ printed: 'not found' }, { object: pvc/counter-data, count: 0 }] }
+        say: The claim does not exist yet. Apply `claim.yaml` first.
+        mistake: kubectl describe pvc counter-data
+      - say: Apply the file, and then click **Run**.
+    solution: |
+      kubectl apply -f claim.yaml
+      sleep 1
+      kubectl describe pvc counter-data
+    explanation: "`Pending` is no error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs."
+    trace: { object: pvc/counter-data }
+
+  - title: Use the claim
+    open: counter.yaml
+    text: |
+      Replace the line `emptyDir: {}` with these two, in the same column:
+
+      ```yaml
+      persistentVolumeClaim:
+        claimName: counter-data
+      ```
+
+      Click **Apply**. When the pod runs, look at the claim and its **PersistentVolume**, the object for the disk:
+
+      ```sh
+      kubectl get pvc,pv
+      ```
+    analogy: PersistentVolume
+    goals:
+      - title: The claim has a disk
+        object: pvc/counter-data
+        has: { status: { phase: Bound } }
+      - title: The pod runs with the disk at /data
+        object: pods
+        labels: app=counter
+        condition: Ready
+        where: >-
+          object.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
+          object.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath == '/data'))
+      - title: You have seen that the claim is bound
+        printed: '\sBound\s'
+    hints:
+      - when: { object: deployment/counter, where: "object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName != 'counter-data')" }
+        say: No claim has that name, so the pod stays `Pending`. `claimName` must be `counter-data`.
+        mistake: "sed 's/emptyDir: {}/persistentVolumeClaim: {claimName: data}/' counter.yaml | kubectl apply -f -"
+      - when: { requested: any, resource: deployments, code: 422 }
+        say: The API server rejected that. A volume has only one kind, so remove the line with `emptyDir`. It also needs its `claimName`.
+        mistake: "(cat counter.yaml; echo '          persistentVolumeClaim: {claimName: counter-data}') | kubectl apply -f -"
+      - say: '`persistentVolumeClaim` begins in the column of `name`, and `claimName` two spaces further right. The disk takes some seconds.'
+    solution: |
+      sed -i 's/emptyDir: {}/persistentVolumeClaim:\n            claimName: counter-data/' counter.yaml
+      kubectl apply -f counter.yaml
+      kubectl rollout status deployment/counter
+      kubectl get pvc,pv
+    explanation: The scheduler chose a node. The cloud's storage driver then created a disk and attached it to that node, and the kubelet mounted it. The claim is now `Bound` to this PersistentVolume.
+    trace: { object: pods, labels: app=counter }
+
+  - title: Replace the pod again
+    text: |
+      The count on the new disk is 1. Delete the pod once more, and read the log of its replacement. You know both commands.
+
+      If the new pod gets another node, the disk must move there first.
+    goals:
+      - title: A new pod has continued the count
+        all:
+          - { logs: pods, labels: app=counter, matches: 'Start number ([2-9]|\d\d)' }
+          - { object: pods, labels: app=counter, has: { status: { containerStatuses: [{ restartCount: 0, ready: true }] } } }
+    hints:
+      - when: { object: pods, labels: app=counter, where: 'object.status.containerStatuses[0].restartCount > 0' }
+        say: That restarted only the container, which even an `emptyDir` survives. Delete the pod.
+        mistake: kubectl exec deployment/counter -- kill 1
+      - say: Run `kubectl delete pod -l app=counter`, and then `kubectl logs deployment/counter`.
+    solution: kubectl delete pod -l app=counter
+    explanation: The new pod continued the count. It names the same claim, so it got the same disk with all its files.
+    trace: { object: pods, labels: app=counter }
+
+  - title: Clean up
+    text: |
+      Disks cost money. Delete the Deployment `counter`, and look at what is left:
+
+      ```sh
+      kubectl get pvc,pv
+      ```
+
+      Then make sure that no disk is left.
+    question:
+      ask: What happens to the disk when you delete the Deployment?
+      choices:
+        - text: It is deleted with the pod
+          why: The pod only uses the claim. It does not own it.
+        - text: It is emptied for the next pod
+          why: The disk stays bound to its claim, with all its files.
+        - text: It stays, with its data
+          right: true
+          why: The disk lives as long as its claim, which is an object of its own.
+    goals:
+      - title: The Deployment is gone
+        object: deployment/counter
+        count: 0
+      - title: The disk is gone
+        object: persistentvolumes
+        where: has(object.metadata.deletionTimestamp) || has(object.spec)
+        count: 0
+    hints:
+      - when: { all: [{ object: pvc/counter-data, where: has(object.metadata.deletionTimestamp) }, { object: deployment/counter }] }
+        say: The claim stays `Terminating` while a pod uses it. Delete the Deployment, too. Ctrl+C ends a command that waits.
+        mistake: kubectl delete pvc counter-data --wait=false
+      - when: { all: [{ object: pvc/counter-data }, { object: deployment/counter, count: 0 }] }
+        say: The claim still holds the disk. Delete it with `kubectl delete pvc counter-data`.
+        mistake: kubectl delete deployment counter
+      - say: Delete the Deployment first, and then the claim.
+    solution: |
+      kubectl delete deployment counter
+      kubectl delete pvc counter-data
+    explanation: Deleting the claim deleted the disk and its data, because the volume's **reclaim policy** is `Delete`. With `Retain`, the disk would stay until you remove it yourself.
+review:
+  - An `emptyDir` outlives a container, but not its pod.
+  - A claim asks for storage, and a PersistentVolume provides it. A StorageClass says how to create one.
+  - Pods name the claim, so each new pod finds the same data.
+  - Deleting a claim usually deletes the data.

@@ -1,0 +1,197 @@
+title: Probes and self-healing
+chapter: Configuration and health
+summary: Break a web server, and teach the cluster to notice and repair it.
+minutes: 10
+start: |
+  kubectl apply -f web.yaml
+  kubectl expose deployment web --port=80
+tasks:
+  - title: Break a server
+    text: |
+      The kubelet restarts a container whose program ends. But programs can also fail and keep running.
+
+      Delete the home page in one of the two pods, and ask that pod for it. Watch the pod in the cluster view:
+
+      ```sh
+      kubectl exec deployment/web -- sh -c 'rm /usr/share/nginx/html/index.html; curl -sS localhost'
+      ```
+    question:
+      ask: nginx will answer every request with an error. What does Kubernetes do?
+      choices:
+        - text: It restarts the container
+          why: The process still runs, and that is all that the kubelet checks so far.
+        - text: Nothing
+          right: true
+          why: Kubernetes does not read your program's answers, unless you tell it to.
+        - text: The Service avoids that pod
+          why: The rules of kube-proxy forward packets. They never see the status of an HTTP answer.
+    goals:
+      - title: A pod answers with an error
+        printed: 403 Forbidden
+    hints:
+      - when: { all: [{ printed: 'No such file' }, { not: { requested: any, resource: pods/exec } }] }
+        say: That file is in the pod, not on your computer. Run the whole command, with `kubectl exec`.
+        mistake: rm /usr/share/nginx/html/index.html
+      - say: Click **Run**.
+    solution: kubectl exec deployment/web -- sh -c 'rm /usr/share/nginx/html/index.html; curl -sS localhost'
+    explanation: The pod still counts as ready, so the Service `web` sends it half of all requests. Half of your users get `403 Forbidden`.
+
+  - title: Add a readiness probe
+    open: web.yaml
+    text: |
+      A **probe** is a test that the kubelet repeats. A **readiness probe** asks whether the container can serve requests now. This one fetches `/` every three seconds.
+
+      Select the last five lines, and press `Ctrl+/` (`Cmd+/` on a Mac) to remove the comment signs. Click **Apply**.
+    analogy: kubelet
+    goals:
+      - title: Both pods have a readiness probe, and pass it
+        object: pods
+        labels: app=web
+        condition: Ready
+        together: objects.size() >= 2 && objects.all(p, has(p.spec.containers[0].readinessProbe.httpGet))
+    hints:
+      - when: { object: deployment/web, where: 'object.spec.template.spec.containers[0].readinessProbe.httpGet.port != 80' }
+        say: nginx listens on port 80. A probe on another port fails, so the new pod never becomes ready.
+        mistake: "sed 's/# //; s/port: 80/port: 8080/' web.yaml | kubectl apply -f -"
+      - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].readinessProbe.httpGet.path == '/healthz'" }
+        say: This nginx has no page `/healthz`, and 404 counts as a failure. Use the path `/`.
+        mistake: "sed 's/# //; s|path: /|path: /healthz|' web.yaml | kubectl apply -f -"
+      - say: '`readinessProbe` must begin in the same column as `image`.'
+    solution: |
+      sed -i 's/# //' web.yaml
+      kubectl apply -f web.yaml
+    explanation: The rollout replaced both pods, so the broken one is gone. It also waited for each new pod to pass the probe before it removed an old one.
+    trace: { object: pods, labels: app=web }
+
+  - title: Break it again
+    text: |
+      Delete the page in one pod again:
+
+      ```sh
+      kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
+      ```
+
+      The kubelet acts after three failures in a row, so wait ten seconds. Watch the pod, or look at the columns `READY` and `RESTARTS`:
+
+      ```sh
+      kubectl get pods
+      ```
+    question:
+      ask: What happens to a pod whose readiness probe fails?
+      choices:
+        - text: It keeps running, but gets no requests
+          right: true
+          why: It is marked as not ready, and Services use only ready pods.
+        - text: Its container is restarted
+          why: A readiness probe never restarts anything. The program may just be busy.
+        - text: The ReplicaSet replaces it
+          why: The ReplicaSet counts pods that exist, ready or not.
+    goals:
+      - title: The Service has stopped using a running pod
+        object: endpointslices
+        labels: kubernetes.io/service-name=web
+        where: object.endpoints.exists(e, !e.conditions.ready && !e.conditions.terminating)
+      - title: That pod has failed its probe
+        holds: { object: pods, labels: app=web, condition: Ready=False, has: { status: { phase: Running } } }
+        for: 4s
+    hints:
+      - when: { requested: delete, resource: pods }
+        say: A deleted pod is replaced by a healthy one. Delete only the page, with the first command.
+        mistake: kubectl delete pod -l app=web
+      - say: Run the first command, and wait about 15 seconds.
+    solution: kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
+    explanation: The kubelet reported the pod as not ready, its endpoint was marked, and kube-proxy removed its rule. Users get good answers again, but the pod stays broken.
+    trace: { object: pods, labels: app=web }
+
+  - title: Let it heal itself
+    open: web.yaml
+    text: |
+      When a **liveness probe** fails, the kubelet restarts the container. Copy the five lines of your probe, paste them below, and rename the copy to `livenessProbe`. Click **Apply**.
+
+      When both pods are replaced, break one, and watch it for 15 seconds:
+
+      ```sh
+      kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
+      ```
+    goals:
+      - title: The Deployment has both probes
+        object: deployment/web
+        has: { spec: { template: { spec: { containers: [{ readinessProbe: {}, livenessProbe: {} }] } } } }
+      - title: A container was restarted, and is ready again
+        object: pods
+        labels: app=web
+        condition: Ready
+        where: has(object.spec.containers[0].livenessProbe) && object.status.containerStatuses[0].restartCount > 0
+    hints:
+      - when: { object: deployment/web, where: '!has(object.spec.template.spec.containers[0].readinessProbe)' }
+        say: Keep the readiness probe, too. It keeps requests away from a container that is broken or still starting.
+        mistake: sed 's/readinessProbe/livenessProbe/' web.yaml | kubectl apply -f -
+      - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }
+        say: The probe is there. When both new pods are ready, run the command to break one.
+        mistake: (cat web.yaml; tail -5 web.yaml | sed s/readiness/liveness/) | kubectl apply -f -
+      - say: '`livenessProbe` begins in the same column as `readinessProbe`, and has the same four lines below it.'
+    solution: |
+      cat >> web.yaml <<END
+                livenessProbe:
+                  httpGet:
+                    path: /
+                    port: 80
+                  periodSeconds: 3
+      END
+      kubectl apply -f web.yaml
+      kubectl rollout status deployment/web
+      sleep 5
+      kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
+    explanation: The pod kept its name and address, and `RESTARTS` went up. The new container began with the files of the image, so the page is back.
+    trace: { object: pods, labels: app=web }
+
+  - title: Protect a slow starter
+    open: search.yaml
+    text: |
+      The program `search` needs 15 seconds to start. Click **Apply**, and watch it for a while.
+
+      A **startup probe** holds back the other probes until it has passed once. Copy the liveness probe, rename the copy to `startupProbe`, and give it `failureThreshold: 15`. That allows 15 failures, or 30 seconds. Apply the file again.
+    question:
+      ask: The liveness probe runs every 2 seconds, and allows 3 failures. What happens without a startup probe?
+      choices:
+        - text: The probe waits until the program has started
+          why: The kubelet cannot tell a slow start from a hang. It probes at once.
+        - text: The container is restarted once, and then runs
+          why: Each new container needs the full 15 seconds again.
+        - text: The container is restarted again and again
+          right: true
+          why: It never gets 15 seconds. The kubelet pauses longer after each try, which shows as CrashLoopBackOff.
+    goals:
+      - title: The Deployment search has a startup and a liveness probe
+        object: deployment/search
+        has: { spec: { template: { spec: { containers: [{ startupProbe: {}, livenessProbe: {} }] } } } }
+      - title: Its container has finished starting
+        object: pods
+        labels: app=search
+        condition: Ready
+        has: { spec: { containers: [{ startupProbe: {} }] } }
+    hints:
+      - when: { object: deployment/search, where: '!has(object.spec.template.spec.containers[0].livenessProbe)' }
+        say: Without the liveness probe, nothing notices a later hang. Keep it, and add the startup probe beside it.
+        mistake: sed '/livenessProbe/,$d' search.yaml | kubectl apply -f -
+      - when: { object: deployment/search, where: 'object.spec.template.spec.containers.exists(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 16)' }
+        say: 'The startup probe gives up too early. Add `failureThreshold: 15` to it, in the column of `periodSeconds`.'
+        mistake: (cat search.yaml; tail -5 search.yaml | sed s/liveness/startup/) | kubectl apply -f -
+      - say: Add the startup probe below the liveness probe, and apply the file. Then wait 15 seconds for the start.
+    solution: |
+      cat >> search.yaml <<END
+                startupProbe:
+                  httpGet:
+                    path: /
+                    port: 8080
+                  periodSeconds: 2
+                  failureThreshold: 15
+      END
+      kubectl apply -f search.yaml
+    explanation: The program now has 30 seconds to start. After that, the liveness probe still notices a hang within about six seconds.
+    trace: { object: pods, labels: app=search }
+review:
+  - Without probes, the kubelet notices only that a program has ended.
+  - A failed readiness probe takes the pod out of its Services, and restarts nothing.
+  - A failed liveness probe restarts the container, in the same pod.
+  - A startup probe gives a slow program time before the other probes begin.
