@@ -7,6 +7,8 @@ import { fileFlags, findObjects, type Found, type Selection, selectorFlag, type 
 import { type Command, defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { fail } from '../cli/errors.ts';
+import { Fields } from '../describe/fields.ts';
+import { podTemplateLines } from '../describe/pod.ts';
 import { printFlags } from '../print/printer.ts';
 import { alignTabs } from '../print/tab-writer.ts';
 import { qualified } from '../resources.ts';
@@ -16,7 +18,6 @@ import { followObject } from '../write/follow-object.ts';
 import { patchLocally } from '../write/local-patch.ts';
 import { progressOf, type Workload } from '../write/rollout-progress.ts';
 import { forEach, hasFiles, withPrefix } from '../write/targets.ts';
-import { templateText } from '../write/template-text.ts';
 import { CHANGE_CAUSE, createWriter, dryRunFlag, managerFlag, type Writer } from '../write/writer.ts';
 
 const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
@@ -207,4 +208,9 @@ function* rollBack(writer: Writer, target: Target, wanted: number): Task<string>
     writer.patch(target, isDeployment ? 'json' : 'strategic-merge', revision.patch),
   );
   return 'rolled back';
+}
+
+/** Unlike `kubectl describe`, this leaves the tabs in the text. */
+function templateText(template: PodTemplateSpec): string {
+  return `${podTemplateLines(new Fields(template)).join('\n')}\n`;
 }

@@ -89,7 +89,7 @@ commands: |
   kubectl rollout pause ds/agent
   kubectl scale sts db --replicas=2 --timeout=1m
   kubectl expose sts db
-  kubectl set image sts/db main=nginx:1.27 other=nginx third=nginx
+  kubectl set image sts/db main=nginx:1.27 other=nginx third=nginx # differs: stock prints the errors in a random order
   kubectl create deploy bad --image=nginx --replicas=1 -- false; kubectl patch deploy bad -p '{"spec":{"minReadySeconds":300}}'
   kubectl rollout status deploy/bad --timeout=2s
   kubectl rollout status deploy/bad --watch=false
@@ -98,7 +98,7 @@ commands: |
   kubectl create pdb db --selector=app=db --min-available=2
   kubectl drain node-2 --ignore-daemonsets
   kubectl drain node-2 --force
-  kubectl drain node-2 --force --ignore-daemonsets --dry-run=client
+  kubectl drain node-2 --force --ignore-daemonsets --dry-run=client # differs: stock prints the warnings in a random order
   kubectl drain node-2 --force --ignore-daemonsets --pod-selector=run=lone
   kubectl drain node-2 --pod-selector=statefulset.kubernetes.io/pod-name=db-0 --timeout=2s
   kubectl drain node-2 --pod-selector=statefulset.kubernetes.io/pod-name=db-1 --disable-eviction
