@@ -70,7 +70,7 @@ export function* createWriter(ctx: Context, line: CommandLine, manager = ''): Ta
 }
 
 /** Writes a warning in the format of Kubernetes' logs. */
-export function logWarning(ctx: Context, source: string, text: string): Task<void> {
+function logWarning(ctx: Context, source: string, text: string): Task<void> {
   const date = new Date(ctx.dateMs).toISOString();
   const pid = String(ctx.process.pid).padStart(7);
   return ctx.complain(`W${date.slice(5, 7)}${date.slice(8, 10)} ${date.slice(11, 23)}000 ${pid} ${source}] ${text}\n`);
