@@ -6,9 +6,9 @@ import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { duration, mustRun, run } from './lib/exec.mjs';
+import { lazyBundles } from './lib/lazy-bundles.mjs';
 import { dist, out, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
-import { loadsPrograms, separatePrograms, unixPrograms } from './lib/unix-programs.mjs';
 
 const flags = new Set(process.argv.slice(2));
 
@@ -17,8 +17,8 @@ const browser = { platform: 'browser', target: 'es2022' };
 
 /** The bundles with their source files. `shipped` bundles are in the extension's package. */
 const bundles = [
-  // First, because the others provide the modules that it shares with them.
-  { ...unixPrograms, shipped: true, options: { ...node, format: 'cjs', ...separatePrograms } },
+  // First, because the others provide the modules that they share.
+  ...lazyBundles.map(({ entry, file, options }) => ({ entry, file, shipped: true, options: { ...node, format: 'cjs', ...options } })),
   { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
   {
     entry: 'extension/editor/manifest-worker.ts',
@@ -65,7 +65,7 @@ await mkdir(path.join(dist, 'api'), { recursive: true });
 await copyFile(path.join(root, descriptions.data), path.join(dist, descriptions.file));
 const built = [];
 const broken = [];
-for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(serve|unix)\//.test(file))) {
+for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(serve|unix|computer)\//.test(file))) {
   try {
     built.push(await build(bundle));
   } catch (error) {
@@ -96,7 +96,7 @@ async function build({ entry, file, shipped, options }) {
     sourcemap: flags.has('--dev') ? 'linked' : false,
     legalComments: 'none',
     logLevel: 'silent',
-    plugins: options.platform === 'node' ? [sharedDescriptions, loadsPrograms] : [],
+    plugins: options.platform === 'node' ? [sharedDescriptions, ...lazyBundles.map(({ loader }) => loader)] : [],
     ...options,
   });
   for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);

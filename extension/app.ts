@@ -13,6 +13,7 @@ import type { Lab } from './lab/lab.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { LessonProgress } from './lessons/progress.ts';
 import type { Forwards } from './pods/forwards.ts';
+import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
 import type { DiffDocuments } from './views/diff-documents.ts';
 import type { EditorColumns } from './views/editor-columns.ts';
@@ -28,6 +29,7 @@ export interface App {
   readonly manifests: Manifests;
   readonly refusals: Refusals;
   readonly kubectl: KubectlServer;
+  readonly terminals: Terminals;
   readonly forwards: Forwards;
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;

@@ -4,7 +4,7 @@ import { liveLanguage, liveScheme } from '../lab-cluster/manifests/live-edit.ts'
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
-import { clusterViewType, containers, views, welcomes } from './views/registry.ts';
+import { clusterViewType, containers, terminalProfile, views, welcomes } from './views/registry.ts';
 
 const category = 'Kubelab';
 
@@ -15,7 +15,7 @@ const category = 'Kubelab';
 const untrustedWorkspaces = {
   supported: 'limited',
   description:
-    'Manifests are checked and the simulated cluster works. The terminal for kubectl, forwarded ports and the settings that serve the cluster need a trusted folder.',
+    'Manifests are checked and the simulated cluster works. The terminal for your own kubectl, forwarded ports and the settings that serve the cluster need a trusted folder.',
   restrictedConfigurations: restrictedSettings,
 } as const;
 
@@ -53,6 +53,7 @@ export function contribution(): Contribution {
     activationEvents: [
       'onLanguage:yaml',
       `onFileSystem:${liveScheme}`,
+      `onTerminalProfile:${terminalProfile.id}`,
       `onWebviewPanel:${clusterViewType}`,
       ...lessons.map((lesson) => `onWalkthrough:${lesson.id}`),
     ],
@@ -66,6 +67,7 @@ export function contribution(): Contribution {
         ...(enablement !== undefined && { enablement }),
       })),
       menus: menus(),
+      terminal: { profiles: [terminalProfile] },
       viewsContainers: { activitybar: containers },
       views: viewsByContainer(),
       viewsWelcome: welcomes.map(({ view, when, contents }) => ({ view, when, contents: contents.join('\n') })),

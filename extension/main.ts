@@ -24,6 +24,7 @@ import { LessonProgress } from './lessons/progress.ts';
 import { createLog } from './log.ts';
 import { Forwards } from './pods/forwards.ts';
 import { readSetting } from './settings.ts';
+import { Terminals } from './terminal/terminals.ts';
 import { ClusterView } from './views/cluster-view.ts';
 import { DiffDocuments } from './views/diff-documents.ts';
 import { EditorColumns } from './views/editor-columns.ts';
@@ -58,6 +59,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const kubectl = new KubectlServer(lab, extension, (line) => log.append(line));
   const forwards = new Forwards(lab, (line) => log.append(line));
   const starter = createClusterStarter(lab, (line) => log.append(line));
+  const terminals = new Terminals({ extension, lab, columns, ensureCluster: () => starter.ensure() });
   const app: App = {
     extension,
     lab,
@@ -68,6 +70,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     manifests,
     refusals,
     kubectl,
+    terminals,
     forwards,
     addresses,
     clusterView,
@@ -87,14 +90,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   extension.subscriptions.push(
     { dispose: () => void lab.stop() },
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
-    starter,
-    kubectl,
-    forwards,
-    addresses,
-    log,
-    reader,
-    refusals,
-    diffs,
+    vscode.Disposable.from(starter, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     columns,
     documents,
     liveFiles,

@@ -83,7 +83,7 @@ async function checkExtension() {
     const { output } = await mustRun(codeServerNode, [codeServerEntry, ...places, '--list-extensions'], { env: cleanEnv() });
     if (!/^kubelab\.kubelab$/m.test(output)) throw new Error(`VS Code lists other extensions:\n${output}`);
     const installed = readdirSync(profile.extensions).find((name) => name.startsWith('kubelab.'));
-    for (const file of ['host/node.cjs', 'unix/programs.cjs', 'api/descriptions.json']) {
+    for (const file of ['host/node.cjs', 'unix/programs.cjs', 'computer/computers.cjs', 'api/descriptions.json']) {
       if (!existsSync(path.join(profile.extensions, installed, 'dist', file))) throw new Error(`the extension has no ${file}`);
     }
   } finally {

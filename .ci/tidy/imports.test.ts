@@ -64,7 +64,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },
   'lab-cluster/manifests/manifest-file.node.ts': { ours: ['lab-cluster/manifests'], packages: ['node:*'] },
-  'lab-cluster/host': { ours: [labIndex], packages: [] },
+  'lab-cluster/host': { ours: [labIndex, 'lab-cluster/computer'], packages: [] },
   // A method may use every part of a cluster.
   'lab-cluster/host/methods': { ours: ['lab-cluster'], packages: [] },
   'lab-cluster/host/node.ts': { ours: [labIndex, 'lab-cluster/host', 'lab-cluster/serve'], packages: ['node:*'] },

@@ -5,7 +5,7 @@ import { serveThen } from './serve.ts';
 
 export const openTerminal = defineCommand({
   id: 'kubelab.openTerminal',
-  title: 'Open a Terminal for kubectl',
+  title: 'Open a Terminal for Your Own kubectl',
   icon: '$(terminal)',
   enablement: when.trusted,
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '8_kubectl@0' }],

@@ -20,6 +20,7 @@ import { openLessonText } from './open-lesson-text.ts';
 import { openSample } from './open-sample.ts';
 import { openService } from './open-service.ts';
 import { openShell } from './open-shell.ts';
+import { openKubelabTerminal } from './open-kubelab-terminal.ts';
 import { openTerminal } from './open-terminal.ts';
 import { openYaml } from './open-yaml.ts';
 import { pause } from './pause.ts';
@@ -89,6 +90,7 @@ export const commands: readonly Command[] = [
   followLogs,
   forwardPort,
   showForwards,
+  openKubelabTerminal,
   openTerminal,
   serve,
   unserve,

@@ -1,7 +1,7 @@
 // Serves the cluster to kubectl on 127.0.0.1, and offers a terminal that is set up for it.
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
-import type { Served } from '../lab/kubectl-server.ts';
+import { hasRealTerminals, type Served } from '../lab/kubectl-server.ts';
 import { isShellIntegrationOn } from '../lab/kubectl-terminal.ts';
 import { defineCommand, when } from './command.ts';
 
@@ -44,7 +44,7 @@ async function offerTerminal(app: App, { server, kubeconfig }: Served): Promise<
 
 /** Says in which terminals kubectl still uses another cluster. */
 function terminalWarnings(): string {
-  const open = vscode.window.terminals.length > 0 ? ' In terminals that are already open, kubectl still uses your own clusters.' : '';
+  const open = hasRealTerminals() ? ' In terminals that are already open, kubectl still uses your own clusters.' : '';
   const start = isShellIntegrationOn()
     ? ''
     : ' Shell integration is off: if a shell start-up file sets KUBECONFIG, kubectl uses another cluster.';

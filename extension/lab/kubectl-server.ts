@@ -152,7 +152,7 @@ export class KubectlServer implements vscode.Disposable {
   #explainTerminals(): void {
     // After a reset, the next cluster is served at the same address, or another message says why not.
     const isReplaced = this.#lastAddress !== undefined && this.#lab.state !== null;
-    if (this.#served !== undefined || isReplaced || vscode.window.terminals.length === 0) return;
+    if (this.#served !== undefined || isReplaced || !hasRealTerminals()) return;
     void vscode.window.showWarningMessage(
       'The simulated cluster is no longer served to kubectl. In new and relaunched terminals of this window, kubectl uses your own clusters again.',
     );
@@ -174,4 +174,9 @@ export function variablesOf(served: Served): Readonly<Record<'KUBECONFIG' | 'KUB
 /** The folder in which kubectl caches the discovery of the cluster. */
 function cacheOf({ kubeconfig }: Served): string {
   return path.join(path.dirname(kubeconfig), 'cache');
+}
+
+/** Terminals that an extension draws itself run no kubectl of this computer. */
+export function hasRealTerminals(): boolean {
+  return vscode.window.terminals.some(({ creationOptions }) => !('pty' in creationOptions));
 }

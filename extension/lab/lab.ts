@@ -12,6 +12,7 @@ type PictureEvent = Extract<LabMessage, { event: 'picture' }>;
 type PacketEvent = Extract<LabMessage, { event: 'packet' }>;
 type ServicesEvent = Extract<LabMessage, { event: 'services' }>;
 type SessionEvent = Extract<LabMessage, { event: 'session' }>;
+type TerminalEvent = Extract<LabMessage, { event: 'terminal' }>;
 type WatchMessage = Extract<LabMessage, { event: 'watch' }>;
 
 export interface WatchHandler {
@@ -32,6 +33,7 @@ export class Lab {
   readonly #pictures = new Emitter<PictureEvent>();
   readonly #sessions = new Emitter<SessionEvent>();
   readonly #lessons = new Emitter<LessonState | undefined>();
+  readonly #terminals = new Emitter<TerminalEvent>();
   readonly #packets = new Emitter<PacketEvent['walk']>();
   readonly #services = new Emitter<ServicesEvent['ports']>();
   readonly #crashes = new Emitter<string>();
@@ -75,6 +77,8 @@ export class Lab {
   readonly onPicture = this.#pictures.event;
   /** Fires for everything that happens in sessions with pods. */
   readonly onSession = this.#sessions.event;
+  /** Fires for everything that happens in the terminals of the simulated computer. */
+  readonly onTerminal = this.#terminals.event;
   /** Fires with the path of a request that the user has sent from a shell or from this computer. */
   readonly onPacket = this.#packets.event;
   /** Fires with the progress in the running lesson, and with undefined when the lesson ends. */
@@ -170,6 +174,11 @@ export class Lab {
         return;
       case 'lesson':
         this.#lessons.fire(event.state);
+        return;
+      case 'terminal':
+        this.#terminals.fire(event);
+        // A typed command may have stopped a component.
+        if (event.change.type === 'line') this.#processes.fire();
         return;
       case 'packet':
         this.#packets.fire(event.walk);

@@ -86,7 +86,7 @@ export class PodTerminal implements Pseudoterminal {
 }
 
 /** Marks each line like the texts of VS Code's own tasks. Dimmed text would be hard to read in light themes. */
-function noticeLines(text: string): string {
+export function noticeLines(text: string): string {
   return `\r\x1b[0m${text
     .split('\n')
     .map((line) => `\x1b[7m * \x1b[0m ${line}\r\n`)

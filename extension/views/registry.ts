@@ -3,6 +3,9 @@
 /** The panel of the cluster view. */
 export const clusterViewType = 'kubelab.cluster';
 
+/** The terminal of the simulated computer, in the `+` menu of VS Code's terminals. */
+export const terminalProfile = { id: 'kubelab.terminal', title: 'Kubelab', icon: 'symbol-structure' } as const;
+
 export const containers = [{ id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' }] as const;
 
 export const views = [

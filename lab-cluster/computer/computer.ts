@@ -4,7 +4,7 @@ import { createKubectl } from '../kubectl/kubectl.ts';
 import { INTERNET_CLIENT } from '../network/walk.ts';
 import { invariant } from '../sim/invariant.ts';
 import { createKernel, type Kernel } from '../sim/kernel.ts';
-import type { Sim } from '../sim/sim.ts';
+import type { Clock, Sim, Timer } from '../sim/sim.ts';
 import { toBytes, toText } from '../unix/bytes.ts';
 import { createBaseImage } from '../unix/files/base-image.ts';
 import type { Files } from '../unix/files/files.ts';
@@ -23,6 +23,8 @@ import { createCrictl, createSsh } from './programs/ssh.ts';
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
   readonly tools?: readonly Tool[];
+  /** Calls `act` when a process has had its CPU time. Without it, that takes virtual time. */
+  readonly afterCpu?: (act: () => void) => Timer;
 }
 
 export const HOME = '/root';
@@ -74,6 +76,7 @@ export class Computer {
       volume,
       programs: programsOf([...usual, ...own]),
       background: false,
+      ...(options.afterCpu && { cpuClock: clockWith(sim.clock, options.afterCpu) }),
     });
     this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
     this.files.writeFile('/etc/hosts', `127.0.0.1\tlocalhost ${HOSTNAME}\n`);
@@ -110,4 +113,17 @@ function startProcess(kernel: Kernel): Sim {
   kernel.start(kernel.machine(HOSTNAME, INTERNET_CLIENT), { name: 'shell', run: (sim) => void (started = sim) });
   invariant(started !== undefined, () => 'the computer did not start');
   return started;
+}
+
+function clockWith(clock: Clock, after: (act: () => void) => Timer): Clock {
+  return {
+    get nowUs() {
+      return clock.nowUs;
+    },
+    get timestamp() {
+      return clock.timestamp;
+    },
+    calendar: clock.calendar,
+    after: (_us, _background, act) => after(act),
+  };
 }

@@ -7,8 +7,9 @@ import { toBytes, toText } from '../unix/bytes.ts';
 import type { Attempt } from '../unix/files/files.ts';
 import { contentFile } from '../unix/files/open-regular-file.ts';
 import type { Bytes, OpenFile } from '../unix/program.ts';
-import { Computer, ENVIRONMENT } from './computer.ts';
+import type { Computer } from './computer.ts';
 import { createDirectLink } from './direct-link.ts';
+import { loadComputer } from './load-computer.ts';
 
 export interface ScriptResult {
   readonly stdout: string;
@@ -43,7 +44,7 @@ export class ScriptRunner {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
     this.#onOutput = onOutput;
-    this.#computer = new Computer(createDirectLink(cluster));
+    this.#computer = new (loadComputer().Computer)(createDirectLink(cluster));
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
     this.#computer.makeFolders(WORKSPACE);
@@ -84,7 +85,7 @@ export class ScriptRunner {
     const { system } = this.#computer;
     const started = system.launch({
       argv: ['/bin/bash', '-c', toBytes(script)],
-      environment: ENVIRONMENT,
+      environment: loadComputer().ENVIRONMENT,
       folder: WORKSPACE,
       descriptors: new Map([
         [0, contentFile('')],

@@ -1,6 +1,15 @@
 // Applies the requests of external clients to the running cluster as logged inputs. While the cluster is paused, it answers reads from
 // the frozen state. If the cluster is saved to disk, responses and watch events wait until the state that they show is saved.
-import { type ApiRequest, type ApiResponse, type Cluster, type Output, storesObjects, type StreamFrame, type Visit } from '../index.ts';
+import {
+  type ApiRequest,
+  type ApiResponse,
+  type Cluster,
+  type Output,
+  storesObjects,
+  type StreamFrame,
+  type AnyVisit,
+  type Login,
+} from '../index.ts';
 import { type RequestResult, type Gateway, LAB_PATH, type SessionLink, type SessionReceiver, type StreamReceiver } from './gateway.ts';
 import { type CurrentCluster, GatewaySessions } from './gateway-sessions.ts';
 import type { Saver } from './saver.ts';
@@ -135,8 +144,12 @@ export class ClusterGateway implements Gateway {
     return () => this.#close(stream, cluster);
   }
 
-  visit(visit: Visit, receiver: SessionReceiver): SessionLink {
+  visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink {
     return this.#sessions.visit(visit, receiver);
+  }
+
+  login(login: Login, receiver: SessionReceiver): SessionLink {
+    return this.#sessions.login(login, receiver);
   }
 
   connect(request: ApiRequest, receiver: SessionReceiver): SessionLink {

@@ -1,6 +1,6 @@
 // Passes the sessions of clients to the running cluster: exec, attach, port-forward and connections to Services. Everything that a client
 // sends is a logged input.
-import type { ApiRequest, ClientMessage, Cluster, Input, Visit } from '../index.ts';
+import type { AnyVisit, ApiRequest, ClientMessage, Cluster, Input, Login } from '../index.ts';
 import type { SessionLink, SessionReceiver } from './gateway.ts';
 import type { Pace } from './pace.ts';
 import type { Saver } from './saver.ts';
@@ -41,8 +41,12 @@ export class GatewaySessions {
     return this.#begin((session) => ({ type: 'connect', session, request: { ...request, canUpgrade: true } }), receiver);
   }
 
-  visit(visit: Visit, receiver: SessionReceiver): SessionLink {
+  visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink {
     return this.#begin((session) => ({ type: 'visit', session, visit }), receiver);
+  }
+
+  login(login: Login, receiver: SessionReceiver): SessionLink {
+    return this.#begin((session) => ({ type: 'login', session, login }), receiver);
   }
 
   #begin(inputOf: (session: number) => Input, receiver: SessionReceiver): SessionLink {

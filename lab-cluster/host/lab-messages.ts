@@ -1,5 +1,5 @@
 // The messages from the worker of a cluster: answers, the state of the cluster, pictures and watch events.
-import type { LessonState, Micros, PacketWalk, PictureDelta, ServerMessage, SpanId, WatchEvent } from '../index.ts';
+import type { LessonState, Micros, PacketWalk, PictureDelta, ServerMessage, SpanId, TerminalChange, WatchEvent } from '../index.ts';
 
 /** Virtual seconds per real second. With 'max', the cluster runs as fast as it can. */
 export type Speed = number | 'max';
@@ -40,6 +40,7 @@ export type LabMessage =
   | { readonly event: 'lesson'; readonly state: LessonState | undefined }
   /** All ports of Services that this computer reaches, after a change. */
   | { readonly event: 'services'; readonly ports: readonly ServicePort[] }
+  | { readonly event: 'terminal'; readonly terminal: number; readonly change: TerminalChange }
   | { readonly event: 'session'; readonly session: number; readonly change: SessionChange };
 
 /** A port of a Service, and how programs on this computer reach it. */

@@ -12,6 +12,7 @@ import type { Saver } from './saver.ts';
 import type { CallMethod } from './served-methods.ts';
 import { ServicePorts } from './service-ports.ts';
 import { SessionFeed } from './session-feed.ts';
+import { TerminalFeed } from './terminal-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
 
 /** A start fails if it takes more virtual time than this. */
@@ -46,6 +47,7 @@ export class Lab {
   readonly pictures: PictureFeed;
   readonly sessions: SessionFeed;
   readonly lesson: LessonFeed;
+  readonly terminals: TerminalFeed;
   readonly #packets: PacketFeed;
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
@@ -80,6 +82,19 @@ export class Lab {
     this.sessions = new SessionFeed(this.#gateway, post);
     this.lesson = new LessonFeed(post);
     this.#packets = new PacketFeed(post, platform);
+    const { listen } = extras;
+    this.terminals = new TerminalFeed({
+      post,
+      platform,
+      gateway: this.#gateway,
+      current: () => this.#currentCluster(),
+      cluster: () => this.cluster,
+      ports: () => listen && this.#servicePorts && { listen, services: this.#servicePorts },
+      afterChange: () => this.afterChange(),
+      act: (action) => this.act(action),
+      applyFault: (fault) => this.applyFault(fault),
+    });
+    this.terminals.onOutput((text) => this.lesson.print(text));
   }
 
   /** For the HTTPS server. */
@@ -135,6 +150,7 @@ export class Lab {
     // Only the first start continues the saved cluster.
     this.#resume = undefined;
     this.#isBooting = true;
+    this.terminals.use((computer) => computer.resetKubeconfig());
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, 'another cluster was started before the answer came');
     this.afterChange();
@@ -269,6 +285,7 @@ export class Lab {
     this.watches.update(cluster);
     this.pictures.update(cluster);
     this.#servicePorts?.update(cluster);
+    this.terminals.update();
     const state = this.state();
     const nowMs = this.#platform.nowMs();
     if (nowMs - this.#lastStateMs >= STATE_EVERY_MS || !isUnchanged(state, this.#lastState)) {

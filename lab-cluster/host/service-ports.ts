@@ -49,6 +49,11 @@ export class ServicePorts {
     });
   }
 
+  /** Where a port of this computer leads. */
+  visitAt(port: number): Visit | undefined {
+    return [...this.#open.values()].find(({ local }) => local?.port === port)?.visit;
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#cancelCheck?.();

@@ -1,5 +1,6 @@
 // Stops and starts components and machines by the names that users type, and explains a wrong name.
 import { nearestName } from '../api/shared/names/nearest-name.ts';
+import type { Kernel, ProcessState } from '../sim/kernel.ts';
 import type { ClusterParts, Input } from './cluster-types.ts';
 
 export type Fault = Extract<Input, { readonly type: 'kill' | 'restart' | 'machine' }>;
@@ -15,13 +16,17 @@ export interface ComponentOutcome {
 const NO_COMPONENTS: readonly string[] = ['kubectl', 'internet'];
 const MOST_LISTED = 12;
 
+export function componentsOf(kernel: Kernel): readonly ProcessState[] {
+  return kernel.processes().filter(({ name }) => !NO_COMPONENTS.includes(name));
+}
+
 /** Throws an error if the process does not exist, or cannot be started. */
 export function setComponent(
   { kernel }: ClusterParts,
   { process, isRunning }: { readonly process: string; readonly isRunning: boolean },
   apply: (fault: Fault) => boolean,
 ): ComponentOutcome {
-  const components = kernel.processes().filter(({ name }) => !NO_COMPONENTS.includes(name));
+  const components = componentsOf(kernel);
   const found = components.find(({ name }) => name === process);
   if (found === undefined) {
     const names = components.map(({ name }) => name);

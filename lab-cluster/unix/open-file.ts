@@ -51,6 +51,23 @@ export interface TerminalControl {
   foreground: number;
   /** Shows bytes at once, for programs that react to a signal. */
   show(bytes: Bytes): void;
+  /** Only the terminals of the user's computer have one. */
+  readonly helper?: ShellHelper;
+}
+
+/** What a terminal adds to the interactive shell that runs on it. */
+export interface ShellHelper {
+  /** The lines of earlier shells. */
+  readonly history: readonly Bytes[];
+  /** Programs that complete their own arguments. */
+  readonly completing: readonly Bytes[];
+  /** From now on, what this process prints is its prompt and the typed line. */
+  beforePrompt(pid: number): void;
+  whileReading(): void;
+  afterReading(): void;
+  beforeCompletion(): Task<void>;
+  beforeCommand(): Task<void>;
+  afterCommand(text: Bytes, exitCode: number): Task<void>;
 }
 
 /** An open file, pipe, terminal or connection, as a file descriptor refers to it. */

@@ -44,7 +44,7 @@ const restricted: readonly Step[] = [
       await rows.filter({ hasText: 'Open Cluster View' }).first().waitFor();
       await until(
         'a palette without the terminal',
-        () => rows.filter({ hasText: 'Open a Terminal for kubectl' }).count(),
+        () => rows.filter({ hasText: 'Open a Terminal for Your Own kubectl' }).count(),
         (count) => count === 0,
       );
       await page.keyboard.press('Escape');

@@ -64,7 +64,7 @@ async function portOf(page: Page): Promise<string> {
 /** Returns the value of KUBECONFIG in a new terminal of this window. */
 async function kubeconfigInTerminal({ folder }: StepContext, page: Page, name: string): Promise<string> {
   await page.bringToFront();
-  await runCommand(page, 'Open a Terminal for kubectl');
+  await runCommand(page, 'Open a Terminal for Your Own kubectl');
   const prompt = page.locator('.terminal.xterm .xterm-rows').filter({ hasText: /[$#%>]/ });
   await prompt.first().waitFor();
   const output = path.join(path.dirname(folder), `kubeconfig-of-${name}.txt`);

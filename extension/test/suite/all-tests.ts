@@ -5,6 +5,7 @@ import { separateColumns } from './columns.ts';
 import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
+import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
 import { running } from './running.ts';
@@ -21,5 +22,6 @@ export const tests: readonly SuiteTest[] = [
   ...userImages,
   ...badInput,
   ...inContainers,
+  ...simulatedTerminal,
   ...assistance,
 ];

@@ -1,9 +1,9 @@
 // The program `kubelab` of the simulated shell: the commands that act on a running cluster.
-import { isClusterCommand, parseClusterCommand } from '../../cluster-commands/arguments.ts';
+import { isClusterCommand, MACHINE_ACTIONS, parseClusterCommand } from '../../cluster-commands/arguments.ts';
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
-import { checkMachineName, setComponent } from '../../lab/components.ts';
+import { checkMachineName, componentsOf, setComponent } from '../../lab/components.ts';
 import { packetAction } from '../../lab/packet-action.ts';
 import type { Task } from '../../sim/sim.ts';
 import { Promised } from '../../sim/task.ts';
@@ -11,6 +11,7 @@ import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
 import type { ComputerLink } from '../computer-link.ts';
+import { printChoices } from './choices.ts';
 
 const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
 
@@ -28,6 +29,7 @@ export function createKubelab(link: ComputerLink): Tool {
     *run(process) {
       const args = process.argv.slice(1).map(toText);
       const [name = 'help', ...rest] = args;
+      if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
       if (name === 'help' || args.includes('--help') || args.includes('-h')) {
         const topic = name === 'help' ? (rest[0] ?? '') : name;
         yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OVERVIEW}\n`));
@@ -48,6 +50,22 @@ export function createKubelab(link: ComputerLink): Tool {
       }
     },
   });
+}
+
+/** What can follow these words. */
+function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
+  const { kernel, machines, store } = cluster.parts;
+  if (command === undefined) return Object.keys(CLUSTER_USAGE);
+  if (more.length > 0) return [];
+  if (command === 'machine') return first === undefined ? machines.nodes.map(({ name }) => name) : [...MACHINE_ACTIONS.keys()];
+  if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
+  const kinds = command === 'why' ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node'] : ['pod', 'service'];
+  return kinds.flatMap((kind) =>
+    store
+      .listAt(`${kind}s`)
+      .filter(({ metadata }) => first === undefined && (metadata.namespace ?? 'default') === 'default')
+      .map(({ metadata }) => `${kind}/${metadata.name}`),
+  );
 }
 
 /** No question passes the API server. So the commands work while it is down, and can start it again. */

@@ -7,6 +7,7 @@ import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
 import type { ComputerLink } from '../computer-link.ts';
+import { printChoices } from './choices.ts';
 
 const SSH_FAILED = 255;
 const USAGE = 'usage: ssh [-nqTt] [user@]node [command [argument ...]]\n';
@@ -21,6 +22,8 @@ export function createSsh(link: ComputerLink): Tool {
     folder: '/usr/bin',
     *run(process) {
       const words = process.argv.slice(1).map(toText);
+      if (words[0] === '__complete')
+        return yield* printChoices(process, words.length > 2 ? [] : link.cluster.parts.machines.nodes.map(({ name }) => name));
       const letters: string[] = [];
       // Options may stand before and after the host.
       const before = takeOptions(words, letters);

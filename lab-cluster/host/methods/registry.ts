@@ -15,6 +15,11 @@ import { skipTask } from './skip-task.ts';
 import { startLesson } from './start-lesson.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
 import { whatIf } from './what-if.ts';
+import { openTerminal } from './open-terminal.ts';
+import { typeInTerminal } from './type-in-terminal.ts';
+import { resizeTerminal } from './resize-terminal.ts';
+import { answerTerminal } from './answer-terminal.ts';
+import { closeTerminal } from './close-terminal.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
 import { explain } from './explain.ts';
@@ -53,6 +58,11 @@ export const methods = [
   openLog,
   sendToSession,
   closeSession,
+  openTerminal,
+  typeInTerminal,
+  resizeTerminal,
+  answerTerminal,
+  closeTerminal,
   pause,
   resume,
   step,

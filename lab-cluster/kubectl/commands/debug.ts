@@ -117,7 +117,7 @@ function create(order: Order, object: KubeObject): Task<Created> {
   return fail(`"${object.apiVersion.includes('/') ? '' : '/'}${object.apiVersion}, Kind=${object.kind}" not supported by debug`);
 }
 
-function* addEphemeral(order: Order, { metadata }: Pod): Task<Created> {
+function* addEphemeral(order: Order, { metadata, spec }: Pod): Task<Created> {
   const { ctx, flags, profile } = order;
   const name = yield* containerName(order);
   const container = {
@@ -125,11 +125,12 @@ function* addEphemeral(order: Order, { metadata }: Pod): Task<Created> {
     ...(profile.inPod && { securityContext: profile.inPod }),
     ...(flags.target !== '' && { targetContainerName: flags.target }),
   };
+  const names = [...(spec.ephemeralContainers ?? []), container].map((each) => ({ name: each.name }));
   const pod = yield* ctx.request<Pod>({
     method: 'PATCH',
     path: podPath(metadata.namespace, metadata.name, 'ephemeralcontainers'),
     headers: { 'content-type': 'application/strategic-merge-patch+json' },
-    body: { spec: { ephemeralContainers: [container] } },
+    body: { spec: { '$setElementOrder/ephemeralContainers': names, ephemeralContainers: [container] } },
   });
   return { pod, container: name };
 }
@@ -154,7 +155,7 @@ function* copyPod(order: Order, original: Pod): Task<Created> {
     metadata: {
       namespace,
       name: flags['copy-to'],
-      ...(flags['keep-labels'] && { labels }),
+      ...((flags['keep-labels'] || isLegacy) && { labels }),
       ...((flags['keep-annotations'] || isLegacy) && { annotations }),
     },
     spec: {

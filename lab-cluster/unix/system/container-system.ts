@@ -36,6 +36,8 @@ export interface SystemOptions {
   readonly cpus?: number;
   /** The CPUs of the machine, for which containers compete. Without it, this container is alone. */
   readonly cpuPool?: CpuPool;
+  /** The clock by which processes wait for the CPU. Without it, that of the simulation. */
+  readonly cpuClock?: Sim['clock'];
   /** Its part when the CPUs are scarce. */
   readonly cpuWeight?: number;
   /** /dev/shm, if the container shares it with others of its pod. */
@@ -122,7 +124,7 @@ export class ContainerSystem implements System, ProcessHost {
     this.rootPowers = options.capabilities === undefined ? ALL_POWERS : rootPowers(options.capabilities);
     this.fileMemory.onGrowth = () => this.memoryChanged();
     const { cpus: limit = this.machine.cpus, background, cpuPool: pool, cpuWeight: weight } = options;
-    this.cpu = new Cpu(sim.clock, { limit, background, ...(pool && { pool }), ...(weight && { weight }) });
+    this.cpu = new Cpu(options.cpuClock ?? sim.clock, { limit, background, ...(pool && { pool }), ...(weight && { weight }) });
     const table = new MountTable(options.volume, [...this.#ownMounts(), ...(options.mounts ?? [])], this.nowS);
     this.root = table.root;
     this.root.isReadOnly = options.isRootReadOnly === true;

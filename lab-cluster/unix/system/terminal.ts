@@ -26,7 +26,6 @@ export class Terminal implements OpenFile, TerminalControl {
   readonly isTerminal = true;
   columns: number;
   rows: number;
-  isRaw = false;
   foreground = 0;
   readonly #options: TerminalOptions;
   readonly #changed = new Wakeup();
@@ -36,6 +35,7 @@ export class Terminal implements OpenFile, TerminalControl {
   /** The line that the user still edits. */
   #line = '';
   #isClosed = false;
+  #isRaw = false;
 
   constructor(options: TerminalOptions) {
     this.#options = options;
@@ -45,6 +45,18 @@ export class Terminal implements OpenFile, TerminalControl {
 
   get terminal(): TerminalControl {
     return this;
+  }
+
+  get isRaw(): boolean {
+    return this.#isRaw;
+  }
+
+  /** What the user has typed ahead goes to the program that now edits the line. */
+  set isRaw(isRaw: boolean) {
+    this.#isRaw = isRaw;
+    if (!isRaw || this.#line === '') return;
+    this.#deliver(this.#line);
+    this.#line = '';
   }
 
   *read(maxBytes = MAX_LINE + 1): Task<Bytes> {

@@ -10,8 +10,9 @@ import { INTERACTIVE, restoreSignal } from '../run/traps.ts';
 import type { Shell } from '../shell.ts';
 import type { Script } from '../syntax.ts';
 import { complete } from './complete.ts';
+import { completeArguments } from './complete-arguments.ts';
 import { readKey } from './keys.ts';
-import { LineEditor } from './line-editor.ts';
+import { type Completion, LineEditor } from './line-editor.ts';
 import { formatPrompt } from './prompt.ts';
 
 const MAX_HISTORY = 500;
@@ -23,7 +24,10 @@ export function* runInteractively(shell: Shell, input: OpenFile): Task<number> {
   // Ctrl-Z stops only commands.
   shell.terminal = input.terminal;
   shell.process.onSignal('TSTP', () => {});
+  const helper = input.terminal?.helper;
+  shell.history.push(...(helper?.history ?? []));
   for (;;) {
+    helper?.beforePrompt(shell.process.pid);
     yield* reportJobs(shell);
     const typed = yield* readCommand(shell, input);
     if (typed === 'end of input') {
@@ -31,7 +35,12 @@ export function* runInteractively(shell: Shell, input: OpenFile): Task<number> {
       return shell.status;
     }
     if (typed === 'interrupt') shell.status = 130;
-    else yield* runTyped(shell, typed);
+    else if (helper === undefined || typed.text.trim() === '') yield* runTyped(shell, typed.script);
+    else {
+      yield* helper.beforeCommand();
+      yield* runTyped(shell, typed.script);
+      yield* helper.afterCommand(typed.text, shell.status);
+    }
   }
 }
 
@@ -58,18 +67,21 @@ function* reportJobs(shell: Shell): Task<void> {
 }
 
 /** Reads lines until they are a complete command. */
-function* readCommand(shell: Shell, input: OpenFile): Task<Script | 'end of input' | 'interrupt'> {
+function* readCommand(
+  shell: Shell,
+  input: OpenFile,
+): Task<{ readonly script: Script; readonly text: Bytes } | 'end of input' | 'interrupt'> {
   let text = '';
   for (let prompt = 'PS1'; ; prompt = 'PS2') {
     const line = yield* readTyped(shell, input, formatPrompt(shell, shell.variables.get(prompt) ?? ''));
     if (line === 'interrupt') return line;
-    if (line === 'end of input') return text === '' ? line : parse(text, shell.dialect);
+    if (line === 'end of input') return text === '' ? line : { script: parse(text, shell.dialect), text };
     text += `${line.text}\n`;
     remember(shell, line.text);
     if (line.text.endsWith('\\')) continue;
     const script = parse(text, shell.dialect);
     if (script.error?.isIncomplete === true || script.hasOpenText) continue;
-    return script;
+    return { script, text };
   }
 }
 
@@ -89,20 +101,29 @@ function* readTyped(shell: Shell, input: OpenFile, prompt: Bytes): Task<Typed> {
     return isEnded && text === '' ? 'end of input' : { text };
   }
   const columns = (): number => Math.max(20, terminal.columns);
+  const { helper } = terminal;
+  let ofProgram: Completion | undefined;
   const editor = new LineEditor({
     prompt: prompt.slice(prompt.lastIndexOf('\n') + 1),
     columns: columns(),
     history: shell.history,
-    complete: (text) => complete(shell, text),
+    complete: (text) => ofProgram ?? complete(shell, text),
   });
   terminal.isRaw = true;
   // A client that attaches sends its size, and so it sees the prompt.
   shell.process.onSignal('WINCH', () => terminal.show(editor.resize(columns())));
+  helper?.whileReading();
   for (;;) {
-    const { output, end } = editor.press(yield* readKey(input));
+    const key = yield* readKey(input);
+    if (helper !== undefined && 'name' in key && key.name === 'complete') {
+      yield* helper.beforeCompletion();
+      ofProgram = yield* completeArguments(shell, editor.textBeforeCursor, helper.completing);
+    }
+    const { output, end } = editor.press(key);
     if (output !== '') yield* shell.process.complain(output);
     if (end === undefined) continue;
     terminal.isRaw = false;
+    helper?.afterReading();
     restoreSignal(shell, 'WINCH');
     return end === 'line' ? { text: editor.text } : end;
   }

@@ -68,6 +68,8 @@ export function* readKey(input: OpenFile): Task<Key> {
   const control = CONTROLS[first];
   if (control !== undefined) return { name: control };
   if (first === '\x1b') return { name: yield* readSequence(input) };
+  // After Ctrl-V, a tab is a character of the line.
+  if (first === '\x16') return { text: (yield* input.read(1)).replace(/[^\t -~]/, '') };
   if (first < ' ') return { name: 'none' };
   return { text: first + (yield* readRest(input, first)) };
 }

@@ -48,6 +48,10 @@ export class LineEditor {
     return this.#lines[this.#current] ?? '';
   }
 
+  get textBeforeCursor(): Bytes {
+    return this.text.slice(0, this.#cursor);
+  }
+
   /** Prints the line again for a terminal whose width has changed. */
   resize(columns: number): Bytes {
     this.#columns = columns;
@@ -143,10 +147,10 @@ export class LineEditor {
 
   /** Adds what all choices have in common. Asked again, it lists them. */
   #complete(): Bytes {
-    const { start, choices } = this.#options.complete(this.text.slice(0, this.#cursor));
+    const { start, choices } = this.#options.complete(this.textBeforeCursor);
     const [first] = choices;
     if (first === undefined) return BELL;
-    const common = choices.length > 1 ? commonStart(choices) : first + (first.endsWith('/') ? '' : ' ');
+    const common = choices.length > 1 ? commonStart(choices) : first + (/[/=]$/.test(first) ? '' : ' ');
     const word = this.text.slice(start, this.#cursor);
     if (common.length > word.length || choices.length === 1) {
       const rest = this.text.slice(this.#cursor);

@@ -1,0 +1,86 @@
+// Builds large parts of the lab into files of their own, which Node loads when they are first needed. Such a file takes all other modules
+// from the program that loads it, so that their state exists only once.
+import path from 'node:path';
+import { root } from './paths.mjs';
+
+const UNIX_PROGRAMS = 'unix/(archive|compress|digest|servers|shell|text|tools)';
+
+export const lazyBundles = [
+  lazyBundle({
+    what: 'The shell and tools of containers',
+    entry: 'lab-cluster/unix/programs.ts',
+    file: 'unix/programs.cjs',
+    loaderFile: /[\\/]unix[\\/]load-programs\.ts$/,
+    names: { load: 'loadPrograms', exported: 'programs' },
+    ownModules: new RegExp(`^lab-cluster/${UNIX_PROGRAMS}/|^unbash$`),
+  }),
+  lazyBundle({
+    what: 'The simulated computer and its kubectl',
+    entry: 'lab-cluster/computer/computers.ts',
+    file: 'computer/computers.cjs',
+    loaderFile: /[\\/]computer[\\/]load-computer\.ts$/,
+    names: { load: 'loadComputer', exported: 'computers' },
+    // Some of these are in another file, too. None of them has state.
+    ownModules: new RegExp(`^lab-cluster/(computer|kubectl|cluster-commands|${UNIX_PROGRAMS})/|^yaml$`),
+  }),
+];
+
+/** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */
+function lazyBundle(part) {
+  const { entry, file, loaderFile, ownModules } = part;
+  /** Known when the file is built: paths, and names of packages. */
+  const shared = new Set();
+  const sharedModules = {
+    name: 'shared-modules',
+    setup(build) {
+      build.onResolve({ filter: /./ }, ({ path: name, resolveDir, kind }) => {
+        const module = name.startsWith('.') ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/') : name;
+        if (kind === 'entry-point' || ownModules.test(module) || module.includes('node_modules/')) return undefined;
+        shared.add(module);
+        return { path: module, namespace: 'shared' };
+      });
+      build.onLoad({ filter: /./, namespace: 'shared' }, (module) => ({
+        contents: `module.exports = shared[${JSON.stringify(module.path)}];`,
+      }));
+    },
+  };
+  const loader = {
+    name: `loads ${file}`,
+    setup(build) {
+      build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
+      build.onLoad({ filter: loaderFile }, ({ path: name }) => ({
+        contents: loaderCode(part, [...shared]),
+        resolveDir: path.dirname(name),
+      }));
+    },
+  };
+  const options = {
+    banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
+    footer: { js: 'return module.exports; };' },
+    plugins: [sharedModules],
+  };
+  return { entry, file, options, loader };
+}
+
+function fromRoot(module) {
+  return module.includes('/') ? path.join(root, module) : module;
+}
+
+function loaderCode({ what, file, names }, modules) {
+  const imports = modules.map((module, i) => `import * as module${i} from ${JSON.stringify(fromRoot(module))};`);
+  const entries = modules.map((module, i) => `${JSON.stringify(module)}: module${i}`);
+  return `${imports.join('\n')}
+let loaded;
+export function ${names.load}() {
+  if (loaded === undefined) {
+    let load;
+    try {
+      load = require('../${file}');
+    } catch (error) {
+      throw new Error('${what} cannot be loaded. Install kubelab again. ' + error.message);
+    }
+    loaded = load({ ${entries.join(', ')} }).${names.exported};
+  }
+  return loaded;
+}`;
+}

@@ -1,0 +1,45 @@
+// Opens a file for `vi`, `code` and `kubectl edit` in the terminal, and waits until the user has closed its tab.
+import { randomUUID } from 'node:crypto';
+import { vscode } from '../vscode.ts';
+
+/** A tab that moves to another column is closed, and then opened again. */
+const MOVE_MS = 200;
+
+export async function editFile(uri: vscode.Uri, viewColumn: vscode.ViewColumn): Promise<void> {
+  await vscode.window.showTextDocument(uri, { viewColumn, preview: false });
+  const isOpen = (): boolean =>
+    vscode.window.tabGroups.all.some(({ tabs }) =>
+      tabs.some(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri)),
+    );
+  await new Promise<void>((resolve) => {
+    const check = (): void => {
+      setTimeout(() => {
+        if (isOpen()) return;
+        subscriptions.dispose();
+        resolve();
+      }, MOVE_MS);
+    };
+    const subscriptions = vscode.Disposable.from(
+      vscode.window.tabGroups.onDidChangeTabs(check),
+      vscode.window.tabGroups.onDidChangeTabGroups(check),
+    );
+  });
+}
+
+/** For a file that only the simulated computer has. Returns what the user has saved. Both contents have one character for each byte. */
+export async function editCopy(
+  storage: vscode.Uri,
+  { name, content }: { readonly name: string; readonly content: string },
+  viewColumn: vscode.ViewColumn,
+): Promise<string> {
+  const { fs } = vscode.workspace;
+  const folder = vscode.Uri.joinPath(vscode.Uri.file(storage.fsPath), 'edited', randomUUID());
+  const uri = vscode.Uri.joinPath(folder, name.replace(/[^\p{L}\d._-]|^\.+$/gu, '_'));
+  await fs.writeFile(uri, Buffer.from(content, 'latin1'));
+  try {
+    await editFile(uri, viewColumn);
+    return Buffer.from(await fs.readFile(uri)).toString('latin1');
+  } finally {
+    await fs.delete(folder, { recursive: true });
+  }
+}

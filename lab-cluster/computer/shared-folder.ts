@@ -1,0 +1,106 @@
+// The copy of a real folder in the simulated computer. It finds what the shell has changed, and takes over what the editor has changed.
+import type { Task } from '../sim/sim.ts';
+import { Signal } from '../sim/task.ts';
+import { toBytes, toText } from '../unix/bytes.ts';
+import type { Files } from '../unix/files/files.ts';
+import type { Bytes } from '../unix/open-file.ts';
+import type { Entry, FileChange, FileUpdate, TerminalAnswer, TerminalQuestion } from './terminal-messages.ts';
+
+export type Ask = (question: TerminalQuestion, done: (answer: TerminalAnswer) => void) => void;
+
+export class SharedFolder {
+  readonly key: string;
+  /** Where the shell has it. */
+  readonly path: Bytes;
+  readonly #files: Files;
+  /** What both sides had at the last exchange. */
+  #known = new Map<string, Entry>();
+  readonly #answered = new Signal();
+  #isAsking = false;
+  #hasAll = false;
+
+  constructor(files: Files, key: string, path: Bytes) {
+    this.#files = files;
+    this.key = key;
+    this.path = path;
+    files.makeFolder(path);
+  }
+
+  /** Exchanges the changes of both sides, and returns the editor's problems. With `ifChanged`, only if the shell has changes. */
+  *sync(ask: Ask, when: 'always' | 'ifChanged'): Task<readonly string[]> {
+    while (this.#isAsking) yield* this.#answered.wait();
+    const changes = this.#takeChanges();
+    if (changes.length === 0 && when === 'ifChanged') return [];
+    let problems: readonly string[] | undefined;
+    this.#isAsking = true;
+    // The callback does the work, because a signal may end the process that waits here.
+    ask({ type: 'sync', folder: this.key, changes, wantsAll: !this.#hasAll }, (answer) => {
+      for (const update of answer.updates ?? []) this.#update(update);
+      problems = answer.problems ?? [];
+      this.#hasAll = true;
+      this.#isAsking = false;
+      this.#answered.wake();
+    });
+    while (problems === undefined) yield* this.#answered.wait();
+    return problems;
+  }
+
+  /** Undefined for a path outside. `path` is absolute and has no links. */
+  relative(path: Bytes): string | undefined {
+    return path.startsWith(`${this.path}/`) ? toText(path.slice(this.path.length + 1)) : undefined;
+  }
+
+  /** Removals come first, with a folder after its content. */
+  #takeChanges(): readonly FileChange[] {
+    const known = this.#known;
+    const present = new Map<string, Entry>();
+    if (this.#entryAt(this.path) === true) this.#collect('', present);
+    else this.#files.makeFolder(this.path);
+    this.#known = present;
+    const isGone = ([path, entry]: readonly [string, Entry]): boolean => typeof present.get(path) !== typeof entry;
+    const removed = [...known].filter(isGone).sort(([left], [right]) => (left < right ? 1 : -1));
+    const written = [...present].filter(([path, entry]) => known.get(path) !== entry);
+    return [
+      ...removed.map(([path, before]) => ({ path, before, entry: false })),
+      ...written.map(([path, entry]) => ({ path, entry, before: typeof known.get(path) === typeof entry && (known.get(path) ?? false) })),
+    ];
+  }
+
+  #collect(folder: Bytes, found: Map<string, Entry>): void {
+    const names = this.#files.list(`${this.path}/${folder}`);
+    for (const name of names.ok ? names.value : []) {
+      const entry = this.#entryAt(`${this.path}/${folder}${name}`);
+      if (entry !== false) found.set(toText(folder + name), entry);
+      if (entry === true) this.#collect(`${folder}${name}/`, found);
+    }
+  }
+
+  /** Links, pipes and devices stay in the simulation. */
+  #entryAt(path: Bytes): Entry {
+    const facts = this.#files.linkFacts(path);
+    if (!facts.ok || facts.value.type !== 'file') return facts.ok && facts.value.type === 'folder';
+    const content = this.#files.readFile(path);
+    return content.ok && content.value;
+  }
+
+  #update({ path: relative, entry }: FileUpdate): void {
+    const files = this.#files;
+    const path = `${this.path}/${toBytes(relative)}`;
+    const present = this.#entryAt(path);
+    // A background job has changed the file meanwhile. The next exchange reports the conflict.
+    if (present !== (this.#known.get(relative) ?? false)) return;
+    if (typeof present !== 'string' || typeof entry !== 'string') {
+      if (present === true && entry !== true) files.removeFolder(path);
+      else if (present !== true) files.remove(path);
+    }
+    if (entry === true) files.makeFolder(path);
+    else if (entry !== false && entry !== present) {
+      files.writeFile(path, entry);
+      // The editor does not know which files are executable.
+      if (present === false && entry.startsWith('#!')) files.changeMode(path, 0o755);
+    }
+    const result = this.#entryAt(path);
+    if (result === false) this.#known.delete(relative);
+    else this.#known.set(relative, result);
+  }
+}

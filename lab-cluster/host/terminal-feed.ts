@@ -1,0 +1,110 @@
+// The terminals that the editor shows of the user's computer. The computer exists while one of them is open, and runs between the slices
+// of the cluster.
+import type { LiveComputer } from '../computer/live-computer.ts';
+import { loadComputer } from '../computer/load-computer.ts';
+import type { Cluster, TerminalOptions } from '../index.ts';
+import type { LabMessage } from './lab-messages.ts';
+import type { Pace, Platform } from './pace.ts';
+import { createTerminalLink, type LinkedLab } from './terminal-link.ts';
+
+export interface TerminalsOwner extends LinkedLab {
+  /** Undefined while no cluster is running. */
+  readonly current: () => { readonly cluster: Cluster; readonly pace: Pace } | undefined;
+  readonly post: (message: LabMessage) => void;
+  readonly platform: Platform;
+}
+
+const SLICE_MS = 8;
+const MOST_TURNS = 200;
+/** The editor gets the output of a program that prints without end at this interval. */
+const FLOOD_MS = 10;
+const LONGEST_WAIT_MS = 60_000;
+/** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
+const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
+
+export class TerminalFeed {
+  readonly #owner: TerminalsOwner;
+  readonly #listeners = new Set<(text: string) => void>();
+  #computer: LiveComputer | undefined;
+  #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
+  #printed = '';
+
+  constructor(owner: TerminalsOwner) {
+    this.#owner = owner;
+  }
+
+  /** Calls `listener` with what commands print, without prompts and typed text. The returned function removes the listener. */
+  onOutput(listener: (text: string) => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  open(terminal: number, options: TerminalOptions): void {
+    const { post } = this.#owner;
+    this.#computer ??= new (loadComputer().LiveComputer)({
+      link: createTerminalLink(this.#owner),
+      post: (number, change) => post({ event: 'terminal', terminal: number, change }),
+      onPrinted: (text) => (this.#printed += text),
+    });
+    this.use((computer) => computer.open(terminal, options));
+  }
+
+  /** Does nothing if all terminals have ended. */
+  use(act: (computer: LiveComputer) => void): void {
+    const computer = this.#computer;
+    if (computer === undefined) return;
+    const current = this.#owner.current();
+    if (current !== undefined) computer.follow(current.cluster);
+    act(computer);
+    this.update();
+  }
+
+  /** Call this after each change of the cluster. */
+  update(): void {
+    if (this.#computer !== undefined && this.#timer?.isSoon !== true) this.#schedule(0, true);
+  }
+
+  #schedule(ms: number, isSoon: boolean, before?: () => void): void {
+    this.#timer?.cancel();
+    const cancel = this.#owner.platform.after(ms, () => {
+      this.#timer = undefined;
+      before?.();
+      this.#run();
+    });
+    this.#timer = { cancel, isSoon };
+  }
+
+  #run(): void {
+    const computer = this.#computer;
+    if (computer === undefined) return;
+    const { platform } = this.#owner;
+    const current = this.#owner.current();
+    if (current !== undefined) computer.follow(current.cluster);
+    const endMs = platform.nowMs() + SLICE_MS;
+    let turns = 0;
+    const { work, waitUs } = computer.run(() => ++turns >= MOST_TURNS || platform.nowMs() >= endMs);
+    if (current?.pace.paused === true && !current.pace.runsFast && current.cluster.waiting.length > 0) computer.notePause();
+    this.#tellPrinted();
+    if (!computer.isInUse) {
+      this.#computer = undefined;
+      computer.switchOff();
+    } else if (work !== 'none') this.#schedule(work === 'flood' ? FLOOD_MS : 0, true);
+    else if (this.#timer === undefined && waitUs !== undefined && current !== undefined) this.#wait(waitUs, current);
+  }
+
+  /** The cluster wakes only for its own events. */
+  #wait(waitUs: number, { cluster, pace }: { readonly cluster: Cluster; readonly pace: Pace }): void {
+    if (pace.paused || pace.runsFast) return;
+    if (pace.speed !== 'max') return this.#schedule(Math.min(Math.ceil(waitUs / 1000 / pace.speed), LONGEST_WAIT_MS), false);
+    const runOn = (): void => void (cluster.idle && pace.runFast(cluster.nowUs + Math.min(waitUs, IDLE_STEP.us), () => false));
+    this.#schedule(IDLE_STEP.everyMs, false, runOn);
+  }
+
+  #tellPrinted(): void {
+    const text = this.#printed;
+    if (text === '') return;
+    this.#printed = '';
+    for (const listener of this.#listeners) listener(text);
+    this.#owner.afterChange();
+  }
+}

@@ -1,0 +1,78 @@
+// Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
+import { type ComputerLink, withUser } from '../computer/computer-link.ts';
+import { type Action, type ClientMessage, CONNECTION_STREAM, type RealForward } from '../index.ts';
+import type { ClusterGateway } from './cluster-gateway.ts';
+import type { ListenLocally } from './gateway.ts';
+import type { ServicePorts } from './service-ports.ts';
+
+export interface LinkedLab extends Pick<ComputerLink, 'applyFault'> {
+  readonly act: <Result>(action: Action<Result>) => Promise<Result>;
+  readonly gateway: ClusterGateway;
+  readonly cluster: () => ComputerLink['cluster'];
+  /** Undefined while the lab must not or cannot open ports of the real computer. */
+  readonly ports: () => { readonly services: ServicePorts; readonly listen: ListenLocally } | undefined;
+  /** Call this when something has happened outside a slice of the cluster. */
+  readonly afterChange: () => void;
+}
+
+export function createTerminalLink(lab: LinkedLab): ComputerLink {
+  const { gateway, afterChange } = lab;
+  return {
+    get cluster() {
+      return lab.cluster();
+    },
+    get dateMs() {
+      return gateway.dateMs;
+    },
+    send: (request, done) => gateway.send(withUser(request), done),
+    open: (request, receiver) => gateway.open(withUser(request), receiver),
+    connect: (request, receiver) => gateway.connect(withUser(request), receiver),
+    visit: (visit, receiver) => gateway.visit(visit, receiver),
+    login: (login, receiver) => gateway.login(login, receiver),
+    act(action, answer) {
+      void lab.act(action).then(answer, answer).then(afterChange);
+      afterChange();
+    },
+    applyFault(fault) {
+      const isChanged = lab.applyFault(fault);
+      afterChange();
+      return isChanged;
+    },
+    serviceAt: (port) => lab.ports()?.services.visitAt(port),
+    forwardRealPort: (forward, opened) => forwardRealPort(lab, forward, opened),
+  };
+}
+
+function forwardRealPort(lab: LinkedLab, { request, local, remote }: RealForward, opened: (port: number) => void): () => void {
+  const listening = lab
+    .ports()
+    ?.listen({
+      ports: [local],
+      onProblem: () => {},
+      connect(receiver) {
+        let isOpen = false;
+        const early: (readonly ClientMessage[])[] = [[{ type: 'connect', stream: CONNECTION_STREAM, port: remote }]];
+        const session: ReturnType<ClusterGateway['connect']> = lab.gateway.connect(withUser(request), {
+          opened(result) {
+            isOpen = typeof result !== 'string' && result.code === 101;
+            // The API server takes messages only after it has opened the session. No input may begin inside an event of the cluster.
+            if (isOpen) void Promise.resolve().then(() => early.splice(0).forEach((messages) => session.send(messages)));
+            receiver.opened(result);
+          },
+          message: (message) => receiver.message(message),
+          end: () => receiver.end(),
+        });
+        return {
+          send: (messages) => void (isOpen && early.length === 0 ? session.send(messages) : early.push(messages)),
+          close: () => session.close(),
+        };
+      },
+    })
+    // The port still works in the terminal.
+    .catch(() => undefined);
+  void listening?.then((port) => {
+    if (port !== undefined) opened(port.port);
+    lab.afterChange();
+  });
+  return () => void listening?.then((port) => port?.close());
+}
