@@ -43,7 +43,7 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];
   if (command === root && typed !== undefined) {
     const meant = suggestions(root, typed).map((name) => `\t${name}\n`);
-    fail(`unknown command "${typed}" for "kubectl"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}\n`}`);
+    fail(`unknown command "${typed}" for "kubectl"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}`);
   }
   const line = parseCommandLine(found);
   const ctx = new Context(process, link, globalsOf(command, line), path);

@@ -20,7 +20,7 @@ describe('the command line', () => {
   test.each([
     ['get pods --nope', "error: unknown flag: --nope\nSee 'kubectl get --help' for usage.\n"],
     ['get pods -n', "error: flag needs an argument: 'n' in -n\nSee 'kubectl get --help' for usage.\n"],
-    ['descibe pods', 'error: unknown command "descibe" for "kubectl"\n\nDid you mean this?\n\tdescribe\n\n'],
+    ['descibe pods', 'error: unknown command "descibe" for "kubectl"\n\nDid you mean this?\n\tdescribe\n'],
     ['get pdos', 'error: the server doesn\'t have a resource type "pdos"\n'],
     ['get pod a', 'Error from server (NotFound): pods "a" not found\n'],
     ['get pod a -n nowhere', 'Error from server (NotFound): namespaces "nowhere" not found\n'],
@@ -79,6 +79,12 @@ describe('other reading commands', () => {
     const text = output('kubectl describe pod web-1');
     expect(text).toMatch(/^Name: {13}web-10\n/);
     expect(text).toMatch(/\n {2}Normal {2}Scheduled +\d+s +default-scheduler +Successfully assigned default\/web-10 to node-\d\n/);
+  });
+
+  test('describe adds up the requests of the pods on a node', () => {
+    const spec = '{"spec":{"nodeName":"node-1","containers":[{"name":"a","image":"nginx","resources":{"requests":{"memory":"64Mi"}}}]}}';
+    const text = output(`kubectl run sized --image=nginx -n kube-system --overrides='${spec}'; kubectl describe node node-1`);
+    expect(text).toMatch(/\n {2}memory +64Mi \(0%\) +0 \(0%\)\n/);
   });
 
   test('explain prints the type and the values of a field', () => {

@@ -83,7 +83,7 @@ export function takesNextWord(flags: Flags, word: string): boolean {
 /** The subcommands that the user may have meant. */
 export function suggestions(command: Command, typed: string): readonly string[] {
   const lower = typed.toLowerCase();
-  const meant: Readonly<Record<string, readonly string[]>> = { get: ['list', 'ps'], delete: ['rm'] };
+  const meant: Readonly<Record<string, readonly string[]>> = { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
   return (command.subcommands ?? [])
     .filter(({ name, isHidden }) => !isHidden && (distance(lower, name) <= 2 || name.startsWith(lower) || meant[name]?.includes(lower)))
     .map(({ name }) => name);

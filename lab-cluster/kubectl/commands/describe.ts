@@ -1,7 +1,7 @@
 // `kubectl describe`: prints objects with their related objects and events.
 // Models kubectl/pkg/cmd/describe.
 import type { Task } from '../../sim/sim.ts';
-import { allNamespacesFlag, fileFlags, findObjects, selectorFlag } from '../cli/builder.ts';
+import { allNamespacesFlag, fileFlags, findObjects, selectorFlag, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { fail, failIfAny } from '../cli/errors.ts';
@@ -26,17 +26,20 @@ kubectl describe pods web`,
     'show-events': { type: 'boolean', default: true, help: 'Also print the events of each object.' },
   },
   *run(ctx, { args, flags }) {
-    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '')
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '' && flags.kustomize === '')
       fail('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n');
-    let { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
+    const textOf = ({ object }: Target): Task<string> =>
+      read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents: flags['show-events'] }));
+    const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
     const [type = '', prefix = ''] = args;
     if (args.length === 2 && !type.includes('/') && errors.length === 1 && errors[0]?.status?.reason === 'NotFound') {
       const all = yield* findObjects(ctx, { args: [type], listsByDefault: true });
       const matching = all.targets.filter(({ name }) => name.startsWith(prefix));
-      if (matching.length > 0) [targets, errors] = [matching, []];
+      for (const target of matching) yield* ctx.print(`${yield* textOf(target)}\n`);
+      if (matching.length > 0) return;
     }
-    for (const [at, { object }] of targets.entries()) {
-      const text = yield* read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents: flags['show-events'] }));
+    for (const [at, target] of targets.entries()) {
+      const text = yield* textOf(target);
       yield* ctx.print(at === 0 ? text : `\n\n${text}`);
     }
     failIfAny(errors);

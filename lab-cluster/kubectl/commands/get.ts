@@ -86,7 +86,7 @@ kubectl get pods -l app=web --watch`,
       if (flags.output !== '') throw ctx.usageError('--raw and --output are mutually exclusive');
       return yield* printRaw(ctx, flags.raw);
     }
-    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '' && flags.kustomize === '') {
       yield* ctx.complain(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
       );
@@ -119,7 +119,7 @@ kubectl get pods -l app=web --watch`,
         ) ?? fail(`couldn't find any field with path "${relaxedJsonPath(flags['sort-by'])}" in the list of objects`);
       if (objects.length > 0 || !flags['ignore-not-found']) yield* ctx.print(printer((plan.isSingle && objects[0]) || listOf(objects)));
     }
-    return printer === undefined ? failWithEach(errors) : failIfAny(errors);
+    return printer === undefined && errors.some((error) => plan.queries.includes(error)) ? failWithEach(errors) : failIfAny(errors);
   },
 });
 
@@ -165,7 +165,9 @@ function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly
   const showsKind = options['show-kind'] || answers.some(({ query }) => query.resource !== answers[0]?.query.resource);
   const blocks: (readonly string[])[][] = [];
   for (const [at, { query, body }] of answers.entries()) {
-    const [header = [], ...rows] = cellsOf(body, query, { ...options, 'show-kind': showsKind });
+    // After a namespaced type, kubectl keeps the column for all later types.
+    const hasNamespace = options['all-namespaces'] && answers.slice(0, at + 1).some((one) => one.query.resource.namespaced);
+    const [header = [], ...rows] = cellsOf(body, query, { ...options, 'show-kind': showsKind, 'all-namespaces': hasNamespace });
     if (rows.length === 0) continue;
     if (query.resource !== answers[at - 1]?.query.resource) blocks.push(options['no-headers'] ? [] : [header]);
     blocks.at(-1)?.push(...rows);
@@ -193,7 +195,10 @@ function* watch(ctx: Context, { queries }: Plan, printer: Printer | undefined, o
     const hasEvents = options['output-watch-events'];
     if (printer !== undefined) return printer(hasEvents ? { type, object } : object);
     const table = { ...(object as Table), columnDefinitions: (body as unknown as Table).columnDefinitions };
-    const rows = cellsOf(table, query, options).map((cells, at) => (hasEvents ? [at === 0 ? 'EVENT' : type.padEnd(8), ...cells] : cells));
+    const hasNamespace = options['all-namespaces'] && query.resource.namespaced;
+    const rows = cellsOf(table, query, { ...options, 'all-namespaces': hasNamespace }).map((cells, at) =>
+      hasEvents ? [at === 0 ? 'EVENT' : type.padEnd(8), ...cells] : cells,
+    );
     if (rows.length === 1) return '';
     const shown = needsHeader ? rows : rows.slice(1);
     needsHeader = false;

@@ -8,6 +8,7 @@ import { auth } from './auth.ts';
 import { autoscale } from './autoscale.ts';
 import { certificate } from './certificate.ts';
 import { clusterInfo } from './cluster-info.ts';
+import { completion } from './completion.ts';
 import { config } from './config.ts';
 import { cp } from './cp.ts';
 import { create } from './create.ts';
@@ -41,13 +42,13 @@ import { wait } from './wait.ts';
 
 export const commands: readonly Command[] = [
   // Basic commands
-  edit,
   create,
   expose,
   run,
   set,
   explain,
   get,
+  edit,
   deleteCommand,
 
   // Deploying
@@ -78,15 +79,16 @@ export const commands: readonly Command[] = [
 
   // Advanced commands
   diff,
-  kustomize,
   apply,
   patch,
   replace,
   wait,
+  kustomize,
 
   // Settings
   label,
   annotate,
+  completion,
 
   // Other commands
   apiResources,

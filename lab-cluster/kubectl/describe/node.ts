@@ -96,7 +96,7 @@ function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number): 
   const cells = (some: readonly Fields[], resource: string): string =>
     (['requests', 'limits'] as const)
       .map((side) => {
-        const amount = some.map((pod) => amountOf(pod, side, resource)).reduce(addQuantities, '0');
+        const amount = some.map((pod) => amountOf(pod, side, resource)).reduce(sum, '0');
         const whole = milliValue(allocatable.get(resource));
         return standard.includes(resource) ? `${amount} (${whole === 0 ? 0 : Math.trunc((milliValue(amount) / whole) * 100)}%)` : amount;
       })
@@ -128,11 +128,15 @@ function amountOf(pod: Fields, side: Side, resource: string): string {
   const larger = (left: string, right: string): string => (compareQuantities(left, right) < 0 ? right : left);
   let [sidecars, peak] = ['0', '0'];
   for (const container of pod.list('spec.initContainers')) {
-    const running = addQuantities(sidecars, of(container));
+    const running = sum(sidecars, of(container));
     if (container.text('restartPolicy') === 'Always') sidecars = running;
     peak = larger(peak, running);
   }
-  const amount =
-    pod.entry(`spec.resources.${side}`, resource) ?? larger(pod.list('spec.containers').map(of).reduce(addQuantities, sidecars), peak);
-  return side === 'limits' && amount === '0' ? amount : addQuantities(amount, pod.entry('spec.overhead', resource) ?? '0');
+  const amount = pod.entry(`spec.resources.${side}`, resource) ?? larger(pod.list('spec.containers').map(of).reduce(sum, sidecars), peak);
+  return side === 'limits' && amount === '0' ? amount : sum(amount, pod.entry('spec.overhead', resource) ?? '0');
+}
+
+/** A sum has the units of its first part that is not 0. */
+function sum(left: string, right: string): string {
+  return left === '0' ? right : addQuantities(left, right);
 }

@@ -61,7 +61,7 @@ const SOURCES: Readonly<Record<string, (source: Fields) => Lines>> = {
       'Type:\tEphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
       `StorageClass:\t${claim.text('spec.storageClassName')}`,
       `Volume:\t${claim.text('spec.volumeName')}`,
-      ...labelsAndAnnotations(claim),
+      ...labelsAndAnnotations(claim).map(shifted),
       'Capacity:\t',
       'Access Modes:\t',
       `VolumeMode:\t${claim.text('spec.volumeMode')}`,
@@ -73,7 +73,7 @@ const SOURCES: Readonly<Record<string, (source: Fields) => Lines>> = {
     `FSType:\t${source.text('fsType')}`,
     ...(source.has('volumeHandle') ? [`VolumeHandle:\t${source.text('volumeHandle')}`] : []),
     `ReadOnly:\t${source.flag('readOnly')}`,
-    ...column('VolumeAttributes', pairs(source, 'volumeAttributes')).map((line) => line.replace('\t', '\t    ')),
+    ...column('VolumeAttributes', pairs(source, 'volumeAttributes')).map(shifted),
   ],
 };
 
@@ -96,6 +96,11 @@ export function accessModes(object: Fields, path: string): string {
   return Object.entries(ACCESS_MODES)
     .flatMap(([mode, short]) => (object.texts(path).includes(mode) ? [short] : []))
     .join(',');
+}
+
+/** kubectl indents the values of these lists a second time. */
+function shifted(line: string): string {
+  return line.replace('\t', '\t    ');
 }
 
 function projectedLines(source: Fields): Lines {

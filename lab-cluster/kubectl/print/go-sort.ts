@@ -115,7 +115,7 @@ class Sorter<T> {
     const length = to - from;
     const mask = (1n << BigInt(32 - Math.clz32(length))) - 1n;
     let state = BigInt(length);
-    for (let offset = -2; offset <= 0; offset++) {
+    for (let offset = -1; offset <= 1; offset++) {
       state = BigInt.asUintN(64, state ^ (state << 13n));
       state ^= state >> 7n;
       state = BigInt.asUintN(64, state ^ (state << 17n));

@@ -26,7 +26,7 @@ export function tableCells({ columnDefinitions, rows }: Table, resource: Resourc
   const columns = (columnDefinitions ?? [])
     .map((column, at) => ({ ...column, at }))
     .filter(({ priority }) => priority === 0 || options.output === 'wide');
-  const hasNamespace = options['all-namespaces'] && resource.namespaced;
+  const hasNamespace = options['all-namespaces'];
   const prefix = options['show-kind'] ? `${qualified(resource.kind.toLowerCase(), resource)}/` : '';
   const header = [
     ...(hasNamespace ? ['Namespace'] : []),

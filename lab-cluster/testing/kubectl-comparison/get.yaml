@@ -153,3 +153,75 @@ commands: |
   kubectl list pods
   kubectl frobnicate
   kubectl get --help # differs: the help texts are our own, and shorter
+  kubectl get pods,nope
+  kubectl get pods,pods -o name
+  kubectl get POD solo -o=NAME
+  kubectl get pods ''
+  kubectl get pods -n ''
+  kubectl get pods --namespace=kube-system --selector=k8s-app=kube-dns --output=wide
+  kubectl get pods --all
+  kubectl get pod solo --field-selector status.phase=Running
+  kubectl get pod/solo -l app=web
+  kubectl get pod/solo deploy/web pod/typo --no-headers
+  kubectl get nodes node-1 -A
+  kubectl get ns nope -o json --ignore-not-found
+  kubectl get pods -n empty -o name
+  kubectl get pods -n empty -o custom-columns=A:.metadata.name
+  kubectl get pods -l app=nope -A
+  kubectl get pods -l '!app'
+  kubectl get cs
+  kubectl get crd
+  kubectl get --raw /apis/apps/v1 | head -c 300
+  kubectl get --raw '/api/v1/pods?labelSelector=app%3Dsolo' | head -c 120 | cut -d, -f1,2
+  kubectl get deploy,cm -o custom-columns=KIND:.kind,NAME:.metadata.name
+  kubectl get pods -o 'custom-columns=NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,IMAGE:..image'
+  kubectl get pods -A -o custom-columns=N:.metadata.name --sort-by=.spec.nodeName
+  kubectl get nodes --sort-by=.status.capacity.cpu
+  kubectl get pods --sort-by=.spec.containers # differs: a stock kubectl crashes with a log line
+  kubectl get pods -o jsonpath="{.items[?(@.metadata.name=='solo')].spec.containers[*].name}"
+  kubectl get pods -o jsonpath='{.items[*].spec.containers[*].resources}'
+  kubectl get pods -o jsonpath='{.items.metadata.name}'
+  kubectl get pods -o jsonpath='items[0]'
+  kubectl get pods -o jsonpath='{items[0].kind}' 2>&1 | head -3
+  kubectl get pods -o jsonpath='{$.items[0,1].metadata.name}{"\n"}'
+  kubectl get nodes -o jsonpath="{.items[0].metadata.labels['kubernetes\.io/os']}"
+  kubectl get svc web -o jsonpath='{.spec.selector.*}{.spec.ports[0].nodePort}'
+  kubectl get pod solo -o jsonpath='{.status.conditions[0].lastProbeTime}'
+  kubectl get pod solo -o jsonpath='{.spec[0]}' 2>&1 | head -1
+  kubectl get pods -o go-template --template='{{range .items}}{{with .metadata.labels.app}}{{.}}{{else}}-{{end}} {{if and .status.podIP (not .metadata.ownerReferences)}}bare{{end}}{{println}}{{end}}'
+  kubectl get svc web -o go-template='{{index .spec.ports 5}}' # differs: errors of Go templates name no position, and print no copy of the object
+  kubectl get secret login -o yaml
+  kubectl get clusterrole view -o yaml
+  kubectl get events -o yaml --field-selector involvedObject.name=typo
+  kubectl get events --field-selector type=Warning -o wide
+  kubectl get leases,csinodes,priorityclasses -A
+  kubectl get pods -v=nope
+  kubectl --help | tail -1
+  kubectl get pods --token=abc -o name
+  kubectl get pods --server-print=false # differs: tables always come from the server
+  kubectl config nope
+  kubectl auth nope
+  kubectl top nope 2>&1 | tail -1
+  kubectl top pod solo typo
+  kubectl rollout nope
+  kubectl describe pod/solo -n nowhere
+  kubectl describe pod solo --as jane
+  kubectl describe -f web.yaml
+  kubectl describe all -l app=web
+  kubectl describe pod solo -o yaml
+  kubectl describe events -n kube-system | head -40
+  kubectl describe pod web- -A
+  kubectl explain pod.metadata.labels
+  kubectl explain cj.spec.jobTemplate.spec.template.spec.restartPolicy
+  kubectl explain secret.data
+  kubectl explain pod.spec.tolerations --recursive
+  kubectl explain Ingress.spec.rules.http.paths
+  kubectl auth can-i create deployments.apps -n empty --as system:serviceaccount:empty:default
+  kubectl auth can-i get pods/log
+  kubectl auth can-i --list --no-headers -n kube-system --as system:serviceaccount:kube-system:coredns
+  kubectl wait --for=condition=complete job/once
+  kubectl wait --for=condition=ready nodes --all
+  kubectl wait -f web.yaml --for=create
+  kubectl wait pod/solo
+  kubectl events -o name --for job/once # differs: a stock kubectl prints no names here
+  kubectl plugin list # differs: this kubectl has no plugins
