@@ -1,10 +1,11 @@
-// Builds all programs: the extension, the workers, the kubelab command, the cluster view and the VS Code tests.
+// Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
 // --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
 // --partly continues when one part does not build.
 import { readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { courseIndex } from './lib/course-index.mjs';
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { lazyBundles } from './lib/lazy-bundles.mjs';
 import { dist, out, root } from './lib/paths.mjs';
@@ -21,6 +22,12 @@ const bundles = [
   ...lazyBundles.map(({ entry, file, options }) => ({ entry, file, shipped: true, options: { ...node, format: 'cjs', ...options } })),
   { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
   {
+    entry: 'extension/lessons/course.ts',
+    file: 'extension/course.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
+  {
     entry: 'extension/editor/manifest-worker.ts',
     file: 'extension/manifest-worker.cjs',
     shipped: true,
@@ -36,6 +43,7 @@ const bundles = [
   },
   { entry: 'lab-cluster/serve/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   {
     entry: 'extension/test/suite/index.ts',
     file: 'test/suite.cjs',
@@ -73,6 +81,7 @@ for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(
     console.error(`${bundle.entry} does not build:\n${error.message}`);
   }
 }
+if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
 await saveCompiledCode('serve/program');
 if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);

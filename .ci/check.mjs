@@ -14,7 +14,7 @@ const memory = (project) => [
 ];
 
 /** Each folder is a separate TypeScript project, because each may use different globals. */
-const projects = ['lab-cluster', 'lab-cluster/host', 'lab-cluster/serve', 'walkthroughs', 'extension', 'extension/test', 'webview', '.ci'];
+const projects = ['lab-cluster', 'lab-cluster/host', 'lab-cluster/serve', 'extension', 'extension/test', 'webview', '.ci'];
 
 const checks = [
   ...projects.map((project) => ({ name: `types of ${project}`, command: bin('tsc'), args: ['-p', project, ...memory(project)] })),

@@ -8,10 +8,12 @@ import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
 import type { Refusals } from './editor/refusals.ts';
 import type { LiveStore } from './kube/live-store.ts';
+import type { Emitter } from './lab/emitter.ts';
 import type { KubectlServer } from './lab/kubectl-server.ts';
 import type { Lab } from './lab/lab.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
-import type { LessonProgress } from './lessons/progress.ts';
+import type { CourseLoader } from './lessons/course-loader.ts';
+import type { SentManifests } from './lessons/services.ts';
 import type { Forwards } from './pods/forwards.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
@@ -37,7 +39,9 @@ export interface App {
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;
   readonly columns: EditorColumns;
-  readonly lessons: LessonProgress;
+  readonly course: CourseLoader;
+  /** Fires after the editor has applied or deleted manifests. */
+  readonly sentManifests: Emitter<SentManifests>;
   /** Appends lines to the output channel. Commands log themselves as the equivalent kubectl command. */
   log(...lines: readonly string[]): void;
   showLog(): void;

@@ -42,12 +42,13 @@ describe('package.json', () => {
     expect(used.filter((entry) => !ids.includes(entry.command))).toEqual([]);
   });
 
-  test('has walkthroughs whose texts and buttons exist', () => {
+  test('has one entry in Get Started, whose text and button exist', () => {
     const steps = contributes.walkthroughs.flatMap((walkthrough) => walkthrough.steps);
-    expect(steps.length).toBeGreaterThanOrEqual(6);
+    expect(contributes.walkthroughs).toHaveLength(1);
     expect(steps.map((step) => step.media.markdown).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
     const called = steps.flatMap((step) => [...step.description.matchAll(/\(command:(kubelab\.\w+)/g)].map((match) => match[1] ?? ''));
-    expect(called.filter((id) => !ids.includes(id))).toEqual([]);
+    expect(called).toEqual(['kubelab.openLesson']);
+    expect(ids).toContain('kubelab.openLesson');
   });
 
   test('refers to icons that exist', () => {

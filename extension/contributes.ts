@@ -1,10 +1,9 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
-import { doneValues, type Lesson, type LessonButton, type LessonStep, lessons, stepKey } from '../walkthroughs/registry.ts';
 import { liveLanguage, liveScheme } from '../lab-cluster/manifests/live-edit.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
-import { clusterViewType, containers, terminalProfile, views, welcomes } from './views/registry.ts';
+import { clusterViewType, containers, lessonPageType, terminalProfile, views, welcomes } from './views/registry.ts';
 
 const category = 'Kubelab';
 
@@ -41,6 +40,22 @@ const liveSettings = {
   'diffEditor.ignoreTrimWhitespace': false,
 } as const;
 
+/** The entry in VS Code's Get Started. */
+const getStarted = {
+  id: 'course',
+  title: 'Learn Kubernetes',
+  description: 'Lessons and drills on a simulated cluster. There is nothing to install.',
+  steps: [
+    {
+      id: 'open',
+      title: 'Start the course',
+      description: 'The first lesson takes a few minutes.\n[Open the Course](command:kubelab.openLesson)',
+      media: { markdown: 'walkthroughs/get-started.md' },
+      completionEvents: ['onCommand:kubelab.openLesson'],
+    },
+  ],
+} as const;
+
 export interface Contribution {
   readonly activationEvents: readonly string[];
   readonly capabilities: Readonly<Record<string, unknown>>;
@@ -55,7 +70,7 @@ export function contribution(): Contribution {
       `onFileSystem:${liveScheme}`,
       `onTerminalProfile:${terminalProfile.id}`,
       `onWebviewPanel:${clusterViewType}`,
-      ...lessons.map((lesson) => `onWalkthrough:${lesson.id}`),
+      `onWebviewPanel:${lessonPageType}`,
     ],
     capabilities: { untrustedWorkspaces },
     contributes: {
@@ -71,7 +86,7 @@ export function contribution(): Contribution {
       viewsContainers: { activitybar: containers },
       views: viewsByContainer(),
       viewsWelcome: welcomes.map(({ view, when, contents }) => ({ view, when, contents: contents.join('\n') })),
-      walkthroughs: walkthroughs(),
+      walkthroughs: [getStarted],
       configuration: { title: 'Kubelab', properties: settings },
       ...liveObjects,
       configurationDefaults: {
@@ -107,29 +122,4 @@ function viewsByContainer(): Readonly<Record<string, readonly object[]>> {
   return Object.fromEntries(
     containers.map(({ id }) => [id, views.filter((view) => view.container === id).map(({ container: _container, ...view }) => view)]),
   );
-}
-
-function walkthroughs(): readonly object[] {
-  return lessons.map((lesson) => ({
-    id: lesson.id,
-    title: lesson.title,
-    description: lesson.description,
-    steps: lesson.steps.map((step) => ({
-      id: step.id,
-      title: step.title,
-      description: [`${step.text} ${textLink(lesson, step)}`, ...step.buttons.map(buttonLink)].join('\n'),
-      media: { markdown: `walkthroughs/${lesson.id}/${step.id}.md` },
-      completionEvents: doneValues.map((value) => `onContext:${stepKey(lesson, step)} == ${value}`),
-    })),
-  }));
-}
-
-/** A link inside a line of text. VS Code turns a link on a separate line into a button. */
-function textLink(lesson: Lesson, step: LessonStep): string {
-  return buttonLink({ title: 'Read more', command: 'kubelab.openLessonText', argument: `${lesson.id}/${step.id}` });
-}
-
-function buttonLink({ title, command, argument }: LessonButton): string {
-  const suffix = argument === undefined ? '' : `?${encodeURIComponent(JSON.stringify(argument))}`;
-  return `[${title}](command:${command}${suffix})`;
 }

@@ -14,13 +14,13 @@ import { KindNotes } from './kube/kind-notes.ts';
 import { LiveStore } from './kube/live-store.ts';
 import { RestMapper } from '../lab-cluster/kubectl/resources.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';
+import { Emitter } from './lab/emitter.ts';
 import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
 import { Lab } from './lab/lab.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
-import { createLessonItem } from './lessons/lesson-item.ts';
-import { LessonProgress } from './lessons/progress.ts';
+import { CourseLoader } from './lessons/course-loader.ts';
 import { createLog } from './log.ts';
 import { Forwards } from './pods/forwards.ts';
 import { readSetting } from './settings.ts';
@@ -53,7 +53,6 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const addresses = new ServiceAddresses(lab, () => vscode.workspace.isTrusted);
   const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses });
   const clusterView = new ClusterView(extension.extensionUri, lab, documents, columns, addresses);
-  const lessons = new LessonProgress(extension.workspaceState, lab, store);
   const log = createLog();
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const kubectl = new KubectlServer(lab, extension, (line) => log.append(line));
@@ -78,7 +77,8 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     liveFiles,
     diffs,
     columns,
-    lessons,
+    course: new CourseLoader(file('extension/course.cjs'), () => app),
+    sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
     ensureCluster: () => starter.ensure(),
@@ -95,7 +95,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     documents,
     liveFiles,
     clusterView,
-    lessons,
+    app.course,
     vscode.workspace.onDidGrantWorkspaceTrust(() => addresses.openPorts()),
     ...createViews(app, new KindNotes(reader)),
     manifests,
@@ -107,11 +107,10 @@ export function activate(extension: vscode.ExtensionContext): Exports {
 
 /** Everything that the user sees, besides the cluster view. */
 function createViews(app: App, notes: KindNotes): readonly vscode.Disposable[] {
-  const { lab, store, manifests, kubectl, lessons, addresses, clusterView } = app;
+  const { lab, store, manifests, kubectl, addresses, clusterView } = app;
   return [
     createExplorer({ lab, store, picture: clusterView, notes, addresses }),
     createStatusBar(lab, kubectl, clusterView),
-    createLessonItem(lessons),
     createWaitingNotice(lab, clusterView),
     createPacketNotice(lab, clusterView),
     createDiagnostics(manifests),

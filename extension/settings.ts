@@ -56,6 +56,13 @@ export const settings = {
     maximum: 65535,
     description: 'Port on which the cluster is served to kubectl. 0 uses any free port.',
   },
+  'kubelab.analogy': {
+    type: 'string',
+    default: 'plain',
+    enum: ['plain', 'port', 'office'],
+    enumDescriptions: ['Plain words', 'The cluster as a shipping port', 'The cluster as an office'],
+    description: 'How lessons and the cluster view explain the role of a component.',
+  },
   'kubelab.openClusterViewOnApply': {
     type: 'boolean',
     default: true,
@@ -74,6 +81,12 @@ export function readSetting<N extends SettingName>(configuration: vscode.Workspa
   const setting: { readonly default: unknown; readonly enum?: readonly unknown[] } = settings[name];
   const isAllowed = setting.enum?.includes(value) ?? typeof value === typeof setting.default;
   return (isAllowed ? value : setting.default) as ValueOf<(typeof settings)[N]>;
+}
+
+/** Saves the user's choice for all windows. */
+export async function writeAnalogy(configuration: vscode.WorkspaceConfiguration, analogy: string): Promise<void> {
+  const isForAllWindows = configuration.inspect('kubelab.analogy')?.workspaceValue === undefined;
+  await configuration.update('kubelab.analogy', analogy, isForAllWindows);
 }
 
 type ValueOf<Setting extends { readonly default: unknown }> = Setting extends { readonly enum: readonly (infer Choice)[] }

@@ -60,6 +60,7 @@ export { spanLines } from './view/run-output.ts';
 export { type FailedProbe, failedProbeOf } from './view/failed-probe.ts';
 export { type PodHealth, podHealth } from './view/pod-health.ts';
 export type * from './view/picture-types.ts';
+export { roleOf } from './view/roles.ts';
 export { taskState } from './view/task-state.ts';
 export type { Why } from './view/why/why.ts';
 export { workloadCounts } from './view/workload-counts.ts';

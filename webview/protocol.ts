@@ -1,6 +1,7 @@
 // The messages between the cluster view and the extension, and the format in which both show the clock.
-import type { Episode, Explanation, PacketWalk, PictureDelta } from '../lab-cluster/index.ts';
+import type { Episode, Explanation, PacketWalk, PictureDelta, SpanId } from '../lab-cluster/index.ts';
 import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
+import type { Analogy } from './lesson/protocol.ts';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
 export type ViewMethod =
@@ -52,6 +53,16 @@ export type ObjectCommand =
   | 'plugMachine'
   | 'fillMachine';
 
+/** What the strip says about the running lesson. */
+export interface LessonStrip {
+  /** `Lesson 5, task 2 of 5`. */
+  readonly place: string;
+  readonly title: string;
+  readonly question?: { readonly ask: string; readonly choices: readonly string[] };
+  /** True during a drill, in which the learner must find the causes. */
+  readonly hidesCauses: boolean;
+}
+
 /** From the view to the extension. */
 export type FromView =
   | { readonly type: 'ready' }
@@ -65,6 +76,9 @@ export type FromView =
   /** Opens the file that the object was applied from, at its line. */
   | { readonly type: 'openSource'; readonly object: string; readonly line: number }
   | { readonly type: 'copy'; readonly text: string }
+  | { readonly type: 'analogy'; readonly analogy: Analogy }
+  | { readonly type: 'openLesson' }
+  | { readonly type: 'answerLesson'; readonly choice: number }
   | { readonly type: 'startCluster' }
   | { readonly type: 'openSample' };
 
@@ -77,6 +91,10 @@ export type ToView =
   | { readonly type: 'sources'; readonly sources: readonly Source[] }
   /** The ports of Services that this computer reaches. */
   | { readonly type: 'services'; readonly ports: readonly ServicePort[] }
+  | { readonly type: 'analogy'; readonly analogy: Analogy }
+  | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
+  /** Shows a step of a lesson's explanation in its trace. */
+  | { readonly type: 'showStep'; readonly span: SpanId }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /**

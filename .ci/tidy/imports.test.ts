@@ -78,7 +78,6 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/lab': { ours: ['lab-cluster'], packages: pure },
   // The composition root.
   'lab-cluster': { ours: ['lab-cluster'], packages: pure },
-  walkthroughs: { ours: [labIndex], packages: ['yaml'] },
   extension: {
     ours: [
       labIndex,
@@ -87,11 +86,11 @@ const rules: Readonly<Record<string, ImportRule>> = {
       'lab-cluster/manifests',
       'lab-cluster/serve/local-port.ts',
       'webview/protocol.ts',
-      'walkthroughs/registry.ts',
+      'webview/lesson/protocol.ts',
     ],
     packages: ['vscode', 'node:*', 'yaml'],
   },
-  webview: { ours: [], types: [labIndex, protocol], packages: ['lit', '@vscode/webview-ui-toolkit'] },
+  webview: { ours: [], types: [labIndex, protocol], packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'] },
 };
 
 const sources = typescriptSources();

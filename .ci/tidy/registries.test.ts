@@ -40,7 +40,6 @@ const registries: readonly Registry[] = [
   { folder: 'lab-cluster/view/why', registry: 'lab-cluster/view/why/registry.ts', mark: /= defineQuestion\s*[<(]/ },
   { folder: 'extension/commands', registry: 'extension/commands/registry.ts', mark: /= defineCommand\s*\(/ },
   { folder: 'webview/subjects', registry: 'webview/subjects/registry.ts', mark: /= define(Scene|Selection)\s*[<(]/ },
-  { folder: 'walkthroughs', registry: 'walkthroughs/registry.ts', mark: /: Lesson = / },
 ];
 
 const sources = typescriptSources();

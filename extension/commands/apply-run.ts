@@ -64,6 +64,7 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
     const act = verb === 'apply' ? applyManifests : deleteManifests;
     const outcomes = [...(await act(app.api, app.mapper, objects, { source, namespace: app.namespace })), ...unread];
     app.log(...outcomes.flatMap((outcome) => outcome.lines));
+    app.sentManifests.fire({ verb, text, source, uri: document?.uri, isAccepted: outcomes.every(({ ok }) => ok) });
     if (verb === 'apply' && document !== undefined) {
       const refs = outcomes.flatMap(({ ref }) => (ref === undefined ? [] : [ref]));
       app.clusterView.noteSources(document, app.manifests.of(document)?.documents ?? [], refs);

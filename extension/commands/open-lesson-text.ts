@@ -1,15 +1,9 @@
-// Shows the text of a lesson's step beside the lesson page, which has room for this text only while no file is open.
-import { vscode } from '../vscode.ts';
+// Shows the text of the lesson with this id, without starting a cluster. Other arguments lead to the start page of the course.
 import { defineCommand } from './command.ts';
 
 export const openLessonText = defineCommand({
   id: 'kubelab.openLessonText',
-  title: 'Open the Text of a Lesson Step',
+  title: 'Open the Text of a Lesson',
   palette: false,
-  async run(app, argument) {
-    if (typeof argument !== 'string' || !/^[a-z-]+\/[a-z-]+$/.test(argument)) return;
-    const text = vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', `${argument}.md`);
-    const viewColumn = await app.columns.forFiles();
-    await vscode.commands.executeCommand('vscode.openWith', text, 'vscode.markdown.preview.editor', { viewColumn, preview: true });
-  },
+  run: (app, id) => app.course.load().open(typeof id === 'string' ? id : undefined),
 });

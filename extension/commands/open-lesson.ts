@@ -1,13 +1,13 @@
-// Opens the user's current lesson, also if VS Code shows its start page in the same place.
+// Opens the running lesson or the start page of the course. A row of the Lessons view names its lesson and task.
 import { defineCommand } from './command.ts';
 
 export const openLesson = defineCommand({
   id: 'kubelab.openLesson',
-  title: 'Open the Lesson',
+  title: 'Open the Course',
   icon: '$(mortar-board)',
-  menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@8' }],
-  async run(app) {
-    const current = app.lessons.current;
-    if (current !== undefined) await app.columns.openLesson(`${app.extension.extension.id}#${current.lesson.id}`);
-  },
+  menus: [
+    { menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@8' },
+    { menu: 'view/title', when: 'view == kubelab.lessons', group: 'navigation@1' },
+  ],
+  run: (app, id, task) => app.course.load().open(typeof id === 'string' ? id : undefined, typeof task === 'number' ? task : undefined),
 });

@@ -2,6 +2,7 @@
 import { applyDocument } from './apply-document.ts';
 import { applyFile } from './apply-file.ts';
 import { applySelection } from './apply-selection.ts';
+import { checkLesson } from './check-lesson.ts';
 import type { Command } from './command.ts';
 import { deleteDocument } from './delete-document.ts';
 import { deleteFile } from './delete-file.ts';
@@ -10,10 +11,13 @@ import { describe } from './describe.ts';
 import { diffDocument } from './diff-document.ts';
 import { editObject } from './edit-object.ts';
 import { explain } from './explain.ts';
+import { exportProgress } from './export-progress.ts';
 import { fillMachine } from './fill-machine.ts';
 import { followLogs } from './follow-logs.ts';
 import { forwardPort } from './forward-port.ts';
+import { importProgress } from './import-progress.ts';
 import { killComponent } from './kill-component.ts';
+import { newLesson } from './new-lesson.ts';
 import { openClusterView } from './open-cluster-view.ts';
 import { openLesson } from './open-lesson.ts';
 import { openLessonText } from './open-lesson-text.ts';
@@ -25,7 +29,11 @@ import { openTerminal } from './open-terminal.ts';
 import { openYaml } from './open-yaml.ts';
 import { pause } from './pause.ts';
 import { plugMachine } from './plug-machine.ts';
+import { recordLesson } from './record-lesson.ts';
+import { recordNextTask } from './record-next-task.ts';
+import { reportLesson } from './report-lesson.ts';
 import { reset } from './reset.ts';
+import { resetLesson } from './reset-lesson.ts';
 import { restartComponent } from './restart-component.ts';
 import { restartWorkload } from './restart-workload.ts';
 import { resume } from './resume.ts';
@@ -39,11 +47,14 @@ import { showForwards } from './show-forwards.ts';
 import { showRequests } from './show-requests.ts';
 import { showTrace } from './show-trace.ts';
 import { skip } from './skip.ts';
+import { skipTask } from './skip-task.ts';
 import { speed } from './speed.ts';
 import { start } from './start.ts';
 import { startPreset } from './start-preset.ts';
 import { step } from './step.ts';
 import { stop } from './stop.ts';
+import { stopRecording } from './stop-recording.ts';
+import { undoInLesson } from './undo-in-lesson.ts';
 import { switchMachine } from './switch-machine.ts';
 import { undoRollout } from './undo-rollout.ts';
 import { unserve } from './unserve.ts';
@@ -98,4 +109,15 @@ export const commands: readonly Command[] = [
   openSample,
   openLesson,
   openLessonText,
+  resetLesson,
+  undoInLesson,
+  skipTask,
+  reportLesson,
+  exportProgress,
+  importProgress,
+  newLesson,
+  recordLesson,
+  recordNextTask,
+  stopRecording,
+  checkLesson,
 ];

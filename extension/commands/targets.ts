@@ -6,7 +6,6 @@ import type { App } from '../app.ts';
 import type { LensTarget } from '../editor/code-lens.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
 import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import type { ObjectChoice } from '../../walkthroughs/registry.ts';
 import { collectionPath, type ObjectRef, refOfManifest, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
 import { refOf } from '../kube/owners.ts';
 import { countOf, summarize } from '../kube/summary.ts';
@@ -24,7 +23,7 @@ export async function objectTarget(app: App, argument: unknown, title: string): 
   return refOfArgument(argument) ?? underCursor(app) ?? pickObject(app, title);
 }
 
-function isChoice(argument: unknown): argument is ObjectChoice {
+function isChoice(argument: unknown): argument is { readonly plural: string; readonly labelSelector: string } {
   return isMap(argument) && typeof argument['plural'] === 'string' && typeof argument['labelSelector'] === 'string';
 }
 
@@ -110,7 +109,7 @@ function itemOf(component: ComponentRow): vscode.QuickPickItem {
   return { label: component.name, description: `on ${component.host}${restarts}` };
 }
 
-/** `namespace/name` of the Service of an explorer row, of the one that a lesson names, or of one that the user picks. */
+/** `namespace/name` of the Service of an explorer row, of the one that the argument names, or of one that the user picks. */
 export async function serviceTarget(app: App, argument: unknown): Promise<string | undefined> {
   const ref = refOfArgument(argument);
   if (ref?.plural === 'services' && ref.namespace !== undefined) return `${ref.namespace}/${ref.name}`;

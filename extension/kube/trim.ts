@@ -1,5 +1,5 @@
 // Removes the parts of a watched object that the extension does not need, so that 10,000 pods use little memory. The explorer, the
-// CodeLenses and the lessons use the rest.
+// CodeLenses use the rest.
 import type { KubeObject, ObjectMeta } from '../../lab-cluster/index.ts';
 import type { ContainerStatus, Pod } from './shapes.ts';
 

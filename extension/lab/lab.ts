@@ -1,11 +1,11 @@
 // Runs the simulated cluster of this window in a worker thread. It does not depend on VS Code.
 import type { LabMessage, LabMethod, LabMethods, LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { WatchEvent, LessonState } from '../../lab-cluster/index.ts';
+import type { LessonFolder, LessonState, WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
 import { WorkerChannel } from './worker-channel.ts';
 
 /** Inputs that may kill or start processes. */
-const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', 'rewind']);
+const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', 'rewind', 'undoInLesson']);
 
 type LabEvent = Extract<LabMessage, { event: string }>;
 type PictureEvent = Extract<LabMessage, { event: 'picture' }>;
@@ -47,6 +47,7 @@ export class Lab {
   /** How many `watch` calls have no answer yet. */
   #opening = 0;
   #state: LabState | null = null;
+  #lesson: LessonState | undefined;
   #isRewinding = false;
 
   /** `file`: the built worker. */
@@ -57,6 +58,11 @@ export class Lab {
   /** Null while there is no cluster. */
   get state(): LabState | null {
     return this.#state;
+  }
+
+  /** The progress in the running lesson. */
+  get lesson(): LessonState | undefined {
+    return this.#lesson;
   }
 
   /** The date in the cluster, in milliseconds since 1970. */
@@ -95,8 +101,17 @@ export class Lab {
 
   /** Starts a cluster unless there is one. Resolves when it is running. */
   start(options: LabOptions): Promise<void> {
-    this.#starting ??= this.#startWorker(options);
+    this.#starting ??= this.#startWorker(() => this.call('start', options));
     return this.#starting;
+  }
+
+  /** Replaces the cluster with that of a lesson. Returns the files that the solutions of earlier tasks have changed. */
+  async startLesson(params: LabMethods['startLesson']['params']): Promise<LessonFolder> {
+    await this.stop();
+    let files: LessonFolder = {};
+    this.#starting = this.#startWorker(async () => ({ files } = await this.call('startLesson', params)));
+    await this.#starting;
+    return files;
   }
 
   async stop(): Promise<void> {
@@ -107,11 +122,13 @@ export class Lab {
 
   async call<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
     if (this.#channel === undefined) throw new NoCluster();
-    if (method === 'rewind') this.#isRewinding = true;
+    const rewinds = method === 'rewind' || method === 'undoInLesson';
+    if (rewinds) this.#isRewinding = true;
     const result = (await this.#channel.call(method, params).finally(() => {
-      if (method === 'rewind') this.#isRewinding = false;
+      if (rewinds) this.#isRewinding = false;
     })) as LabMethods[M]['result'];
     if (isState(result)) this.#setState(result);
+    if (method === 'skipTask') this.#newClusters.fire();
     if (processMethods.has(method)) this.#processes.fire();
     return result;
   }
@@ -133,7 +150,7 @@ export class Lab {
     };
   }
 
-  async #startWorker(options: LabOptions): Promise<void> {
+  async #startWorker(start: () => Promise<unknown>): Promise<void> {
     const channel = new WorkerChannel<LabEvent>(this.#file, 'The cluster');
     this.#channel = channel;
     channel.onEvent((event) => this.#receive(event));
@@ -149,7 +166,7 @@ export class Lab {
     // If the `start` call fails, nothing awaits `running`, and Node would report an unhandled rejection.
     running.catch(() => undefined);
     try {
-      await this.call('start', options);
+      await start();
       await running;
     } catch (error) {
       if (this.#channel === channel) await this.stop();
@@ -173,7 +190,7 @@ export class Lab {
         this.#sessions.fire(event);
         return;
       case 'lesson':
-        this.#lessons.fire(event.state);
+        this.#setLesson(event.state);
         return;
       case 'terminal':
         this.#terminals.fire(event);
@@ -212,6 +229,11 @@ export class Lab {
     this.#states.fire(state);
   }
 
+  #setLesson(state: LessonState | undefined): void {
+    this.#lesson = state;
+    this.#lessons.fire(state);
+  }
+
   #crash(reason: string): void {
     this.#clear();
     this.#crashes.fire(reason);
@@ -225,6 +247,7 @@ export class Lab {
     this.#early.clear();
     this.#opening = 0;
     this.#setState(null);
+    this.#setLesson(undefined);
     for (const watch of watches) watch.closed();
   }
 }

@@ -1,13 +1,14 @@
-// Creates the HTML page of the cluster view. Its policy allows only scripts and styles with the nonce of the page. Pure.
+// Creates the HTML page of the cluster view or of a lesson. Its policy allows only scripts and styles with the nonce of the page. Pure.
 
 export interface PageParts {
+  readonly title?: string;
   readonly nonce: string;
   readonly cspSource: string;
   readonly scriptUri: string;
   readonly styleUri?: string;
 }
 
-export function clusterViewHtml({ nonce, cspSource, scriptUri, styleUri }: PageParts): string {
+export function clusterViewHtml({ title = 'Cluster', nonce, cspSource, scriptUri, styleUri }: PageParts): string {
   const policy = [
     "default-src 'none'",
     `script-src 'nonce-${nonce}'`,
@@ -23,7 +24,7 @@ export function clusterViewHtml({ nonce, cspSource, scriptUri, styleUri }: PageP
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta property="csp-nonce" content="${nonce}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Cluster</title>
+<title>${title}</title>
 ${style}<style nonce="${nonce}">html, body { margin: 0; padding: 0; height: 100%; }</style>
 </head>
 <body>

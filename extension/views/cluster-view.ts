@@ -3,14 +3,15 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
-import type { PacketWalk } from '../../lab-cluster/index.ts';
-import type { ObjectCommand, FromView, ToView, ViewMethod } from '../../webview/protocol.ts';
+import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
+import type { ObjectCommand, FromView, LessonStrip, ToView, ViewMethod } from '../../webview/protocol.ts';
 import { type ObjectRef, parseRef } from '../../lab-cluster/kubectl/resources.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
+import { readSetting, writeAnalogy } from '../settings.ts';
 import { AppliedSources } from './applied-sources.ts';
 import type { EditorColumns } from './editor-columns.ts';
 import type { ObjectDocuments } from './object-documents.ts';
@@ -74,6 +75,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #undelivered = new Map<ToView['type'], ToView>();
   readonly #pastChanges = new Emitter<boolean>();
   #showsPast = false;
+  readonly #lessonAnswers = new Emitter<number>();
+  #strip: LessonStrip | undefined;
   readonly #sources = new AppliedSources();
 
   constructor(extensionUri: vscode.Uri, lab: Lab, documents: ObjectDocuments, columns: EditorColumns, addresses: ServiceAddresses) {
@@ -84,6 +87,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#documents = documents;
     this.#subscriptions = [
       vscode.window.registerWebviewPanelSerializer(clusterViewType, this),
+      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && this.#postAnalogy()),
       vscode.Disposable.from(
         lab.onState((state) => {
           if (state === null) this.#setShowsPast(false);
@@ -113,18 +117,36 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** Fires with true when the view begins to show the past, and with false when it shows the present again or is closed. */
   readonly onShowsPast = this.#pastChanges.event;
 
+  /** Fires with the learner's choice for the question in the strip. */
+  readonly onLessonAnswer = this.#lessonAnswers.event;
+
   get isOpen(): boolean {
     return this.#panel !== undefined;
   }
 
   /** Opens the view in a separate column, or brings it to the front. */
-  show(preserveFocus = false): void {
+  show(preserveFocus = false, column?: vscode.ViewColumn): void {
     if (this.#panel !== undefined) {
       this.#panel.reveal(undefined, preserveFocus);
       return;
     }
-    const viewColumn = this.#columns.forClusterView();
+    const viewColumn = column ?? this.#columns.forClusterView();
     this.#usePanel(vscode.window.createWebviewPanel(clusterViewType, 'Cluster', { viewColumn, preserveFocus }, { enableScripts: true }));
+  }
+
+  close(): void {
+    this.#panel?.dispose();
+  }
+
+  /** Without `strip`, no lesson runs. */
+  showLesson(strip: LessonStrip | undefined): void {
+    if (JSON.stringify(strip) === JSON.stringify(this.#strip)) return;
+    this.#strip = strip;
+    this.#post({ type: 'lesson', strip });
+  }
+
+  showStep({ span }: TraceStep): void {
+    this.#deliver({ type: 'showStep', span });
   }
 
   /** Replays the newest request. With `count`, the page chooses among the newest requests the one that caused work in most components. */
@@ -222,6 +244,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'services', ports: this.#addresses.ports });
   }
 
+  #postAnalogy(): void {
+    this.#post({ type: 'analogy', analogy: readSetting(vscode.workspace.getConfiguration(), 'kubelab.analogy') });
+  }
+
   async #receive(message: FromView): Promise<void> {
     switch (message.type) {
       case 'ready':
@@ -229,6 +255,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         this.#post({ type: 'state', state: this.#lab.state });
         this.#post({ type: 'sources', sources: this.#sources.list() });
         this.#postServices();
+        this.#postAnalogy();
+        this.#post({ type: 'lesson', strip: this.#strip });
         for (const message of this.#undelivered.values()) this.#post(message);
         this.#undelivered.clear();
         return;
@@ -250,6 +278,15 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         return;
       case 'copy':
         await vscode.env.clipboard.writeText(message.text);
+        return;
+      case 'analogy':
+        await writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
+        return;
+      case 'openLesson':
+        await vscode.commands.executeCommand('kubelab.openLesson');
+        return;
+      case 'answerLesson':
+        this.#lessonAnswers.fire(message.choice);
         return;
       case 'startCluster':
         await vscode.commands.executeCommand('kubelab.start');

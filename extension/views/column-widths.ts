@@ -8,7 +8,7 @@ export interface Column {
 }
 
 /** A narrower cluster view shows only two of three nodes on the path of a packet. */
-const standardPx: Readonly<Record<ColumnContent, number>> = { lesson: 308, files: 300, 'cluster view': 438 };
+export const standardPx: Readonly<Record<ColumnContent, number>> = { lesson: 308, files: 300, 'cluster view': 438 };
 
 /** The columns that shrink for a new one, in this order, with the least width of each. */
 const shrinkOrder: readonly (readonly [content: ColumnContent, leastPx: number])[] = [

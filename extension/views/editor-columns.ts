@@ -2,8 +2,7 @@
 // the lesson page.
 import { vscode } from '../vscode.ts';
 import { type ColumnContent, widthsWithNewColumn } from './column-widths.ts';
-import { isWalkthroughPage } from './lesson-page.ts';
-import { clusterViewType } from './registry.ts';
+import { clusterViewType, lessonPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
 const threeColumnsPx = 1200;
@@ -14,7 +13,7 @@ const leastAreaPx = 850;
 const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'untitled']);
 
 /** The result of the command `vscode.getEditorLayout`. */
-interface EditorLayout {
+export interface EditorLayout {
   /** 0 for columns, 1 for rows. */
   readonly orientation: 0 | 1;
   readonly groups: readonly { readonly size: number; readonly groups?: readonly unknown[] }[];
@@ -27,9 +26,10 @@ export class EditorColumns implements vscode.Disposable {
   readonly #newTabs = new WeakSet<vscode.Tab>();
   /** The column that showed a lesson page before the tabs changed. */
   #lessonColumn: vscode.ViewColumn | undefined;
+  #isArranging = false;
   readonly #subscriptions = [
     vscode.window.tabGroups.onDidChangeTabs(({ opened }) => {
-      for (const tab of opened) this.#newTabs.add(tab);
+      if (!this.#isArranging) for (const tab of opened) this.#newTabs.add(tab);
       this.#handleTabChange();
     }),
     vscode.window.tabGroups.onDidChangeTabGroups(() => this.#handleTabChange()),
@@ -45,7 +45,7 @@ export class EditorColumns implements vscode.Disposable {
 
   /** Returns the column for files and descriptions. If a wide window has only a lesson page, this creates a column beside it. */
   forFiles(): Promise<vscode.ViewColumn> {
-    return this.#fileColumn(({ activeTab }) => activeTab !== undefined && hasNoType(activeTab));
+    return this.#fileColumn(({ activeTab }) => activeTab !== undefined && isLessonPage(activeTab));
   }
 
   /** Returns the column for the cluster view: a new last column, or the active one if no editor is open. */
@@ -59,28 +59,33 @@ export class EditorColumns implements vscode.Disposable {
     return vscode.ViewColumn.Beside;
   }
 
-  /** Opens the page of a lesson, or shows the lesson again if the page shows something else. */
-  async openLesson(walkthrough: string): Promise<void> {
-    await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
+  /** Returns the column for the lesson page: the first one, which is new if the page would cover a manifest or the cluster view. */
+  async forLesson(): Promise<vscode.ViewColumn> {
     const { tabs } = fromLeftToRight()[0] ?? { tabs: [] };
-    const isTaken = tabs.some(isClusterView) || (this.#windowPx >= threeColumnsPx && tabs.some(isManifest));
-    if (isTaken && !tabs.some(hasNoType)) {
+    if (tabs.some(isClusterView) || (this.#windowPx >= threeColumnsPx && tabs.some(isManifest))) {
+      await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
       await addColumn('lesson', () => vscode.commands.executeCommand('workbench.action.newGroupLeft'));
     }
-    await vscode.commands.executeCommand('workbench.action.openWalkthrough', walkthrough);
+    return vscode.ViewColumn.One;
+  }
+
+  /** Tabs that `arrange` opens stay where it puts them. */
+  async whileArranging(arrange: () => Promise<void>): Promise<void> {
+    this.#isArranging = true;
+    await arrange().finally(() => (this.#isArranging = false));
   }
 
   #handleTabChange(): void {
     const { all, activeTabGroup } = vscode.window.tabGroups;
     const lessonColumn = this.#lessonColumn;
-    this.#lessonColumn = all.find(({ activeTab }) => activeTab !== undefined && isWalkthroughPage(activeTab))?.viewColumn;
+    this.#lessonColumn = all.find(({ activeTab }) => activeTab !== undefined && isLessonPage(activeTab))?.viewColumn;
     const { activeTab, viewColumn } = activeTabGroup;
     if (activeTab !== undefined && this.#newTabs.delete(activeTab)) void this.#separate(activeTab, viewColumn === lessonColumn);
   }
 
   async #fileColumn(isLessonColumn: (group: vscode.TabGroup) => boolean): Promise<vscode.ViewColumn> {
     const { activeTabGroup } = vscode.window.tabGroups;
-    const columns = fromLeftToRight().filter((group) => !group.tabs.some(isClusterView));
+    const columns = fromLeftToRight().filter((group) => !group.tabs.some(isClusterView) && !group.tabs.some(isTerminal));
     const free = columns.filter((group) => !isLessonColumn(group));
     const found = free.find((group) => group === activeTabGroup) ?? free[0];
     if (found !== undefined) return found.viewColumn;
@@ -96,34 +101,18 @@ export class EditorColumns implements vscode.Disposable {
 
   /** Moves a new tab that covers other content to a separate column. A move reopens the tab, so this may run a second time for it. */
   async #separate(tab: vscode.Tab, coversLesson: boolean): Promise<void> {
-    const { tabs, viewColumn } = tab.group;
-    if (isClusterView(tab)) return;
-    // VS Code would replace a preview page with the next file.
-    if (isWalkthroughPage(tab) && tab.isPreview) await vscode.commands.executeCommand('workbench.action.keepEditor');
-    const moveLeft = (): Thenable<unknown> => vscode.commands.executeCommand('workbench.action.moveEditorToLeftGroup');
-    if (tabs.some(isClusterView)) {
-      await addColumn(isWalkthroughPage(tab) ? 'lesson' : 'files', moveLeft);
-    } else if (this.#windowPx < threeColumnsPx) {
-      return;
-    } else if (isWalkthroughPage(tab)) {
-      if (!tabs.some(isManifest) && !isRightOfClusterView(tab)) return;
-      const covered = tabs[tabs.indexOf(tab) - 1] ?? tabs.find(isManifest);
-      if (viewColumn !== vscode.ViewColumn.One || covered === undefined) {
-        await vscode.commands.executeCommand('workbench.action.moveEditorToFirstGroup');
-        return;
-      }
-      // Move the file instead of the lesson page, because VS Code may replace a moved lesson page with its start page.
-      await this.#moveToFiles(covered, { preserveFocus: true });
-      await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
-    } else if (coversLesson && isManifest(tab) && isClusterViewOpen()) {
-      await this.#moveToFiles(tab, { preserveFocus: false });
+    if (isClusterView(tab) || isLessonPage(tab)) return;
+    if (tab.group.tabs.some(isClusterView)) {
+      await addColumn('files', () => vscode.commands.executeCommand('workbench.action.moveEditorToLeftGroup'));
+    } else if (this.#windowPx >= threeColumnsPx && coversLesson && isManifest(tab) && isClusterViewOpen()) {
+      await this.#moveToFiles(tab);
     }
   }
 
-  async #moveToFiles({ input, isPreview, group }: vscode.Tab, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
+  async #moveToFiles({ input, isPreview, group }: vscode.Tab): Promise<void> {
     if (!(input instanceof vscode.TabInputText)) return;
     const viewColumn = await this.#fileColumn((candidate) => candidate === group);
-    const shown = await vscode.window.showTextDocument(input.uri, { viewColumn, preview: isPreview, preserveFocus });
+    const shown = await vscode.window.showTextDocument(input.uri, { viewColumn, preview: isPreview });
     // Closing the only tab of the file would hide it from the user.
     if (shown.viewColumn === undefined || shown.viewColumn === group.viewColumn) return;
     // VS Code creates new tab objects when a column is added, so search for the tab again.
@@ -160,7 +149,7 @@ async function columnWidths(): Promise<readonly number[]> {
 
 function contentOf({ tabs }: vscode.TabGroup): ColumnContent {
   if (tabs.some(isClusterView)) return 'cluster view';
-  return tabs.some(hasNoType) && !tabs.some(isManifest) ? 'lesson' : 'files';
+  return tabs.some(isLessonPage) ? 'lesson' : 'files';
 }
 
 function untilClusterViewIsOpen(): Promise<void> {
@@ -178,24 +167,23 @@ function fromLeftToRight(): readonly vscode.TabGroup[] {
   return [...vscode.window.tabGroups.all].sort((a, b) => a.viewColumn - b.viewColumn);
 }
 
-function isClusterView({ input }: vscode.Tab): boolean {
+export function isClusterView({ input }: vscode.Tab): boolean {
   return input instanceof vscode.TabInputWebview && input.viewType.endsWith(clusterViewType);
 }
 
-/** Lesson pages and a few other pages of VS Code. */
-function hasNoType({ input }: vscode.Tab): boolean {
-  return input === undefined;
+export function isLessonPage({ input }: vscode.Tab): boolean {
+  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(lessonPageType);
+}
+
+export function isTerminal({ input }: vscode.Tab): boolean {
+  return input instanceof vscode.TabInputTerminal;
 }
 
 function isClusterViewOpen(): boolean {
   return vscode.window.tabGroups.all.some((group) => group.tabs.some(isClusterView));
 }
 
-function isRightOfClusterView({ group }: vscode.Tab): boolean {
-  return vscode.window.tabGroups.all.some(({ tabs, viewColumn }) => viewColumn < group.viewColumn && tabs.some(isClusterView));
-}
-
-/** Whether the tab shows a manifest or another document of a lesson. Other files may be covered by VS Code's start page. */
+/** Whether the tab shows a manifest or another document of a lesson. The lesson page may cover other files. */
 function isManifest({ input }: vscode.Tab): boolean {
   const uri = input instanceof vscode.TabInputText ? input.uri : input instanceof vscode.TabInputTextDiff ? input.modified : undefined;
   return uri !== undefined && (/\.ya?ml$/.test(uri.path) || ownSchemes.has(uri.scheme));

@@ -6,10 +6,19 @@ export const clusterViewType = 'kubelab.cluster';
 /** The terminal of the simulated computer, in the `+` menu of VS Code's terminals. */
 export const terminalProfile = { id: 'kubelab.terminal', title: 'Kubelab', icon: 'symbol-structure' } as const;
 
-export const containers = [{ id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' }] as const;
+/** The panel of the lesson page. */
+export const lessonPageType = 'kubelab.lesson';
+
+export const lessonsViewId = 'kubelab.lessons';
+
+export const containers = [
+  { id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' },
+  { id: 'kubelab-course', title: 'Lessons', icon: 'media/lesson-dark.svg' },
+] as const;
 
 export const views = [
   { container: 'kubelab', id: 'kubelab.explorer', name: 'Cluster', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  { container: 'kubelab-course', id: lessonsViewId, name: 'Lessons', icon: 'media/lesson-dark.svg', contextualTitle: 'Lessons' },
 ] as const;
 
 /** The text of a view while it is empty. */
@@ -23,7 +32,7 @@ export const welcomes = [
       'It is like the cluster of a cloud provider. [Other presets](command:kubelab.startPreset) are like one on your own machines.',
       'Then apply a manifest, and the cluster view shows what each component does.',
       '[Open a Sample Manifest](command:kubelab.openSample)',
-      'New to Kubernetes? [Your first Deployment](command:kubelab.openLesson) takes ten minutes.',
+      'New to Kubernetes? The first lesson of [the course](command:kubelab.openLesson) takes a few minutes.',
     ],
   },
   { view: 'kubelab.explorer', when: 'kubelab.starting', contents: ['The cluster is starting…'] },

@@ -144,7 +144,7 @@ export class Progress {
         hints: attempt?.hints ?? [],
         answer: attempt?.answer?.choice,
         outcome: attempt?.answer?.output ?? '',
-        trace: attempt?.end?.trace ?? [],
+        trace: attempt?.end?.trace ?? this.#startTrace ?? [],
       };
     });
     return { current: this.current, tasks, waitsForAnswer: this.waitsForAnswer };

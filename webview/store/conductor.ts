@@ -79,6 +79,12 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
       case 'services':
         return this.#store.dispatch({ do: 'services', ports: message.ports });
+      case 'analogy':
+        return this.#store.dispatch({ do: 'telling', telling: message.analogy });
+      case 'lesson':
+        return this.#store.dispatch({ do: 'lesson', strip: message.strip });
+      case 'showStep':
+        return this.showTrace(message.span);
       case 'packetSeen':
         return this.#store.dispatch({ do: 'packetSeen', walk: message.walk });
       case 'showRequests':
@@ -299,7 +305,12 @@ export class Conductor implements UserActions {
   readonly setLevel = (level: Level): void => this.#store.dispatch({ do: 'level', level });
   readonly setTextView = (on: boolean): void => this.#store.dispatch({ do: 'textView', on });
   readonly scrolled = (place: keyof Scroll, key: string, top: number): void => this.#store.dispatch({ do: 'scroll', place, key, top });
-  readonly setTelling = (telling: Telling): void => this.#store.dispatch({ do: 'telling', telling });
+  readonly setTelling = (telling: Telling): void => {
+    this.#store.dispatch({ do: 'telling', telling });
+    this.#host.send({ type: 'analogy', analogy: telling });
+  };
+  readonly openLesson = (): void => this.#host.send({ type: 'openLesson' });
+  readonly answerLesson = (choice: number): void => this.#host.send({ type: 'answerLesson', choice });
   readonly copy = (text: string): void => this.#host.send({ type: 'copy', text });
   readonly startCluster = (): void => this.#host.send({ type: 'startCluster' });
   readonly enter = (object: string, command: ObjectCommand): void => this.#host.send({ type: 'enter', object, command });

@@ -1,6 +1,7 @@
 // Computes the next state of the view from an action.
 import type { Episode, Explanation, Micros, PacketWalk, PictureDelta } from '../../lab-cluster/index.ts';
 import type { Cursor, LabState } from '../../lab-cluster/host/protocol.ts';
+import type { LessonStrip } from '../protocol.ts';
 import type { Scene, Selection, Subject } from '../subjects/registry.ts';
 import type { Level } from '../layout/level.ts';
 import type { Activity } from './activity.ts';
@@ -39,6 +40,7 @@ export type Action =
   | { readonly do: 'textView'; readonly on: boolean }
   | { readonly do: 'explain'; readonly on: boolean }
   | { readonly do: 'traceOpen'; readonly on: boolean }
+  | { readonly do: 'lesson'; readonly strip: LessonStrip | undefined }
   | { readonly do: 'telling'; readonly telling: Telling }
   | { readonly do: 'scroll'; readonly place: keyof Scroll; readonly key: string; readonly top: number }
   | { readonly do: 'announce'; readonly text: string }
@@ -99,6 +101,8 @@ export function reduce(state: ViewState, action: Action): ViewState {
       return { ...state, isExplained: action.on };
     case 'traceOpen':
       return { ...state, isTraceOpen: action.on };
+    case 'lesson':
+      return { ...state, lesson: action.strip };
     case 'telling':
       return { ...state, telling: action.telling };
     case 'scroll':
@@ -154,6 +158,7 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       lab,
       textView: state.textView,
       telling: state.telling,
+      lesson: state.lesson,
       detail: state.detail,
       picture: lab === null ? emptyPicture : state.picture,
     };

@@ -1,7 +1,7 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
 import type { Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
-import { clockText, labClock, type Source } from '../protocol.ts';
+import { clockText, labClock, type LessonStrip, type Source } from '../protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Activity } from './activity.ts';
 import { emptyPicture, type Picture } from './picture.ts';
@@ -59,6 +59,7 @@ export interface ViewData {
   /** The user opened the trace, in a panel that shows it as one line otherwise. */
   readonly isTraceOpen: boolean;
   readonly telling: Telling;
+  readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
   /** Where Services are on the user's computer. */
@@ -93,6 +94,7 @@ export const initialData: ViewData = {
   isExplained: false,
   isTraceOpen: false,
   telling: 'plain',
+  lesson: undefined,
   sources: [],
   localPorts: [],
   scroll: { inspector: { key: '', top: 0 }, text: { key: '', top: 0 } },

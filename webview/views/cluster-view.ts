@@ -7,6 +7,7 @@ import '../elements/cluster-stage.ts';
 import '../elements/flow-card.ts';
 import { ghostStage } from '../elements/ghost-stage.ts';
 import '../elements/inspector.ts';
+import { hiddenCauses, lessonStrip } from '../elements/lesson-strip.ts';
 import '../elements/loops-strip.ts';
 import '../elements/object-menu.ts';
 import { replayChoice } from '../elements/replay-choice.ts';
@@ -49,6 +50,7 @@ export class ClusterView extends ViewElement {
   @state() private height = innerHeight;
   @state() private dragging = false;
   @state() private themeVersion = 0;
+  @query('.lesson-room') private readonly lessonRoom!: HTMLElement | null;
   @query('kl-stage') private readonly stage!: ClusterStage | null;
 
   readonly #model = createStageModeler();
@@ -94,8 +96,14 @@ export class ClusterView extends ViewElement {
 
   readonly #resize = () => {
     this.width = innerWidth;
-    this.height = innerHeight;
+    this.height = innerHeight - (this.lessonRoom?.offsetHeight ?? 0);
   };
+
+  readonly #lessonWatch = new ResizeObserver(this.#resize);
+
+  protected override firstUpdated(): void {
+    if (this.lessonRoom !== null) this.#lessonWatch.observe(this.lessonRoom);
+  }
 
   readonly #key = (event: KeyboardEvent) => {
     const { lab, textView } = this.store.state;
@@ -119,11 +127,13 @@ export class ClusterView extends ViewElement {
     this.#wasUpright = panel.form === 'upright';
     // Elsewhere the explanation is always on screen.
     this.#canExplain = !panel.side && panel.belowHeight === 0;
-    const style = `width:${this.width}px;grid-template-columns:${panel.columns};grid-template-rows:${panel.rows}`;
+    // The first row also holds the strip of a lesson.
+    const rows = view.lesson === undefined ? panel.rows : panel.rows.replace(/^\S+/, 'max-content');
+    const style = `width:${this.width}px;grid-template-columns:${panel.columns};grid-template-rows:${rows}`;
     return html`<main class="panel" .style=${style} @click=${this.#click} @dblclick=${this.#open} @scrub=${this.#scrub}
       @pick-object=${this.#pickObject} @open-object=${this.#openObject}>
       <h1 class="screen-reader">Cluster</h1>
-      <div class="full">${this.#transport(view, running && isPast(view))}</div>
+      <div class="full">${this.#transport(view, running && isPast(view))}<div class="lesson-room">${lessonStrip(view.lesson, this.conductor)}</div></div>
       ${!running ? this.#starting(view, panel) : view.requests.isOpen ? this.#requests(view) : this.#running(view, panel, tiles)}
       <kl-flow .conductor=${this.conductor} .store=${this.store} .flows=${view.flows}></kl-flow>
       <kl-object-menu .conductor=${this.conductor} .store=${this.store}></kl-object-menu>
@@ -193,6 +203,9 @@ export class ClusterView extends ViewElement {
   /** `isRest`: the explanation at the side or below the trace. Otherwise the answer under the transport bar. */
   #explanation(view: ViewState, panel: PanelLayout, isRest: boolean) {
     const { side } = panel;
+    if (view.lesson?.hidesCauses === true) {
+      return hiddenCauses(side);
+    }
     const shape = isRest && !side ? undefined : answerShapeOf(this.width, this.height);
     return html`<kl-inspector .conductor=${this.conductor} .state=${view} .shape=${shape} .lines=${panel.answerLines}
       .width=${panel.inspectorWidth} .canExplain=${this.#canExplain} .showsFacts=${side ? hasFacts(view) : panel.showsFacts}

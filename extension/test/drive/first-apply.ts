@@ -1,7 +1,6 @@
 // Steps from an empty cluster view to the first Apply: a manifest with a misspelt field, its quick fix, and three ready pods.
 import { clusterPage } from './cluster-page.ts';
 import { clickLens, clickText, codeLens, hoverText, openFile, quickFix, runCommand, until } from './workbench-actions.ts';
-import { openLesson } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 export const firstApply: readonly Step[] = [
@@ -13,18 +12,6 @@ export const firstApply: readonly Step[] = [
       await frame.getByRole('button', { name: /start/i }).first().waitFor();
       await takeScreenshots(context, '01-empty');
       await runCommand(context.page, 'View: Close All Editors');
-    },
-  },
-  {
-    name: 'Get Started offers the first lesson, and no step is marked as done before a cluster starts',
-    async act({ page }) {
-      const doneSteps = await openLesson(page);
-      await until(
-        'no step is done',
-        () => doneSteps.count(),
-        (count) => count === 0,
-      );
-      await runCommand(page, 'View: Close All Editors');
     },
   },
   {

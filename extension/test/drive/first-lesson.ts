@@ -1,149 +1,174 @@
-// Takes the first lesson from its link in the side bar to the last check mark. After each step, the lesson, the file and the cluster
-// view are on screen together.
-import path from 'node:path';
-import type { Page } from 'playwright-core';
-import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
-import { clickLens, clickText, codeLens, openSideBar, pick, quickFix, statusItem, until, webview } from './workbench-actions.ts';
-import type { Step, StepContext } from './step.ts';
+// Takes the course as a learner does: from Get Started through the first lesson, a lesson with a file, and a drill.
+import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { inspect, lessonPage, lessonText, press, typeInTerminal, unfold, untilTabs, untilText } from './lesson.ts';
+import { type Step, takeScreenshots } from './step.ts';
+import { clickLens, closeTab, expandRow, openSideBar, pick, runCommand, treeRow, typeOver } from './workbench-actions.ts';
 
-/** The window keeps the last size, so the columns are created at the most common laptop size. */
-const sizes = [
-  { width: 1400, height: 900 },
-  { width: 1366, height: 768 },
-] as const;
-
-const lessonSteps = '.getting-started-step:not(.dummy)';
-
-/** Takes a screenshot at both sizes. The active tabs of the columns must have these titles. */
-async function screenshotColumns({ page, screenshots }: StepContext, name: string, expected: readonly string[]): Promise<void> {
-  for (const size of sizes) {
-    await page.setViewportSize(size);
-    await until(
-      `the columns ${expected.join(' | ')}`,
-      () => page.locator('.editor-group-container .tab.active .monaco-icon-label-container').allTextContents(),
-      (shown) => shown.length === expected.length && expected.every((title, index) => shown[index]?.includes(title)),
-    );
-    // Webviews are laid out after the workbench.
-    await page.waitForTimeout(500);
-    await page.screenshot({ path: path.join(screenshots, `lesson-${name}-${size.width}.png`) });
-  }
-}
-
-function columnWidths(page: Page): Promise<readonly number[]> {
-  return page.locator('.editor-group-container').evaluateAll((columns) =>
-    columns
-      .map((column) => column.getBoundingClientRect())
-      .sort((a, b) => a.x - b.x)
-      .map(({ width }) => width),
-  );
-}
-
-/** Opens a step of the lesson and presses its button. */
-async function press(page: Page, step: string, button: string): Promise<void> {
-  const row = page.locator(lessonSteps).filter({ hasText: step }).first();
-  if (!(await row.evaluate((element) => element.classList.contains('expanded')))) await row.click({ position: { x: 60, y: 20 } });
-  await row.getByText(button, { exact: true }).click();
-}
-
-function untilChecked(page: Page, count: number): Promise<unknown> {
-  return until(
-    `${count} check marks`,
-    () => page.locator(`${lessonSteps} .codicon-getting-started-step-checked.complete`).count(),
-    (found) => found === count,
-  );
-}
+const first = lessonText('lessons', 1);
+const withFile = lessonText('lessons', 3);
 
 export const firstLesson: readonly Step[] = [
   {
-    name: 'the side bar opens the first lesson, and the first step of the lesson starts a cluster',
+    name: 'the entry in Get Started opens the start page of the course, and its button starts the first lesson',
     async act(context) {
       const { page } = context;
-      await openSideBar(page, 'Kubelab');
-      await page.locator('.part.sidebar').getByText('Your first Deployment').click();
-      // A wide page also shows the text of the step.
-      await webview(page, 'h1:has-text("The parts of a cluster")');
-      await screenshotColumns(context, '1-opened', ['Welcome']);
-      await press(page, 'Start a cluster', 'Start Cluster');
-      await untilChecked(page, 1);
-      await press(page, 'Start a cluster', 'Open Cluster View');
-      await (await clusterPage(page)).getByText('The cluster is ready').first().waitFor();
-      await screenshotColumns(context, '2-started', ['Welcome', 'Cluster']);
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await runCommand(page, 'Welcome: Open Walkthrough...');
+      await pick(page, 'Learn Kubernetes');
+      await page.locator('.getting-started-step').getByText('Open the Course').click();
+      const frame = await lessonPage(page);
+      await openSideBar(page, 'Lessons');
+      await treeRow(page, first.title).waitFor();
+      await inspect(context, '1-start');
+      await press(frame, 'Start the first lesson');
+      await untilText(frame, 'Task 1 of');
+      await untilTabs(page, ['Lesson', 'Cluster', 'Kubelab']);
+      await (await clusterPage(page)).getByText('Lesson 1, task 1 of').waitFor();
     },
   },
   {
-    name: 'the manifest opens between the lesson and the cluster view, and Apply starts three pods',
+    name: 'a mistake in the terminal gets its own hint, and Run meets the goal',
     async act(context) {
-      const { page } = context;
-      await press(page, 'Apply a manifest', 'Open deployment.yaml');
-      await page.locator('.monaco-editor .squiggly-error').first().waitFor();
-      await until(
-        'a lesson page of 308 px and a cluster view of 438 px',
-        () => columnWidths(page),
-        ([lesson = 0, , clusterView = 0]) => Math.abs(lesson - 308) < 4 && Math.abs(clusterView - 438) < 4,
-      );
-      await screenshotColumns(context, '3-file', ['Welcome', 'deployment.yaml', 'Cluster']);
-      await clickText(page, 'replcas');
-      await quickFix(page, 'replicas', (timeout) =>
-        page.locator('.monaco-editor .squiggly-error').first().waitFor({ state: 'hidden', timeout }),
-      );
-      await clickLens(page, 'Apply', (timeout) => codeLens(page, /ready/).first().waitFor({ timeout }));
-      await untilChecked(page, 3);
-      await press(page, 'Watch the pods start', 'Replay the Request');
-      await screenshotColumns(context, '4-replay', ['Welcome', 'deployment.yaml', 'Cluster']);
-      await returnToLive(await clusterPage(page));
+      const frame = await lessonPage(context.page);
+      await typeInTerminal(context.page, 'kubectl get machines');
+      await unfold(frame, 'Hint for');
+      await inspect(context, '2-hint');
+      await press(frame, /^Run/);
+      await press(frame, 'Next task');
+      await untilText(frame, 'Task 2 of');
     },
   },
   {
-    name: 'the text of a step opens beside the lesson',
+    name: 'a finished task shows the steps that led to its result, and each opens in the cluster view',
     async act(context) {
-      const { page } = context;
-      await press(page, 'Watch the pods start', 'Read more');
-      // The lesson page holds the same text, hidden and without positions in its source.
-      await webview(page, 'h1.code-line:has-text("Each component does its part")');
-      await screenshotColumns(context, '5-text', ['Welcome', 'ready.md', 'Cluster']);
+      const frame = await lessonPage(context.page);
+      await press(frame, /^Run/);
+      await frame.locator('.step').last().click();
+      const cluster = await clusterPage(context.page);
+      await cluster.locator('kl-transport .past').waitFor();
+      await inspect(context, '3-trace');
+      await returnToLive(cluster);
+      await press(frame, 'Next task');
     },
   },
   {
-    name: 'a pod that the learner deletes is replaced',
+    name: 'the keyboard answers a question, and the pass is announced with the next lesson',
     async act(context) {
       const { page } = context;
-      await press(page, 'Delete a pod', 'Delete a Pod');
-      await pick(page, 'web-');
-      const frame = await clusterPage(page);
-      await pastBar(frame).waitFor();
-      await returnToLive(frame);
-      await untilChecked(page, 4);
-      await readyPods(frame, 'web', 3);
-      await screenshotColumns(context, '6-deleted', ['Welcome', 'ready.md', 'Cluster']);
+      const frame = await lessonPage(page);
+      await frame.getByRole('radio').first().focus();
+      await page.keyboard.press('Space');
+      await inspect(context, '4-question');
+      await page.keyboard.press('Enter');
+      await untilText(frame, /Not quite:|Right:/);
+      await press(frame, /^Run/);
+      await untilText(frame, 'Lesson 1 passed');
+      await frame.getByRole('button', { name: 'Start lesson 2' }).waitFor();
+      await page
+        .locator('.part.sidebar')
+        .getByText(/^1 of \d+ lessons/)
+        .waitFor();
+      await takeScreenshots(context, 'lesson-5-pass', () => inspect(context, '5-pass'));
     },
   },
   {
-    name: 'the status bar reopens the lesson at its next step after VS Code has replaced it with the start page',
+    name: 'a lesson with a file has three columns at 1280 x 720, and Apply meets its goal',
     async act(context) {
       const { page } = context;
-      await page.locator('.editor-group-container .tab').filter({ hasText: 'Welcome' }).first().click();
-      await page.locator('.gettingStarted.showCategories').waitFor({ state: 'attached' });
-      await screenshotColumns(context, '7-start-page', ['Welcome', 'ready.md', 'Cluster']);
-      await statusItem(page, 'Lesson').click();
-      await page.locator(`${lessonSteps}.expanded`).getByText('Add a Service').waitFor();
-      await screenshotColumns(context, '8-back', ['Welcome', 'ready.md', 'Cluster']);
+      const frame = await lessonPage(page);
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await treeRow(page, withFile.title).click();
+      await press(frame, /^Start lesson$/);
+      await untilText(frame, 'Task 1 of');
+      await untilTabs(page, ['Lesson', 'web.yaml', 'Cluster', 'Kubelab']);
+      await clickLens(page, 'Apply', (timeout) => frame.getByRole('button', { name: 'Next task' }).waitFor({ timeout }));
+      await takeScreenshots(context, 'lesson-6-file', () => inspect(context, '6-file'));
     },
   },
   {
-    name: 'a Service gets an address, a request reaches a pod, and all steps of the lesson are marked as done',
+    name: 'the cluster view asks the question while the lesson page is closed',
     async act(context) {
       const { page } = context;
-      await press(page, 'Add a Service', 'Open service.yaml');
-      await clickLens(page, 'Apply', (timeout) =>
-        codeLens(page, /LoadBalancer/)
-          .first()
-          .waitFor({ timeout }),
-      );
-      await untilChecked(page, 5);
-      await press(page, 'Send a request', 'Send a Packet');
-      await untilChecked(page, 6);
-      await (await clusterPage(page)).locator('kl-inspector').getByText('answered').first().waitFor();
-      await screenshotColumns(context, '9-done', ['Welcome', 'service.yaml', 'Cluster']);
+      const cluster = await clusterPage(page);
+      await closeTab(page, 'Lesson');
+      await cluster.locator('.lesson-strip').getByRole('radio').last().check();
+      await page.screenshot({ path: `${context.screenshots}/lesson-7-strip.png` });
+      await cluster.getByRole('button', { name: 'Check answer' }).click();
+      await untilText(await lessonPage(page), /Not quite:|Right:/);
+    },
+  },
+  {
+    name: '"What if?" leaves the cluster as it is, Undo takes back a change, and Skip task goes on',
+    async act(context) {
+      const { page } = context;
+      const frame = await lessonPage(page);
+      const cluster = await clusterPage(page);
+      await returnToLive(cluster);
+      await unfold(frame, 'What if?');
+      await frame.getByRole('textbox').fill('kubectl delete deployment web');
+      await press(frame, 'Try on a copy');
+      await untilText(frame, 'deployments/web');
+      await inspect(context, '8-what-if');
+      await readyPods(cluster, 'web', 3);
+      await typeInTerminal(page, 'kubectl scale deployment web --replicas=1');
+      await readyPods(cluster, 'web', 1);
+      await press(frame, 'Undo');
+      await readyPods(cluster, 'web', 3);
+      await press(frame, 'Skip task');
+      await press(frame, 'Next task');
+      await untilText(frame, 'Task 3 of');
+      await readyPods(cluster, 'web', 3);
+    },
+  },
+  {
+    name: 'a reset restores the file, and offers the edit that it replaced',
+    async act(context) {
+      const { page } = context;
+      const frame = await lessonPage(page);
+      await typeOver(page, 'replicas', 'replicas: 7');
+      await press(frame, 'Reset lesson');
+      await untilText(frame, 'Task 1 of');
+      await page.locator('.monaco-editor .view-line').filter({ hasText: 'replicas:\u00a03' }).first().waitFor();
+      await inspect(context, '9-reset');
+      await press(frame, 'Compare your web.yaml');
+      await page.locator('.monaco-diff-editor .view-line').filter({ hasText: 'replicas:\u00a07' }).first().waitFor();
+    },
+  },
+  {
+    name: 'a finished lesson stays readable while another one runs',
+    async act(context) {
+      const { page } = context;
+      await openSideBar(page, 'Lessons');
+      await treeRow(page, first.title).click();
+      const frame = await lessonPage(page);
+      await untilText(frame, 'What you saw');
+      await frame.getByRole('button', { name: `Back to ${withFile.title}` }).waitFor();
+      await inspect(context, '10-reference');
+    },
+  },
+  {
+    name: 'a drill has a clock and points, ends with a post-mortem, and passes after its repair',
+    async act(context) {
+      const { page } = context;
+      const drill = lessonText('drills', 1);
+      const frame = await lessonPage(page);
+      await page.locator('.part.sidebar .monaco-list').first().press('End');
+      await expandRow(page, 'Drills');
+      await page.locator('.part.sidebar .monaco-list-row[aria-level="2"]').filter({ hasText: drill.chapter }).last().click();
+      await treeRow(page, drill.title).click();
+      await frame.getByRole('checkbox').check();
+      await press(frame, 'Start drill');
+      await frame.getByRole('timer').waitFor();
+      await press(frame, 'Hint, costs 1 point');
+      await (await clusterPage(page)).getByText('During a drill').waitFor();
+      await takeScreenshots(context, 'lesson-11-drill', () => inspect(context, '11-drill'));
+      await press(frame, 'End and see why');
+      await untilText(frame, 'What was wrong');
+      await inspect(context, '12-post-mortem');
+      await press(frame, 'Try again');
+      await frame.getByRole('timer').waitFor();
+      await typeInTerminal(page, drill.tasks[0]?.solution ?? '');
+      await untilText(frame, /Drill 1 passed: (\d+) of \1 points/);
     },
   },
 ];

@@ -1,7 +1,6 @@
-// Steps after the first Apply: they check the tree, the cluster view, its trace, past states, its text view and the lesson.
+// Steps after the first Apply: they check the tree, the cluster view, its trace, past states and its text view.
 import { clusterPage, goToStepOf, inOrder, lanes, openTrace, pastBar, readyPods, returnToLive } from './cluster-page.ts';
-import { closeTab, expandRow, openSideBar, runCommand, statusItem, treeRow, treeRows, until } from './workbench-actions.ts';
-import { openLesson } from './lesson.ts';
+import { expandRow, openSideBar, runCommand, statusItem, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 /** The components that create the pods of a Deployment, in causal order. */
@@ -79,21 +78,6 @@ export const viewsAfterApply: readonly Step[] = [
       await takeScreenshots(context, '07-text');
       await frame.locator('kl-trace .trace').press('t');
       await frame.locator('kl-stage').first().waitFor();
-    },
-  },
-  {
-    name: 'the lesson marks a step as done after it has happened in the cluster',
-    async act(context) {
-      const { page } = context;
-      const doneSteps = await openLesson(page);
-      await until(
-        'three steps are done',
-        () => doneSteps.count(),
-        (count) => count >= 3,
-      );
-      await takeScreenshots(context, '08-walkthrough');
-      await closeTab(page, 'Welcome');
-      await treeRow(page, 'web').waitFor();
     },
   },
 ];

@@ -4,6 +4,7 @@ import { badInput } from './bad-input.ts';
 import { separateColumns } from './columns.ts';
 import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
+import { courseCommands } from './course.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
 import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
@@ -24,4 +25,5 @@ export const tests: readonly SuiteTest[] = [
   ...inContainers,
   ...simulatedTerminal,
   ...assistance,
+  ...courseCommands,
 ];

@@ -4,17 +4,15 @@ import * as vscode from 'vscode';
 import { exported, openSample, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
-const lesson = 'kubelab.kubelab#first-deployment';
-
-/** The active tab of each column, from left to right. VS Code's API has no type for the lesson page. */
+/** The active tab of each column, from left to right. */
 function columns(): readonly string[] {
   const fromLeftToRight = [...vscode.window.tabGroups.all].sort((a, b) => a.viewColumn - b.viewColumn);
   return fromLeftToRight.map(({ activeTab }) => {
     if (activeTab === undefined) return 'empty';
     const { input } = activeTab;
     if (input instanceof vscode.TabInputText) return input.uri.path.split('/').at(-1) ?? '';
-    if (input instanceof vscode.TabInputWebview) return 'cluster view';
-    return input === undefined ? 'lesson' : 'other';
+    if (input instanceof vscode.TabInputWebview) return input.viewType.endsWith('lesson') ? 'lesson' : 'cluster view';
+    return 'other';
   });
 }
 
@@ -36,23 +34,23 @@ async function closeAll(): Promise<void> {
 
 export const separateColumns: readonly SuiteTest[] = [
   {
-    name: 'a lesson page that opens over a manifest moves to the left of it',
+    name: 'the lesson page opens left of a manifest',
     async run() {
       await closeAll();
       await openSample('deployment.yaml');
-      await vscode.commands.executeCommand('workbench.action.openWalkthrough', lesson);
+      await vscode.commands.executeCommand('kubelab.openLesson');
       await untilColumns('lesson', 'deployment.yaml');
     },
   },
   {
-    name: 'a manifest that a lesson page covers moves to a new column beside the cluster view',
+    name: 'the lesson page opens left of a manifest and the cluster view',
     async run() {
       await closeAll();
       await openSample('deployment.yaml');
       exported().app.clusterView.show();
       await untilColumns('deployment.yaml', 'cluster view');
       await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
-      await vscode.commands.executeCommand('workbench.action.openWalkthrough', lesson);
+      await vscode.commands.executeCommand('kubelab.openLesson');
       await untilColumns('lesson', 'deployment.yaml', 'cluster view');
       await until(
         'one tab in each column',
@@ -80,15 +78,13 @@ export const separateColumns: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'the lesson opens left of the cluster view, and the text of a step between them',
+    name: 'a link to the text of a lesson that no longer exists opens the course, left of the cluster view',
     async run() {
       await closeAll();
       exported().app.clusterView.show();
       await untilColumns('cluster view');
-      await vscode.commands.executeCommand('kubelab.openLesson');
-      await untilColumns('lesson', 'cluster view');
       await vscode.commands.executeCommand('kubelab.openLessonText', 'first-deployment/start');
-      await untilColumns('lesson', 'other', 'cluster view');
+      await untilColumns('lesson', 'cluster view');
     },
   },
   {

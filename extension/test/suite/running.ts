@@ -63,17 +63,6 @@ export const running: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'marks a step of the lesson as done after it has happened in the cluster',
-    async run() {
-      const doneSteps = await until(
-        'three steps are done',
-        () => [...exported().app.lessons.done],
-        (done) => done.length >= 3,
-      );
-      assert.deepEqual(doneSteps.map((key) => key.split('.').at(-1)).sort(), ['apply', 'ready', 'start']);
-    },
-  },
-  {
     name: 'a deleted pod is replaced',
     async run() {
       const names = (): readonly string[] =>

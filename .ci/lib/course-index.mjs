@@ -1,0 +1,19 @@
+// Lists the lessons and drills in walkthroughs/, so that the extension can show them without reading each one.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { root } from './paths.mjs';
+
+/** The entries of extension/lessons/catalog.ts, in the order of the folder names. */
+export function courseIndex() {
+  return ['lessons', 'drills'].flatMap((part) => {
+    const parent = path.join(root, 'walkthroughs', part);
+    const names = existsSync(parent) ? readdirSync(parent).filter((name) => existsSync(path.join(parent, name, 'lesson.yaml'))) : [];
+    return names.sort().map((name, index) => {
+      const lesson = parse(readFileSync(path.join(parent, name, 'lesson.yaml'), 'utf8'));
+      const { kind = 'lesson', title, chapter = '', summary = '', minutes = 10, exams = [], tasks } = lesson;
+      const place = { id: `${part}/${name.replace(/^\d+-/, '')}`, folder: `walkthroughs/${part}/${name}`, number: index + 1 };
+      return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles: tasks.map((task) => task.title) };
+    });
+  });
+}

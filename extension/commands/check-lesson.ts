@@ -1,0 +1,19 @@
+// Tests a lesson of the workspace as `kubelab lesson check` does, and underlines its problems.
+import { vscode } from '../vscode.ts';
+import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { defineCommand } from './command.ts';
+
+export const checkLesson = defineCommand({
+  id: 'kubelab.checkLesson',
+  title: 'Check Lesson',
+  icon: '$(checklist)',
+  menus: [
+    { menu: 'view/title', when: 'view == kubelab.lessons', group: '2_teacher@3' },
+    { menu: 'view/item/context', when: 'view == kubelab.lessons && viewItem == workspaceLesson', group: 'inline' },
+    { menu: 'editor/title', when: 'resourceFilename == lesson.yaml', group: 'navigation' },
+  ],
+  run(app, target) {
+    const id = isMap(target) && typeof target['id'] === 'string' ? target['id'] : undefined;
+    return app.course.load().teacher.check(target instanceof vscode.Uri ? target.fsPath : id);
+  },
+});

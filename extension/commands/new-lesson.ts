@@ -1,0 +1,9 @@
+// Creates a small lesson in the workspace, for a teacher to change.
+import { defineCommand } from './command.ts';
+
+export const newLesson = defineCommand({
+  id: 'kubelab.newLesson',
+  title: 'New Lesson',
+  menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '2_teacher@1' }],
+  run: (app, title) => app.course.load().teacher.create(typeof title === 'string' ? title : undefined),
+});

@@ -1,0 +1,10 @@
+// Starts a new cluster, and records what the teacher applies and types as the tasks of a lesson.
+import { defineCommand } from './command.ts';
+
+export const recordLesson = defineCommand({
+  id: 'kubelab.recordLesson',
+  title: 'Record a Lesson',
+  palette: '!kubelab.recording',
+  menus: [{ menu: 'view/title', when: 'view == kubelab.lessons && !kubelab.recording', group: '2_teacher@2' }],
+  run: (app, ...titles) => app.course.load().teacher.record(...titles.filter((title) => typeof title === 'string')),
+});

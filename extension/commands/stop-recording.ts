@@ -1,0 +1,10 @@
+// Ends the recording, and writes it as a lesson into the workspace.
+import { defineCommand } from './command.ts';
+
+export const stopRecording = defineCommand({
+  id: 'kubelab.stopRecording',
+  title: 'Stop Recording',
+  palette: 'kubelab.recording',
+  menus: [{ menu: 'view/title', when: 'view == kubelab.lessons && kubelab.recording', group: '2_teacher@2' }],
+  run: (app) => app.course.load().teacher.stop(),
+});

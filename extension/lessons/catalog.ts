@@ -1,0 +1,141 @@
+// Knows all lessons and drills: those of the extension from the index that the build writes, and those in the folders of the workspace.
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { vscode } from '../vscode.ts';
+import type { Lesson, LessonFolder } from '../../lab-cluster/index.ts';
+import type { CourseEntry } from '../../webview/lesson/protocol.ts';
+import { Emitter } from '../lab/emitter.ts';
+import { textOf } from '../lab/errors.ts';
+import { throttle } from '../lab/throttle.ts';
+import { isInside, readFolder } from './folder-files.ts';
+import type { LessonWorker } from './lesson-worker.ts';
+import { problemOffset } from './problem-place.ts';
+
+export interface CatalogEntry extends CourseEntry {
+  readonly folder: string;
+  /** How many problems a lesson of the workspace has. */
+  readonly problems?: number;
+}
+
+export interface LoadedLesson {
+  readonly lesson: Lesson;
+  readonly folder: LessonFolder;
+}
+
+export const lessonFile = 'lesson.yaml';
+const maxWorkspaceLessons = 200;
+const rescanMs = 500;
+
+export class Catalog implements vscode.Disposable {
+  readonly builtIn: readonly CatalogEntry[];
+  readonly #worker: LessonWorker;
+  readonly #changes = new Emitter<void>();
+  readonly #diagnostics = vscode.languages.createDiagnosticCollection('kubelab lessons');
+  readonly #subscriptions: { dispose(): void }[];
+  /** The result of each lesson's last check. It is valid until a file of the lesson changes. */
+  readonly #checked = new Map<string, readonly string[]>();
+  #workspace: readonly CatalogEntry[] = [];
+  #scanning = Promise.resolve();
+
+  constructor(extensionPath: string, worker: LessonWorker) {
+    this.#worker = worker;
+    const index = JSON.parse(readFileSync(path.join(extensionPath, 'dist/extension/course.json'), 'utf8')) as readonly CatalogEntry[];
+    this.builtIn = index.map((entry) => ({ ...entry, folder: path.join(extensionPath, entry.folder) }));
+    const rescan = throttle(rescanMs, () => void this.scan());
+    // A moved or deleted folder is reported without its files, so this watches everything.
+    const watcher = vscode.workspace.createFileSystemWatcher('**');
+    const changed = ({ fsPath }: vscode.Uri): void => {
+      const touched = this.#workspace.filter(({ folder }) => folder === fsPath || isInside(folder, fsPath) || isInside(fsPath, folder));
+      for (const { id } of touched) this.#checked.delete(id);
+      if (touched.length > 0 || path.basename(fsPath) === lessonFile) rescan();
+    };
+    this.#subscriptions = [
+      rescan,
+      watcher,
+      watcher.onDidChange(changed),
+      watcher.onDidDelete(changed),
+      watcher.onDidCreate((uri) =>
+        path.extname(uri.fsPath) === '' && !/[/\\](?:\.|node_modules)/.test(uri.fsPath) ? rescan() : changed(uri),
+      ),
+      vscode.workspace.onDidChangeWorkspaceFolders(() => rescan()),
+      this.#diagnostics,
+    ];
+    rescan();
+  }
+
+  readonly onChange = this.#changes.event;
+
+  get workspace(): readonly CatalogEntry[] {
+    return this.#workspace;
+  }
+
+  get all(): readonly CatalogEntry[] {
+    return [...this.builtIn, ...this.#workspace];
+  }
+
+  find(id: string): CatalogEntry | undefined {
+    return this.all.find((entry) => entry.id === id);
+  }
+
+  async load(folderPath: string): Promise<LoadedLesson | { readonly problems: readonly string[] }> {
+    try {
+      const folder = await readFolder(folderPath);
+      const read = await this.#worker.call('readLesson', { folder });
+      return 'lesson' in read ? { lesson: read.lesson, folder } : read;
+    } catch (error) {
+      return { problems: [textOf(error)] };
+    }
+  }
+
+  /** Underlines the problems that the teacher's check has found. */
+  noteCheck(id: string, problems: readonly string[]): Promise<void> {
+    this.#checked.set(id, problems);
+    return this.scan();
+  }
+
+  /** Reads the lessons of the workspace again. */
+  scan(): Promise<void> {
+    this.#scanning = this.#scanning.catch(() => undefined).then(() => this.#scan());
+    return this.#scanning;
+  }
+
+  dispose(): void {
+    vscode.Disposable.from(...this.#subscriptions).dispose();
+  }
+
+  async #scan(): Promise<void> {
+    const files = await vscode.workspace.findFiles(`**/${lessonFile}`, '**/node_modules/**', maxWorkspaceLessons);
+    const sorted = files.filter(({ scheme }) => scheme === 'file').sort((a, b) => (a.path < b.path ? -1 : 1));
+    const read = await Promise.all(sorted.map((file) => this.#read(file)));
+    this.#workspace = read.map(({ entry }) => entry);
+    this.#diagnostics.clear();
+    for (const { file, diagnostics } of read) this.#diagnostics.set(file, diagnostics);
+    this.#changes.fire();
+  }
+
+  async #read(file: vscode.Uri) {
+    const folder = path.dirname(file.fsPath);
+    const id = `workspace/${path.posix.dirname(vscode.workspace.asRelativePath(file, true))}`;
+    const loaded = await this.load(folder);
+    const problems = 'problems' in loaded ? loaded.problems : (this.#checked.get(id) ?? []);
+    const unread = { kind: 'lesson', title: path.basename(folder), chapter: '', summary: '', minutes: 0, exams: [], tasks: [] } as const;
+    const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
+    const taskTitles = tasks.map((task) => task.title);
+    const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: problems.length };
+    return { file, entry, diagnostics: problems.length === 0 ? [] : await diagnosticsOf(file, problems) };
+  }
+}
+
+async function diagnosticsOf(file: vscode.Uri, problems: readonly string[]): Promise<vscode.Diagnostic[]> {
+  const text = await vscode.workspace.fs.readFile(file).then(
+    (bytes) => new TextDecoder().decode(bytes),
+    () => '',
+  );
+  const lines = text.split('\n');
+  return problems.map((problem) => {
+    const before = text.slice(0, problemOffset(text, problem)).split('\n');
+    const line = before.length - 1;
+    const range = new vscode.Range(line, before[line]?.length ?? 0, line, lines[line]?.trimEnd().length ?? 0);
+    return Object.assign(new vscode.Diagnostic(range, problem.replace(/^lesson\.yaml: /, '')), { source: 'kubelab' });
+  });
+}

@@ -1,0 +1,321 @@
+// The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved progress up to date.
+import * as path from 'node:path';
+import { vscode } from '../vscode.ts';
+import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
+import { textOf } from '../lab/errors.ts';
+import { readSetting, writeAnalogy } from '../settings.ts';
+import { lessonsViewId } from '../views/registry.ts';
+import { Catalog, type CatalogEntry, type LoadedLesson } from './catalog.ts';
+import { firstOpen, nextAfter } from './course-order.ts';
+import { LearnerFiles } from './learner-files.ts';
+import { LessonLayout } from './lesson-layout.ts';
+import { finishedCount, type LessonRow } from './lesson-rows.ts';
+import { stripOf } from './lesson-strip.ts';
+import { LessonWorker } from './lesson-worker.ts';
+import { LessonsTree } from './lessons-tree.ts';
+import { reloadFiles, saveFiles } from './open-files.ts';
+import { PagePanel } from './page-panel.ts';
+import { ProgressStore } from './progress-store.ts';
+import { reportText } from './report-text.ts';
+import type { CourseServices } from './services.ts';
+import { Session } from './session.ts';
+import { Teacher } from './teacher.ts';
+
+/** Where the learner is. `lesson` is the running lesson, or the start page while none runs. */
+type Place =
+  | { readonly at: 'lesson' }
+  | { readonly at: 'reading'; readonly entry: CatalogEntry; readonly lesson: LoadedLesson['lesson'] }
+  | { readonly at: 'starting'; readonly entry: CatalogEntry }
+  | { readonly at: 'broken'; readonly entry: CatalogEntry; readonly problems: readonly string[] };
+
+export class Course implements vscode.Disposable {
+  readonly tree: LessonsTree;
+  readonly progress: ProgressStore;
+  readonly teacher: Teacher;
+  readonly #services: CourseServices;
+  readonly #catalog: Catalog;
+  readonly #panel: PagePanel;
+  readonly #layout: LessonLayout;
+  readonly #subscriptions: vscode.Disposable;
+  #place: Place = { at: 'lesson' };
+  #session: Session | undefined;
+  #attempts = 0;
+  #isStarting = false;
+  #wasOver = false;
+
+  constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void) {
+    const { extension, lab, clusterView } = services;
+    const workerFile = path.join(extension.extensionPath, 'dist/host/node.cjs');
+    const reader = new LessonWorker(workerFile);
+    this.#services = services;
+    this.#catalog = new Catalog(extension.extensionPath, reader);
+    this.#panel = new PagePanel(extension.extensionUri);
+    this.#layout = new LessonLayout(services, this.#panel);
+    this.progress = new ProgressStore(extension.globalState);
+    this.tree = new LessonsTree(view, refreshView);
+    this.teacher = new Teacher(services, this.#catalog, workerFile, () => this.#mayReplaceCluster('The recording'));
+    const update = (): void => this.#update();
+    this.#subscriptions = vscode.Disposable.from(
+      lab.onLesson((state) => {
+        if (state !== undefined) this.#session?.take(state);
+        else if (this.#session?.isSkipping !== true) this.#endSession();
+      }),
+      this.#panel.onMessage((message) => void this.#receive(message)),
+      this.#panel.onVisibility(update),
+      this.#catalog.onChange(update),
+      this.progress.onChange(update),
+      clusterView.onLessonAnswer((choice) => void this.act({ type: 'answer', choice })),
+      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && update()),
+      // Another window may have saved progress.
+      vscode.window.onDidChangeWindowState(({ focused }) => focused && update()),
+      reader,
+      this.#catalog,
+      this.teacher,
+    );
+    this.#update();
+  }
+
+  /** What the lesson page shows now. */
+  get page(): Page {
+    const place = this.#place;
+    switch (place.at) {
+      case 'starting':
+        return { kind: 'starting', entry: place.entry };
+      case 'broken':
+        return { kind: 'broken', entry: place.entry, problems: place.problems };
+      case 'reading': {
+        const { entry, lesson } = place;
+        const running = this.#session?.isOver === false ? this.#session.entry.title : undefined;
+        return { kind: 'reading', entry, lesson, record: this.progress.of(entry.id), hasClock: this.progress.hasClock, running };
+      }
+      case 'lesson':
+        return this.#runningPage() ?? this.#startPage();
+    }
+  }
+
+  /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or the start page. */
+  async open(id?: string, task?: number): Promise<void> {
+    const entry = id === undefined ? undefined : this.#catalog.find(id);
+    if (this.#isStarting) return this.#reveal();
+    if (entry === undefined && this.#session === undefined) await vscode.commands.executeCommand(`${lessonsViewId}.focus`);
+    if (entry === undefined || entry.id === this.#session?.entry.id) {
+      this.#place = { at: 'lesson' };
+      if (task !== undefined) await this.#session?.act({ type: 'showTask', task });
+    } else {
+      const loaded = await this.#catalog.load(entry.folder);
+      if (this.#isStarting) return;
+      this.#place = 'lesson' in loaded ? { at: 'reading', entry, lesson: loaded.lesson } : { at: 'broken', entry, ...loaded };
+    }
+    await this.#reveal();
+  }
+
+  /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. */
+  async start(id: string, task: number): Promise<void> {
+    const entry = this.#catalog.find(id);
+    if (entry === undefined || this.#isStarting) return;
+    this.#isStarting = true;
+    try {
+      if (!(await this.#mayReplaceCluster(`The ${entry.kind}`))) return;
+      this.#place = { at: 'starting', entry };
+      await this.#reveal();
+      const loaded = await this.#catalog.load(entry.folder);
+      if ('lesson' in loaded) await this.#begin(entry, loaded, task < loaded.lesson.tasks.length ? task : 0);
+      else this.#place = { at: 'broken', entry, problems: loaded.problems };
+    } catch (error) {
+      this.#place = { at: 'broken', entry, problems: [textOf(error)] };
+    } finally {
+      this.#isStarting = false;
+      this.#update();
+    }
+  }
+
+  async reset(): Promise<void> {
+    if (this.#session !== undefined) await this.start(this.#session.entry.id, 0);
+  }
+
+  /** Does what a button of the running lesson's page does. */
+  async act(action: LessonAction): Promise<void> {
+    await this.open();
+    await this.#act(action);
+  }
+
+  /** Opens a report about the lesson on the page. It sends nothing. */
+  async report(): Promise<void> {
+    const { page } = this;
+    const session = page.kind === 'running' ? this.#session : undefined;
+    if (page.kind === 'start') throw new Error('Open the lesson first. The report then contains your attempt.');
+    if (session !== undefined) await saveFiles(session.files.folder);
+    const content = reportText({
+      entry: page.entry,
+      versions: `Kubelab ${(this.#services.extension.extension.packageJSON as { version: string }).version}, VS Code ${vscode.version}`,
+      problems: page.kind === 'broken' ? page.problems : [],
+      attempt: session && { lesson: session.lesson, state: session.state, commands: session.commands, files: await session.files.read() },
+    });
+    const document = await vscode.workspace.openTextDocument({ language: 'markdown', content });
+    await vscode.window.showTextDocument(document, { viewColumn: await this.#services.columns.forFiles() });
+  }
+
+  restorePage(panel: vscode.WebviewPanel): void {
+    this.#panel.use(panel);
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+    this.#session?.dispose();
+  }
+
+  async #begin(listed: CatalogEntry, { lesson, folder }: LoadedLesson, task: number): Promise<void> {
+    const services = this.#services;
+    const { lab, extension } = services;
+    // A teacher may have changed the lesson since it was listed.
+    const entry = { ...listed, kind: lesson.kind, title: lesson.title, taskTitles: lesson.tasks.map(({ title }) => title) };
+    const files = new LearnerFiles(extension.globalStorageUri.fsPath, entry.id);
+    const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
+    services.log('', `# ${entryName(entry)}: ${entry.title}`);
+    const changed = await lab.startLesson({ folder, task, options });
+    await saveFiles(extension.globalStorageUri.fsPath);
+    const replaced = await files.replace({ ...lesson.files, ...changed });
+    await reloadFiles(files.folder);
+    const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
+    await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
+    const state = lab.lesson;
+    if (state === undefined) throw new Error('The cluster was stopped.');
+    this.#session = new Session({
+      services,
+      layout: this.#layout,
+      entry,
+      lesson,
+      files,
+      state,
+      replaced,
+      onChange: () => this.#sessionChanged(),
+    });
+    this.#attempts += 1;
+    this.#wasOver = false;
+    this.#place = { at: 'lesson' };
+    if (this.progress.hasClock) this.#session.drill?.startClock();
+    void vscode.commands.executeCommand('setContext', 'kubelab.lesson', lesson.kind);
+    this.#sessionChanged();
+  }
+
+  /** Asks first if the cluster has something that the user made outside a lesson. */
+  async #mayReplaceCluster(subject: string): Promise<boolean> {
+    if (this.teacher.isRecording) throw new Error('A lesson is being recorded. Run “Kubelab: Stop Recording” first.');
+    const hasOwnWork = this.#session?.hasOwnObjects ?? (this.#services.lab.state?.newest ?? 0) !== 0;
+    const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
+    return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
+  }
+
+  async #act(action: LessonAction): Promise<void> {
+    const session = this.#session;
+    if (session === undefined || (action.type === 'skip' && !(await this.#mayReplaceCluster('A skip')))) return;
+    await session.act(action);
+    if (this.#services.lab.lesson !== undefined || this.#session !== session) return;
+    // The solution of a skipped task has failed.
+    this.#place = { at: 'broken', entry: session.entry, problems: [session.page.notice] };
+    this.#endSession();
+  }
+
+  #endSession(): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    session.dispose();
+    this.#session = undefined;
+    if (this.#place.at === 'lesson') this.#place = { at: 'reading', entry: session.entry, lesson: session.lesson };
+    void vscode.commands.executeCommand('setContext', 'kubelab.lesson', undefined);
+    this.#update();
+  }
+
+  #sessionChanged(): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const hasEnded = session.isOver && !this.#wasOver;
+    this.#wasOver = session.isOver;
+    this.progress.note(session.entry.id, session.record);
+    const page = this.#runningPage();
+    if (hasEnded && page !== undefined && !(this.#panel.isVisible && this.#place.at === 'lesson')) void this.#announce(page);
+    this.#update();
+  }
+
+  async #announce(page: RunningPage): Promise<void> {
+    const { next } = page;
+    const onwards = next === undefined ? [] : [`Start ${entryName(next)}`];
+    const message = `${resultText(page)}.${next === undefined ? '' : ` Next: ${next.title.replaceAll('](', '] (')}.`}`;
+    const choice = await vscode.window.showInformationMessage(message, ...onwards, 'Show Result');
+    if (choice === 'Show Result') await this.open(page.entry.id);
+    else if (choice !== undefined && next !== undefined) await this.start(next.id, 0);
+  }
+
+  async #receive(message: FromPage): Promise<unknown> {
+    switch (message.type) {
+      case 'ready':
+        return this.#update();
+      case 'open':
+        return this.open();
+      case 'start':
+        return this.start(message.id, message.task);
+      case 'clock':
+        this.progress.hasClock = message.isOn;
+        if (this.#place.at === 'lesson') this.#session?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
+        return this.#update();
+      case 'analogy':
+        return writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
+      case 'chooseLesson':
+        return vscode.commands.executeCommand(`${lessonsViewId}.focus`);
+      case 'ownManifests':
+        await vscode.commands.executeCommand('kubelab.explorer.focus');
+        return vscode.commands.executeCommand('kubelab.openSample');
+      case 'report':
+        return vscode.commands.executeCommand('kubelab.reportLesson');
+      default:
+        return this.#act(message);
+    }
+  }
+
+  async #reveal(): Promise<void> {
+    await this.#layout.revealPage();
+    this.#update();
+  }
+
+  #update(): void {
+    const running = this.#runningPage();
+    const isPageVisible = this.#panel.isVisible && this.#place.at === 'lesson';
+    this.#panel.post(this.page);
+    this.#services.clusterView.showLesson(running && stripOf(running, { isPageVisible }));
+    this.tree.update({ entries: this.#catalog.all, records: this.progress.records, running: this.#session });
+  }
+
+  #runningPage(): RunningPage | undefined {
+    if (this.#session === undefined) return undefined;
+    const { page, entry, state } = this.#session;
+    const { doneTasks } = this.progress.of(entry.id);
+    const playable = this.#catalog.all.filter(({ problems = 0, id }) => problems === 0 || id === entry.id);
+    return {
+      ...page,
+      attempt: this.#attempts,
+      // The learner has done these tasks before the lesson continued in a new cluster.
+      state: {
+        ...state,
+        tasks: state.tasks.map((task, index) =>
+          task.status === 'skipped' && doneTasks.includes(index) ? { ...task, status: 'done' } : task,
+        ),
+      },
+      skipped: state.tasks.filter(({ status }, index) => status === 'skipped' && !doneTasks.includes(index)).length,
+      next: nextAfter(entry, playable, this.progress.records),
+      analogy: readSetting(vscode.workspace.getConfiguration(), 'kubelab.analogy'),
+    };
+  }
+
+  #startPage(): Page {
+    const { records } = this.progress;
+    const lessons = this.#catalog.builtIn.filter(({ kind }) => kind === 'lesson');
+    const next = firstOpen(this.#catalog.builtIn, records);
+    return {
+      kind: 'start',
+      next,
+      task: records.get(next?.id ?? '')?.task ?? 0,
+      finished: finishedCount(lessons, records),
+      total: lessons.length,
+    };
+  }
+}

@@ -1,0 +1,72 @@
+// One attempt at a drill: its clock, the hints that the learner has paid for, the points and the end. It does not depend on VS Code.
+import type { Lesson, LessonState } from '../../lab-cluster/index.ts';
+import type { DrillState } from '../../webview/lesson/protocol.ts';
+
+export class DrillRun {
+  readonly #lesson: Lesson;
+  readonly #onEnd: () => void;
+  readonly #hints: number[] = [];
+  #state: LessonState;
+  #leftMs: number;
+  #clock: { readonly endMs: number; readonly timer: NodeJS.Timeout } | undefined;
+  #end: DrillState['end'];
+
+  /** `onEnd` is called when the time is up. */
+  constructor(lesson: Lesson, state: LessonState, onEnd: () => void) {
+    this.#lesson = lesson;
+    this.#onEnd = onEnd;
+    this.#leftMs = lesson.minutes * 60_000;
+    this.#state = state;
+    this.take(state);
+  }
+
+  /** After the end, the goals stay as they were then. */
+  get lessonState(): LessonState {
+    return this.#state;
+  }
+
+  get state(): DrillState {
+    const goals = this.#lesson.tasks[0]?.goals ?? [];
+    const sum = (counted: typeof goals): number => counted.reduce((total, { points }) => total + points, 0);
+    const earned = sum(goals.filter((_, index) => this.#state.tasks[0]?.goals[index]?.isMet === true));
+    return {
+      score: { points: Math.max(0, earned - this.#hints.length), maxPoints: sum(goals) },
+      hints: [...this.#hints],
+      leftMs: this.#clock && this.#clock.endMs - Date.now(),
+      end: this.#end,
+    };
+  }
+
+  take(state: LessonState): void {
+    if (this.#end !== undefined) return;
+    this.#state = state;
+    if (state.current > 0) this.end('solved');
+  }
+
+  /** Reveals the hint that fits best among those that the learner has not seen. */
+  buyHint(): void {
+    const hint = this.#state.tasks[0]?.hints.find((index) => !this.#hints.includes(index));
+    if (hint !== undefined && this.#end === undefined) this.#hints.push(hint);
+  }
+
+  startClock(): void {
+    if (this.#clock !== undefined || this.#end !== undefined) return;
+    const timer = setTimeout(() => {
+      this.end('time is up');
+      this.#onEnd();
+    }, this.#leftMs);
+    this.#clock = { endMs: Date.now() + this.#leftMs, timer };
+  }
+
+  stopClock(): void {
+    if (this.#clock === undefined) return;
+    clearTimeout(this.#clock.timer);
+    this.#leftMs = this.#clock.endMs - Date.now();
+    this.#clock = undefined;
+  }
+
+  end(reason: NonNullable<DrillState['end']>): void {
+    this.#end ??= reason;
+    this.stopClock();
+  }
+}

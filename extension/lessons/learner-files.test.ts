@@ -1,0 +1,38 @@
+// Tests that a lesson never destroys what the learner has written.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { LearnerFiles } from './learner-files.ts';
+
+const storage = mkdtempSync(path.join(tmpdir(), 'kubelab-learner-'));
+afterAll(() => rmSync(storage, { recursive: true }));
+
+const copyText = (files: LearnerFiles, name: string): string => readFileSync(files.copyOf(name) ?? '', 'utf8');
+
+test('a reset restores the files, and keeps a copy of each edit and each new file', async () => {
+  const files = new LearnerFiles(storage, 'lessons/reset');
+  const original = { 'web.yaml': 'replicas: 2', 'base/db.yaml': 'db' };
+  expect(await files.replace(original)).toEqual([]);
+  writeFileSync(files.pathOf('web.yaml'), 'replicas: 5');
+  writeFileSync(files.pathOf('notes.txt'), 'mine');
+  expect(await files.replace(original)).toEqual(['notes.txt', 'web.yaml']);
+  expect(await files.read()).toEqual(original);
+  const first = files.copyOf('web.yaml') ?? '';
+  writeFileSync(files.pathOf('web.yaml'), 'replicas: 6');
+  await files.replace(original);
+  expect([readFileSync(first, 'utf8'), copyText(files, 'web.yaml'), copyText(files, 'notes.txt')]).toEqual([
+    'replicas: 5',
+    'replicas: 6',
+    'mine',
+  ]);
+});
+
+test('what a solution wrote needs no copy, also in a later window', async () => {
+  await new LearnerFiles(storage, 'lessons/skip').write({ 'web.yaml': 'solved' });
+  expect(await new LearnerFiles(storage, 'lessons/skip').replace({ 'web.yaml': 'original' })).toEqual([]);
+});
+
+test('writes nothing outside the folder', async () => {
+  await expect(new LearnerFiles(storage, 'workspace/a').write({ '../b': 'x' })).rejects.toThrow("../b is not inside the lesson's folder");
+});

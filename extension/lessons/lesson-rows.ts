@@ -1,0 +1,112 @@
+// The rows of the Lessons view: chapters, lessons, the tasks of the running lesson, drills by domain, and lessons of the workspace. Pure.
+import type { LessonState } from '../../lab-cluster/index.ts';
+import { type CourseEntry, counted } from '../../webview/lesson/protocol.ts';
+import { firstOpen } from './course-order.ts';
+import { noRecord, type Records } from './saved-progress.ts';
+
+export interface LessonRow {
+  readonly id: string;
+  readonly label: string;
+  readonly description: string;
+  /** Groups have none. */
+  readonly mark?: 'done' | 'skipped' | 'current' | 'open' | 'broken';
+  readonly tooltip?: string;
+  /** What a click opens: the id of a lesson, and the index of a task. */
+  readonly opens?: readonly [id: string, task?: number];
+  readonly children?: readonly LessonRow[];
+  /** The row is the current lesson or task, or contains it. */
+  readonly isCurrent: boolean;
+}
+
+type Entry = CourseEntry & { readonly problems?: number };
+
+export interface RowFacts {
+  readonly entries: readonly Entry[];
+  readonly records: Records;
+  readonly running: { readonly entry: CourseEntry; readonly state: LessonState } | undefined;
+}
+
+export function lessonRows(facts: RowFacts): readonly LessonRow[] {
+  const { entries, records, running } = facts;
+  const builtIn = entries.filter(({ number }) => number > 0);
+  const currentId = running?.entry.id ?? firstOpen(builtIn, records)?.id;
+  const rowsOf = (members: readonly Entry[]): readonly LessonRow[] =>
+    members.map((entry) => entryRow(entry, entry.id === currentId, facts));
+  const group = (id: string, label: string, members: readonly Entry[], children = rowsOf(members)): readonly LessonRow[] => {
+    const description = `${finishedCount(members, records)}/${members.length}`;
+    return members.length === 0 ? [] : [{ id, label, description, children, isCurrent: children.some(({ isCurrent }) => isCurrent) }];
+  };
+  const chapters = (kind: CourseEntry['kind']): readonly LessonRow[] => {
+    const members = builtIn.filter((entry) => entry.kind === kind);
+    return [...new Set(members.map(({ chapter }) => chapter))].flatMap((name) =>
+      group(
+        `chapter ${kind} ${name}`,
+        name,
+        members.filter(({ chapter }) => chapter === name),
+      ),
+    );
+  };
+  return [
+    ...chapters('lesson'),
+    ...group(
+      'drills',
+      'Drills',
+      builtIn.filter(({ kind }) => kind === 'drill'),
+      chapters('drill'),
+    ),
+    ...group(
+      'workspace',
+      'Workspace',
+      entries.filter(({ number }) => number === 0),
+    ),
+  ];
+}
+
+/** `4 of 25 lessons`, or the drills while one runs. */
+export function progressText({ entries, records, running }: RowFacts): string {
+  const word = running?.entry.kind ?? 'lesson';
+  const members = entries.filter(({ kind, number }) => kind === word && number > 0);
+  return `${finishedCount(members, records)} of ${counted(members.length, word)}`;
+}
+
+export function finishedCount(entries: readonly CourseEntry[], records: Records): number {
+  return entries.filter(({ id }) => records.get(id)?.isFinished === true).length;
+}
+
+function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFacts): LessonRow {
+  const { id, title, summary, exams, problems = 0 } = entry;
+  const { isFinished, task, doneTasks, score } = records.get(id) ?? noRecord;
+  const tasks = running?.entry.id === id && entry.kind === 'lesson' ? taskRows(running.entry, running.state) : undefined;
+  const count = entry.taskTitles.length;
+  const skipped = isFinished ? count - doneTasks.length : 0;
+  const descriptions = [
+    problems > 0 && counted(problems, 'problem'),
+    score !== undefined && `${score.points}/${score.maxPoints} points`,
+    task > 0 && `${task}/${count}`,
+    skipped > 0 && `${skipped} skipped`,
+    isCurrent && !isFinished && `${entry.minutes} min`,
+    exams.join(', '),
+  ];
+  return {
+    id,
+    label: title,
+    description: descriptions.find((text) => text !== false) ?? '',
+    mark: problems > 0 ? 'broken' : isFinished && tasks === undefined ? 'done' : isCurrent ? 'current' : 'open',
+    tooltip: [title, summary].join('\n').trim(),
+    opens: [id],
+    isCurrent,
+    ...(tasks !== undefined && { children: tasks }),
+  };
+}
+
+function taskRows({ id, taskTitles }: CourseEntry, { current, tasks }: LessonState): readonly LessonRow[] | undefined {
+  if (current >= tasks.length) return undefined;
+  return tasks.map(({ status }, index) => ({
+    id: `${id} task ${index}`,
+    label: taskTitles[index] ?? '',
+    description: '',
+    mark: status === 'ahead' ? 'open' : status,
+    opens: [id, index],
+    isCurrent: index === current,
+  }));
+}

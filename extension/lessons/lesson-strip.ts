@@ -1,0 +1,22 @@
+// What the strip in the cluster view says about the running lesson. Pure.
+import { counted, entryName, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
+import type { LessonStrip } from '../../webview/protocol.ts';
+
+/** The strip has the question only while the lesson page is hidden. */
+export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageVisible: boolean }): LessonStrip {
+  const { entry, lesson, state, drill } = page;
+  const task = lesson.tasks[state.current];
+  if (task === undefined || drill?.end !== undefined) return { place: resultText(page), title: entry.title, hidesCauses: false };
+  const { question } = task;
+  const isAsking = question !== undefined && state.tasks[state.current]?.answer === undefined && !isPageVisible;
+  const progress =
+    drill === undefined
+      ? `task ${state.current + 1} of ${lesson.tasks.length}`
+      : `${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
+  return {
+    place: `${entryName(entry)}, ${progress}`,
+    title: drill === undefined ? task.title : entry.title,
+    hidesCauses: drill !== undefined,
+    ...(isAsking && { question: { ask: question.ask, choices: question.choices.map(({ text }) => text) } }),
+  };
+}

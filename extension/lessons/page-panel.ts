@@ -1,0 +1,76 @@
+// The editor tab with the lesson page. It passes messages between the page and the course.
+import { randomBytes } from 'node:crypto';
+import { vscode } from '../vscode.ts';
+import type { FromPage, Page } from '../../webview/lesson/protocol.ts';
+import { Emitter } from '../lab/emitter.ts';
+import { clusterViewHtml } from '../views/cluster-view-html.ts';
+import { lessonPageType } from '../views/registry.ts';
+
+export class PagePanel implements vscode.Disposable {
+  readonly #extensionUri: vscode.Uri;
+  readonly #messages = new Emitter<FromPage>();
+  readonly #visibility = new Emitter<void>();
+  #panel: vscode.WebviewPanel | undefined;
+
+  constructor(extensionUri: vscode.Uri) {
+    this.#extensionUri = extensionUri;
+  }
+
+  readonly onMessage = this.#messages.event;
+  /** Fires when the page may have been shown, hidden or closed. */
+  readonly onVisibility = this.#visibility.event;
+
+  get isVisible(): boolean {
+    return this.#panel?.visible === true;
+  }
+
+  /** Undefined while the page is closed. */
+  get viewColumn(): vscode.ViewColumn | undefined {
+    return this.#panel?.viewColumn;
+  }
+
+  get isOpen(): boolean {
+    return this.#panel !== undefined;
+  }
+
+  reveal(viewColumn?: vscode.ViewColumn): void {
+    if (this.#panel !== undefined) return this.#panel.reveal(viewColumn);
+    // Open folds and typed text survive while a file covers the page.
+    const options = { retainContextWhenHidden: true, enableFindWidget: true };
+    this.use(vscode.window.createWebviewPanel(lessonPageType, 'Learn Kubernetes', viewColumn ?? vscode.ViewColumn.One, options));
+  }
+
+  /** Takes over a panel, also one that VS Code has restored in a reopened window. */
+  use(panel: vscode.WebviewPanel): void {
+    if (this.#panel !== undefined) return void panel.dispose();
+    this.#panel = panel;
+    const { webview } = panel;
+    const dist = vscode.Uri.joinPath(this.#extensionUri, 'dist', 'webview');
+    const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.#extensionUri, 'media', `lesson-${theme}.svg`);
+    panel.iconPath = { light: icon('light'), dark: icon('dark') };
+    webview.options = { enableScripts: true, enableForms: true, localResourceRoots: [dist] };
+    webview.onDidReceiveMessage((message: FromPage) => this.#messages.fire(message));
+    panel.onDidChangeViewState(() => this.#visibility.fire());
+    panel.onDidDispose(() => {
+      this.#panel = undefined;
+      this.#visibility.fire();
+    });
+    webview.html = clusterViewHtml({
+      title: 'Lesson',
+      nonce: randomBytes(16).toString('base64url'),
+      cspSource: webview.cspSource,
+      scriptUri: webview.asWebviewUri(vscode.Uri.joinPath(dist, 'lesson.js')).toString(),
+    });
+  }
+
+  post(page: Page): void {
+    if (this.#panel === undefined) return;
+    const title = page.kind === 'start' ? 'Learn Kubernetes' : page.entry.kind === 'drill' ? 'Drill' : 'Lesson';
+    if (this.#panel.title !== title) this.#panel.title = title;
+    void this.#panel.webview.postMessage(page);
+  }
+
+  dispose(): void {
+    this.#panel?.dispose();
+  }
+}

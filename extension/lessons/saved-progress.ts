@@ -1,0 +1,70 @@
+// The learner's progress as data: its format, how to read it from a file, and how to join that of two computers. Pure.
+import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import type { LessonRecord, Score } from '../../webview/lesson/protocol.ts';
+
+const format = 'kubelab-progress';
+const version = 1;
+
+/** By the id of the lesson. Records of lessons that this version lacks are kept. */
+export type Records = ReadonlyMap<string, LessonRecord>;
+
+export const noRecord: LessonRecord = { isFinished: false, task: 0, doneTasks: [] };
+
+export function progressData(records: Records): object {
+  return { format, version, lessons: Object.fromEntries(records) };
+}
+
+/** Returns the records, or what is wrong with the data. */
+export function readProgress(data: unknown): Records | string {
+  if (!isMap(data) || data['format'] !== format) return `it is not a progress file: "format" must be "${format}"`;
+  if (data['version'] !== version) return `it has version ${JSON.stringify(data['version'])}, and this extension reads version ${version}`;
+  if (!isMap(data['lessons'])) return '"lessons" must be a map';
+  const records = new Map<string, LessonRecord>();
+  for (const [id, value] of Object.entries(data['lessons'])) {
+    const record = readRecord(value);
+    if (typeof record === 'string') return `lessons["${id}"]${record}`;
+    records.set(id, record);
+  }
+  return records;
+}
+
+function readRecord(value: unknown): LessonRecord | string {
+  if (!isMap(value)) return ' must be a map';
+  const { isFinished, task, doneTasks, score } = value;
+  if (typeof isFinished !== 'boolean') return '.isFinished must be true or false';
+  if (!isCount(task)) return '.task must be a whole number from 0';
+  if (!Array.isArray(doneTasks) || !doneTasks.every(isCount)) return '.doneTasks must be a list of whole numbers';
+  if (score === undefined) return { isFinished, task, doneTasks };
+  const { points, maxPoints } = isMap(score) ? score : {};
+  if (typeof points !== 'number' || typeof maxPoints !== 'number') return '.score must have the numbers points and maxPoints';
+  return { isFinished, task, doneTasks, score: { points, maxPoints } };
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+/** Keeps everything that the learner has achieved in either record, and continues where `newer` does. */
+export function joinedRecord(older: LessonRecord, newer: LessonRecord): LessonRecord {
+  const score = better(older.score, newer.score);
+  return {
+    isFinished: older.isFinished || newer.isFinished,
+    task: newer.task,
+    doneTasks: [...new Set([...older.doneTasks, ...newer.doneTasks])].sort((a, b) => a - b),
+    ...(score !== undefined && { score }),
+  };
+}
+
+/** Each lesson continues at the later of its two tasks. */
+export function joinedRecords(own: Records, imported: Records): Records {
+  const joined = new Map(own);
+  for (const [id, record] of imported) {
+    const known = own.get(id) ?? noRecord;
+    joined.set(id, { ...joinedRecord(known, record), task: Math.max(known.task, record.task) });
+  }
+  return joined;
+}
+
+function better(a: Score | undefined, b: Score | undefined): Score | undefined {
+  return a === undefined || (b !== undefined && b.points >= a.points) ? b : a;
+}

@@ -1,0 +1,29 @@
+// What the course uses of the rest of the extension.
+import type * as vscode from 'vscode';
+import type { Emitter } from '../lab/emitter.ts';
+import type { Lab } from '../lab/lab.ts';
+import type { Terminals } from '../terminal/terminals.ts';
+import type { ClusterView } from '../views/cluster-view.ts';
+import type { EditorColumns } from '../views/editor-columns.ts';
+
+/** Manifests that the user has applied or deleted from the editor. */
+export interface SentManifests {
+  readonly verb: 'apply' | 'delete';
+  readonly text: string;
+  /** The name of the file. */
+  readonly source: string;
+  readonly uri: vscode.Uri | undefined;
+  readonly isAccepted: boolean;
+}
+
+export interface CourseServices {
+  readonly extension: vscode.ExtensionContext;
+  readonly lab: Lab;
+  readonly clusterView: ClusterView;
+  readonly columns: EditorColumns;
+  readonly terminals: Terminals;
+  readonly sentManifests: Emitter<SentManifests>;
+  log(...lines: readonly string[]): void;
+  ensureCluster(): Promise<boolean>;
+  confirm(question: { readonly message: string; readonly detail: string; readonly action: string }): Promise<boolean>;
+}

@@ -1,0 +1,210 @@
+// A lesson that runs in the cluster: which task the page shows, and what the learner's actions on the page do.
+import { vscode } from '../vscode.ts';
+import { type Lesson, type LessonState, roleOf, type WhatIf } from '../../lab-cluster/index.ts';
+import type { LessonAction, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
+import { textOf } from '../lab/errors.ts';
+import type { CatalogEntry } from './catalog.ts';
+import { DrillRun } from './drill-run.ts';
+import { isInside } from './folder-files.ts';
+import type { LearnerFiles } from './learner-files.ts';
+import type { LessonLayout } from './lesson-layout.ts';
+import { reloadFiles, saveFiles } from './open-files.ts';
+import type { CourseServices } from './services.ts';
+
+/** A report of a broken lesson has at most this many of the learner's commands. */
+const maxCommands = 100;
+
+export interface SessionParts {
+  readonly services: CourseServices;
+  readonly layout: LessonLayout;
+  readonly entry: CatalogEntry;
+  readonly lesson: Lesson;
+  readonly files: LearnerFiles;
+  /** The state after the start. */
+  readonly state: LessonState;
+  /** The files whose edits the start has replaced. */
+  readonly replaced: readonly string[];
+  readonly onChange: () => void;
+}
+
+export class Session implements vscode.Disposable {
+  readonly entry: CatalogEntry;
+  readonly lesson: Lesson;
+  readonly files: LearnerFiles;
+  readonly drill: DrillRun | undefined;
+  /** What the learner has typed and applied, oldest first. */
+  readonly commands: string[] = [];
+  /** The user has also applied manifests that are not part of the lesson. */
+  hasOwnObjects = false;
+  readonly #parts: SessionParts;
+  readonly #subscriptions: vscode.Disposable;
+  #state: LessonState;
+  #shown: number;
+  #notice = '';
+  #replaced: readonly string[];
+  #whatIf: WhatIf | undefined;
+  #isBusy = false;
+  #isSkipping = false;
+
+  constructor(parts: SessionParts) {
+    const { services, entry, lesson, files, state } = parts;
+    this.#parts = parts;
+    this.entry = entry;
+    this.lesson = lesson;
+    this.files = files;
+    this.#state = state;
+    this.#shown = state.current;
+    this.#replaced = parts.replaced;
+    this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, parts.onChange) : undefined;
+    this.#subscriptions = vscode.Disposable.from(
+      services.terminals.onLine(({ line, exitCode }) => this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`)),
+      services.sentManifests.event(({ verb, source, uri, isAccepted }) => {
+        this.hasOwnObjects ||= verb === 'apply' && uri?.scheme === 'file' && !isInside(files.folder, uri.fsPath);
+        this.#noteCommand(`kubectl ${verb} -f ${source}  # from the editor${isAccepted ? '' : ', rejected'}`);
+      }),
+      // The terminal reads the saved files, and beginners expect it to see what the editor shows.
+      vscode.window.onDidChangeActiveTextEditor(() => void saveFiles(files.folder)),
+    );
+  }
+
+  get state(): LessonState {
+    return this.drill?.lessonState ?? this.#state;
+  }
+
+  get shown(): number {
+    return this.drill === undefined ? this.#shown : 0;
+  }
+
+  get isOver(): boolean {
+    return this.drill === undefined ? this.#state.current >= this.lesson.tasks.length : this.drill.state.end !== undefined;
+  }
+
+  /** A skip replaces the cluster, and the lesson continues in the new one. */
+  get isSkipping(): boolean {
+    return this.#isSkipping;
+  }
+
+  get record(): LessonRecord {
+    const { isOver, state } = this;
+    const drill = this.drill?.state;
+    return {
+      isFinished: drill === undefined ? isOver : drill.end === 'solved',
+      task: isOver ? 0 : state.current,
+      doneTasks: state.tasks.flatMap(({ status }, index) => (status === 'done' ? [index] : [])),
+      ...(drill?.end !== undefined && { score: drill.score }),
+    };
+  }
+
+  /** The parts of the page that depend only on this attempt. */
+  get page(): Omit<RunningPage, 'attempt' | 'skipped' | 'next' | 'analogy'> {
+    const { entry, lesson, state, shown } = this;
+    const { analogy } = lesson.tasks[shown] ?? lesson.tasks.at(-1) ?? {};
+    return {
+      kind: 'running',
+      entry,
+      lesson,
+      state,
+      shown,
+      drill: this.drill?.state,
+      role: analogy === undefined ? undefined : roleOf(analogy),
+      notice: this.#notice,
+      replaced: this.#replaced,
+      whatIf: this.#whatIf,
+      isBusy: this.#isBusy,
+    };
+  }
+
+  take(state: LessonState): void {
+    const before = this.#state.current;
+    const { current } = state;
+    this.#state = state;
+    this.drill?.take(state);
+    // The page stays at a finished task if it has something to explain. The pass is announced at once.
+    const { explanation = '', question } = this.lesson.tasks[before] ?? {};
+    const hasOutcome = explanation !== '' || question !== undefined || (state.tasks[before]?.trace.length ?? 0) > 0;
+    const isRead = this.#shown === before && !hasOutcome && state.tasks[before]?.status === 'done';
+    if (current < before || (current > before && (isRead || current === this.lesson.tasks.length))) this.#show(current);
+    this.#parts.onChange();
+  }
+
+  async act(action: LessonAction): Promise<void> {
+    if (this.#isBusy) return;
+    const isSlow = ['answer', 'skip', 'undo', 'whatIf'].includes(action.type);
+    this.#isBusy = isSlow;
+    this.#notice = '';
+    if (isSlow) this.#parts.onChange();
+    try {
+      await this.#act(action);
+    } catch (error) {
+      this.#notice = textOf(error);
+    }
+    if (isSlow) this.#isBusy = false;
+    this.#parts.onChange();
+  }
+
+  dispose(): void {
+    this.drill?.stopClock();
+    this.#subscriptions.dispose();
+  }
+
+  async #act(action: LessonAction): Promise<unknown> {
+    const { lab, clusterView } = this.#parts.services;
+    const { files, layout } = this.#parts;
+    switch (action.type) {
+      case 'showTask':
+        return this.#show(Math.min(action.task, this.lesson.tasks.length - (this.isOver ? 0 : 1)));
+      case 'answer':
+        if (this.#shown !== this.#state.current) this.#show(this.#state.current);
+        await saveFiles(files.folder);
+        return lab.call('answerQuestion', { choice: action.choice, files: await files.read() });
+      case 'run':
+        await saveFiles(files.folder);
+        return layout.run(files.folder, action.script);
+      case 'whatIf':
+        await saveFiles(files.folder);
+        return (this.#whatIf = await lab.call('whatIf', { script: action.script, files: await files.read() }));
+      case 'openFile':
+        return layout.openFile(files.pathOf(action.file), { preserveFocus: false });
+      case 'openReplaced':
+        return layout.compare(files.copyOf(action.file), files.pathOf(action.file));
+      case 'showStep': {
+        const step = this.state.tasks[action.task]?.trace[action.step];
+        return step && clusterView.showStep(step);
+      }
+      case 'skip':
+        return this.drill === undefined && !this.isOver && this.#skip();
+      case 'undo':
+        return (this.#notice = (await lab.call('undoInLesson', null))
+          ? 'The cluster is back at the moment before your last change. Your files stay as they are.'
+          : 'There is no change to undo.');
+      case 'buyHint':
+        return this.drill?.buyHint();
+      case 'giveUp':
+        return this.drill?.end('given up');
+    }
+  }
+
+  async #skip(): Promise<void> {
+    const { files, services } = this.#parts;
+    await saveFiles(files.folder);
+    this.#isSkipping = true;
+    const skipped = await services.lab.call('skipTask', null).finally(() => (this.#isSkipping = false));
+    this.hasOwnObjects = false;
+    this.#replaced = await files.write({ ...this.lesson.files, ...skipped.files });
+    await reloadFiles(files.folder);
+  }
+
+  #show(task: number): void {
+    this.#shown = task;
+    this.#whatIf = undefined;
+    if (!this.#isBusy) this.#replaced = [];
+    const open = this.lesson.tasks[task]?.open;
+    if (open !== undefined && task === this.#state.current)
+      void this.#parts.layout.openFile(this.files.pathOf(open), { preserveFocus: true });
+  }
+
+  #noteCommand(line: string): void {
+    this.commands.push(line);
+    if (this.commands.length > maxCommands) this.commands.shift();
+  }
+}

@@ -1,0 +1,182 @@
+// The commands for teachers: create a lesson in the workspace, record one from what they do, and check one.
+import { existsSync } from 'node:fs';
+import { vscode } from '../vscode.ts';
+import type { LessonFolder } from '../../lab-cluster/index.ts';
+import { counted } from '../../webview/lesson/protocol.ts';
+import { type Catalog, type CatalogEntry, lessonFile } from './catalog.ts';
+import { filesOfLine, isInside, readFolder } from './folder-files.ts';
+import { lessonTemplate } from './lesson-template.ts';
+import { LessonWorker } from './lesson-worker.ts';
+import { saveFiles } from './open-files.ts';
+import { Recording } from './recording.ts';
+import type { CourseServices } from './services.ts';
+
+interface Recorder {
+  readonly title: string;
+  readonly root: vscode.Uri;
+  readonly recording: Recording;
+  readonly item: vscode.StatusBarItem;
+  readonly subscriptions: vscode.Disposable;
+}
+
+export class Teacher implements vscode.Disposable {
+  readonly #services: CourseServices;
+  readonly #catalog: Catalog;
+  /** A check takes seconds, and the lessons stay readable meanwhile. */
+  readonly #worker: LessonWorker;
+  readonly #mayReplaceCluster: () => Promise<boolean>;
+  #recorder: Recorder | undefined;
+  /** Reading files takes time, and the commands must keep their order. */
+  #queue = Promise.resolve();
+
+  constructor(services: CourseServices, catalog: Catalog, workerFile: string, mayReplaceCluster: () => Promise<boolean>) {
+    this.#services = services;
+    this.#catalog = catalog;
+    this.#worker = new LessonWorker(workerFile);
+    this.#mayReplaceCluster = mayReplaceCluster;
+  }
+
+  get isRecording(): boolean {
+    return this.#recorder !== undefined;
+  }
+
+  /** Asks the user for the titles that the caller does not give. */
+  async create(givenTitle?: string): Promise<void> {
+    const root = workspaceRoot();
+    const title = givenTitle ?? (await askTitle('New lesson', 'The title of the lesson'));
+    if (title !== undefined) await this.#write(root, title, lessonTemplate(title));
+  }
+
+  async record(givenTitle?: string, givenTask?: string): Promise<void> {
+    const { lab, terminals, sentManifests } = this.#services;
+    const root = workspaceRoot();
+    if (!(await this.#mayReplaceCluster())) return;
+    const title = givenTitle ?? (await askTitle('Record a lesson', 'The title of the lesson'));
+    const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'The title of the first task')));
+    if (title === undefined || task === undefined) return;
+    await lab.stop();
+    if (!(await this.#services.ensureCluster())) return;
+    const recording = new Recording();
+    const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 13);
+    Object.assign(item, {
+      name: 'Kubelab: recording',
+      command: 'kubelab.recordNextTask',
+      tooltip: 'Begin the next task, or stop recording',
+    });
+    const subscriptions = vscode.Disposable.from(
+      item,
+      sentManifests.event(
+        ({ verb, source, text, isAccepted }) => isAccepted && this.#add(() => recording.addManifests(verb, source, text)),
+      ),
+      terminals.onLine(({ line, exitCode, folder = root }) => {
+        if (exitCode === 0 && line.trim() !== '') this.#add(async () => recording.addLine(line, await filesOfLine(folder.fsPath, line)));
+      }),
+    );
+    this.#recorder = { title, root, recording, item, subscriptions };
+    this.#add(() => recording.beginTask(task));
+    void vscode.commands.executeCommand('setContext', 'kubelab.recording', true);
+    await terminals.open({ folder: root });
+  }
+
+  async nextTask(givenTitle?: string): Promise<void> {
+    const recorder = this.#recorder;
+    if (recorder === undefined) return;
+    const choices = ['Begin the next task', 'Stop, and write the lesson'];
+    const choice =
+      givenTitle === undefined ? await vscode.window.showQuickPick(choices, { title: `Recording ${recorder.title}` }) : choices[0];
+    if (choice === choices[1]) return this.stop();
+    const title = choice === undefined ? undefined : (givenTitle ?? (await askTitle('Record a lesson', 'The title of the next task')));
+    if (title !== undefined) this.#add(() => recorder.recording.beginTask(title));
+  }
+
+  async stop(): Promise<void> {
+    if (this.#recorder === undefined) return;
+    await this.#queue;
+    const { title, root, recording } = this.#recorder;
+    const { steps, files } = recording;
+    if (steps.length === 0) {
+      void vscode.window.showInformationMessage('The recording had no commands, so no lesson was written.');
+    } else {
+      // If this fails, the recording goes on, so that nothing is lost.
+      const text = await this.#withProgress('Writing the lesson', () => this.#worker.call('draftLesson', { title, steps, files }));
+      if (text === undefined) return;
+      const own = Object.entries(files).map(([name, content]) => [`files/${name}`, content] as const);
+      await this.#write(root, title, { [lessonFile]: text, ...Object.fromEntries(own) });
+    }
+    this.#recorder?.subscriptions.dispose();
+    this.#recorder = undefined;
+    void vscode.commands.executeCommand('setContext', 'kubelab.recording', false);
+  }
+
+  /** `target`: the id of a lesson, or the path of one of its files. Without it, the lesson of the active editor. */
+  async check(target = vscode.window.activeTextEditor?.document.uri.fsPath ?? ''): Promise<void> {
+    await this.#catalog.scan();
+    const entry = this.#catalog.workspace.findLast(({ id, folder }) => id === target || isInside(folder, target)) ?? (await this.#pick());
+    if (entry === undefined) return;
+    await saveFiles(entry.folder);
+    const folder = await readFolder(entry.folder);
+    const result = await this.#withProgress('Checking the lesson', () => this.#worker.call('checkLesson', { folder }));
+    if (result === undefined) return;
+    await this.#catalog.noteCheck(entry.id, result.problems);
+    if (result.problems.length > 0) {
+      void vscode.window.showWarningMessage(`The lesson has ${counted(result.problems.length, 'problem')}.`);
+      await vscode.commands.executeCommand('workbench.actions.view.problems');
+    } else {
+      void vscode.window.showInformationMessage(
+        'The lesson is sound: the start fails, the solutions pass, and each mistake gets its hint.',
+      );
+    }
+  }
+
+  dispose(): void {
+    this.#recorder?.subscriptions.dispose();
+    this.#worker.dispose();
+  }
+
+  async #pick(): Promise<CatalogEntry | undefined> {
+    const { workspace } = this.#catalog;
+    if (workspace.length === 0) throw new Error(`The workspace has no folder with a ${lessonFile}. “Kubelab: New Lesson” creates one.`);
+    const items = workspace.map((entry) => ({ label: entry.title, description: vscode.workspace.asRelativePath(entry.folder), entry }));
+    return workspace.length === 1 ? workspace[0] : (await vscode.window.showQuickPick(items, { title: 'Check a lesson' }))?.entry;
+  }
+
+  #add(change: () => void | Promise<void>): void {
+    this.#queue = this.#queue.then(change).then(() => {
+      if (this.#recorder === undefined) return;
+      const { item, recording } = this.#recorder;
+      item.text = `$(record) Recording task ${recording.task}: ${counted(recording.commandCount, 'command')}`;
+      item.show();
+    });
+  }
+
+  /** Returns undefined if the user cancels. */
+  #withProgress<T>(title: string, work: () => Promise<T>): Thenable<T | undefined> {
+    return vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
+      token.onCancellationRequested(() => this.#worker.dispose());
+      return work().catch((error: unknown) => (token.isCancellationRequested ? undefined : Promise.reject(error as Error)));
+    });
+  }
+
+  /** Writes into a new folder, so that no file is replaced. */
+  async #write(root: vscode.Uri, title: string, files: LessonFolder): Promise<void> {
+    const name = (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60);
+    let folder = vscode.Uri.joinPath(root, name);
+    for (let number = 2; existsSync(folder.fsPath); number += 1) folder = vscode.Uri.joinPath(root, `${name}-${number}`);
+    for (const [file, text] of Object.entries(files)) {
+      await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, file), new TextEncoder().encode(text));
+    }
+    await this.#catalog.scan();
+    await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, lessonFile), { viewColumn: await this.#services.columns.forFiles() });
+  }
+}
+
+function workspaceRoot(): vscode.Uri {
+  const root = vscode.workspace.workspaceFolders?.[0]?.uri;
+  if (root === undefined) throw new Error('Open a folder first. The lesson becomes a folder inside it.');
+  return root;
+}
+
+async function askTitle(title: string, prompt: string): Promise<string | undefined> {
+  const validateInput = (text: string): string | undefined => (text.trim() === '' ? 'Type a title.' : undefined);
+  return (await vscode.window.showInputBox({ title, prompt, validateInput, ignoreFocusOut: true }))?.trim();
+}

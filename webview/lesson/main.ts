@@ -1,0 +1,77 @@
+// Entry of the lesson page: draws the page that the extension sends, and keeps the keyboard focus at a useful place.
+import { html, render, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { announcement } from './announcement.ts';
+import { drillPage } from './drill-page.ts';
+import { button, footer, heading, placeOf, type Send } from './parts.ts';
+import type { FromPage, Page } from './protocol.ts';
+import { readingPage } from './reading-page.ts';
+import { startPage } from './start-page.ts';
+import './styles.ts';
+import { taskPage } from './task-page.ts';
+
+declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
+
+const editor = acquireVsCodeApi();
+const send: Send = (message) => editor.postMessage(message);
+
+let page: Page | undefined;
+let receivedMs = 0;
+let spoken = '';
+let clockTimer: ReturnType<typeof setInterval> | undefined;
+
+addEventListener('message', ({ data }: MessageEvent<Page>) => {
+  const isNewPage = page === undefined || keyOf(page) !== keyOf(data);
+  const before = page?.kind === 'running' ? page : undefined;
+  const focused = document.activeElement;
+  spoken = announcement(page, data) ?? (isNewPage ? '' : spoken);
+  page = data;
+  receivedMs = performance.now();
+  draw();
+  const now = data.kind === 'running' ? data : undefined;
+  if (isNewPage || (now !== undefined && now.notice !== '' && now.notice !== before?.notice)) scrollTo(0, 0);
+  if (now?.whatIf !== undefined && JSON.stringify(now.whatIf) !== JSON.stringify(before?.whatIf)) {
+    document.querySelector('.what-if')?.scrollIntoView({ block: 'nearest' });
+  }
+  // The learner may be typing in the terminal or the editor, and keeps the focus there.
+  if (document.hasFocus() && (isNewPage || focused?.isConnected === false)) {
+    const next = isNewPage ? null : document.querySelector<HTMLElement>('button.main');
+    (next ?? document.querySelector('h1'))?.focus({ preventScroll: next === null });
+  }
+  clearInterval(clockTimer);
+  if (data.kind === 'running' && data.drill?.leftMs !== undefined) clockTimer = setInterval(draw, 250);
+});
+send({ type: 'ready' });
+
+function draw(): void {
+  if (page === undefined) return;
+  const isBusy = page.kind === 'starting' || (page.kind === 'running' && page.isBusy);
+  render(
+    html`<main class=${page.kind === 'start' ? '' : 'page'} aria-busy=${isBusy}>${keyed(keyOf(page), content(page))}</main>
+      <div class="screen-reader" role="status">${spoken}</div>`,
+    document.body,
+  );
+}
+
+/** Pages with the same key keep their open folds and typed text. */
+function keyOf(shown: Page): string {
+  if (shown.kind === 'running') return `${shown.attempt} ${shown.shown} ${shown.drill?.end}`;
+  return shown.kind === 'start' ? 'start' : `${shown.kind} ${shown.entry.id}`;
+}
+
+function content(shown: Page): TemplateResult {
+  switch (shown.kind) {
+    case 'start':
+      return startPage(shown, send);
+    case 'reading':
+      return readingPage(shown, send);
+    case 'running':
+      return shown.drill === undefined ? taskPage(shown, send) : drillPage(shown, shown.drill, performance.now() - receivedMs, send);
+    case 'starting':
+      return html`<p class="small">${placeOf(shown.entry)}</p>${heading(shown.entry.title)}<p class="muted">The cluster is starting…</p>`;
+    case 'broken':
+      return html`${heading(`${shown.entry.title} cannot start`)}<ul class="review">${shown.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
+        ${button('Try again', () => send({ type: 'start', id: shown.entry.id, task: 0 }))}
+        ${footer(button('Report a problem', () => send({ type: 'report' }), 'link'))}`;
+  }
+}

@@ -1,0 +1,33 @@
+// Turns the Markdown of a lesson into HTML. Lessons of a workspace are untrusted, so it allows no HTML, no images and only web links.
+import MarkdownIt from 'markdown-it';
+
+const parser = new MarkdownIt({ html: false }).disable('image');
+const { escapeHtml } = parser.utils;
+
+parser.validateLink = (url) => /^https?:\/\//i.test(url);
+
+parser.renderer.rules['fence'] = (tokens, index, _options, { canRun }: { readonly canRun: boolean }) => {
+  const { content = '', info = '' } = tokens[index] ?? {};
+  const code = escapeHtml(content.trimEnd());
+  const isCommand = canRun && info.trim() === 'sh';
+  const button = isCommand ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>` : '';
+  return `<div class="block"><pre><code>${codeHtml(content)}</code></pre>${button}</div>\n`;
+};
+
+// The page has its own headings, and those of a text would break their order.
+parser.renderer.rules['heading_open'] = () => '<p class="strong">';
+parser.renderer.rules['heading_close'] = () => '</p>\n';
+
+/** With `canRun`, each `sh` block gets a button with the class `run`. */
+export function blockHtml(text: string, { canRun }: { readonly canRun: boolean }): string {
+  return parser.render(text, { canRun });
+}
+
+/** Lines break between words, because a browser would also break `--replicas` after its dashes. */
+export function codeHtml(text: string): string {
+  return escapeHtml(text.trimEnd()).replace(/\S+/g, (word) => (word.includes('-') ? `<span>${word}</span>` : word));
+}
+
+export function inlineHtml(text: string): string {
+  return parser.renderInline(text);
+}

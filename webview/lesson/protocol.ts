@@ -1,0 +1,131 @@
+// The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of it at every change.
+import type { Lesson, LessonState, WhatIf } from '../../lab-cluster/index.ts';
+
+/** The style in which pages explain the role of a component. */
+export type Analogy = 'plain' | 'port' | 'office';
+
+/** A lesson or drill in the course's table of contents. */
+export interface CourseEntry {
+  /** `lessons/deployments`, `drills/wrong-port` or `workspace/PATH`. Saved progress uses it. */
+  readonly id: string;
+  readonly kind: Lesson['kind'];
+  /** Its position among the lessons or among the drills, from 1. A lesson of the workspace has 0. */
+  readonly number: number;
+  readonly title: string;
+  readonly chapter: string;
+  readonly summary: string;
+  readonly minutes: number;
+  readonly exams: readonly string[];
+  readonly taskTitles: readonly string[];
+}
+
+/** What a learner has achieved in one lesson or drill. */
+export interface LessonRecord {
+  readonly isFinished: boolean;
+  /** The index of the task at which the lesson continues. */
+  readonly task: number;
+  /** The indexes of the tasks that the learner has done without skipping them. */
+  readonly doneTasks: readonly number[];
+  /** The best result of a drill. */
+  readonly score?: Score;
+}
+
+export interface Score {
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
+export interface DrillState {
+  readonly score: Score;
+  /** The indexes of the hints that the learner has paid for. */
+  readonly hints: readonly number[];
+  /** The time on the clock when this message was sent. Undefined while the clock is off. */
+  readonly leftMs: number | undefined;
+  readonly end: 'solved' | 'time is up' | 'given up' | undefined;
+}
+
+export interface StartPage {
+  readonly kind: 'start';
+  /** The lesson that the main button starts. After the last lesson, a drill. */
+  readonly next: CourseEntry | undefined;
+  readonly task: number;
+  readonly finished: number;
+  readonly total: number;
+}
+
+/** A lesson without a cluster: its overview, or the whole text once it is finished. */
+export interface ReadingPage {
+  readonly kind: 'reading';
+  readonly entry: CourseEntry;
+  readonly lesson: Lesson;
+  readonly record: LessonRecord;
+  readonly hasClock: boolean;
+  /** The title of another lesson that runs in the cluster. */
+  readonly running: string | undefined;
+}
+
+export interface RunningPage {
+  readonly kind: 'running';
+  /** Differs for each start of a lesson. */
+  readonly attempt: number;
+  readonly entry: CourseEntry;
+  readonly lesson: Lesson;
+  readonly state: LessonState;
+  /** The index of the task on the page. The number of tasks stands for the page after the last one. */
+  readonly shown: number;
+  readonly skipped: number;
+  readonly drill: DrillState | undefined;
+  readonly next: CourseEntry | undefined;
+  /** The texts for the `analogy` of the shown task. */
+  readonly role: Readonly<Record<Analogy, string>> | undefined;
+  readonly analogy: Analogy;
+  /** The result of the learner's last action, if the page does not show it otherwise. */
+  readonly notice: string;
+  /** The learner's files that a reset or a solution has replaced. Each has a copy. */
+  readonly replaced: readonly string[];
+  readonly whatIf: WhatIf | undefined;
+  readonly isBusy: boolean;
+}
+
+export type Page =
+  | StartPage
+  | ReadingPage
+  | RunningPage
+  | { readonly kind: 'starting'; readonly entry: CourseEntry }
+  | { readonly kind: 'broken'; readonly entry: CourseEntry; readonly problems: readonly string[] };
+
+/** What the learner does in a running lesson. */
+export type LessonAction =
+  | { readonly type: 'showTask'; readonly task: number }
+  | { readonly type: 'answer'; readonly choice: number }
+  | { readonly type: 'run' | 'whatIf'; readonly script: string }
+  | { readonly type: 'openFile' | 'openReplaced'; readonly file: string }
+  | { readonly type: 'showStep'; readonly task: number; readonly step: number }
+  | { readonly type: 'skip' | 'undo' | 'buyHint' | 'giveUp' };
+
+export type FromPage =
+  | LessonAction
+  | { readonly type: 'start'; readonly id: string; readonly task: number }
+  | { readonly type: 'clock'; readonly isOn: boolean }
+  | { readonly type: 'analogy'; readonly analogy: Analogy }
+  | { readonly type: 'ready' | 'open' | 'chooseLesson' | 'ownManifests' | 'report' };
+
+/** `Lesson 5`, `Drill 12`; without a number for those of the workspace. */
+export function entryName({ kind, number }: CourseEntry): string {
+  const word = kind === 'drill' ? 'Drill' : 'Lesson';
+  return number === 0 ? word : `${word} ${number}`;
+}
+
+/** `1 point`, `5 points`. */
+export function counted(count: number, word: string): string {
+  return `${count} ${word}${count === 1 ? '' : 's'}`;
+}
+
+/** The sentence that announces the end of a lesson or drill. */
+export function resultText({ entry, skipped, drill }: Pick<RunningPage, 'entry' | 'skipped' | 'drill'>): string {
+  if (drill === undefined) {
+    return skipped === 0 ? `${entryName(entry)} passed` : `${entryName(entry)} finished, ${counted(skipped, 'task')} skipped`;
+  }
+  const end = drill.end === 'solved' ? `${entryName(entry)} passed` : drill.end === 'time is up' ? 'Time is up' : 'Drill ended';
+  return `${end}: ${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
+}

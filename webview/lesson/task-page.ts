@@ -1,0 +1,138 @@
+// A running lesson: one task at a time, and the page after the last task.
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
+import { banner, button, code, fold, footer, goalList, heading, inline, nextCard, placeOf, review, text, traceSteps } from './parts.ts';
+import type { Part, Send } from './parts.ts';
+import { type Analogy, counted, resultText, type RunningPage } from './protocol.ts';
+import { answeredQuestion, openQuestion } from './question-part.ts';
+import { whatIfPart } from './what-if-part.ts';
+
+const analogyNames: Readonly<Record<Analogy, string>> = { plain: 'Plain words', port: 'A port', office: 'An office' };
+const statusWords: Readonly<Record<TaskState['status'], string>> = { ahead: 'ahead', current: 'current', done: 'done', skipped: 'skipped' };
+
+export function taskPage(page: RunningPage, send: Send): TemplateResult {
+  const { entry, lesson, state, shown } = page;
+  const task = lesson.tasks[shown];
+  const progress = state.tasks[shown];
+  if (task === undefined || progress === undefined) return passPage(page, send);
+  const body = progress.status === 'current' ? currentTask : progress.status === 'ahead' ? taskAhead : finishedTask;
+  const isCurrent = progress.status === 'current';
+  return html`<p class="small split"><span>${placeOf(entry)}</span><span>Task ${shown + 1} of ${lesson.tasks.length}</span></p>
+    ${segments(page, send)}${heading(task.title)}${notices(page, send)}${keyed(progress.status, body(page, task, progress, send))}
+    ${footer(
+      button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
+      isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
+      isCurrent ? button('Skip task', () => send({ type: 'skip' }), 'link') : nothing,
+    )}`;
+}
+
+function segments({ lesson, state, shown }: RunningPage, send: Send): TemplateResult {
+  return html`<nav class="segments" aria-label="Tasks">${state.tasks.map(({ status }, task) => {
+    const label = `Task ${task + 1}, ${statusWords[status]}: ${lesson.tasks[task]?.title}`;
+    return html`<button class=${status} title=${label} aria-label=${label} aria-current=${task === shown ? 'step' : 'false'}
+      @click=${() => send({ type: 'showTask', task })}></button>`;
+  })}</nav>`;
+}
+
+export function notices({ notice, replaced }: RunningPage, send: Send): TemplateResult {
+  const copies = replaced.map((file) => button(`Compare your ${file}`, () => send({ type: 'openReplaced', file }), 'link'));
+  return html`${notice === '' ? nothing : html`<p class="note">${notice}</p>`}
+    ${copies.length === 0 ? nothing : html`<p class="note copies">The lesson replaced your edits, and kept a copy.${copies}</p>`}`;
+}
+
+function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
+  const { question, solution } = task;
+  const isAsking = question !== undefined && progress.answer === undefined;
+  const asked = question === undefined ? nothing : isAsking ? openQuestion(question, send) : answeredQuestion(question, progress);
+  // A command would show the outcome before the answer.
+  return html`${text(task.text, isAsking ? undefined : send)}${asked}${fileLink(task, send)}
+    ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
+    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, task, send)}
+    ${isAsking ? nothing : whatIfPart(page, send)}`;
+}
+
+export function fileLink({ open }: LessonTask, send: Send): Part {
+  return open === undefined
+    ? nothing
+    : html`<p class="file">${button(`Open ${open}`, () => send({ type: 'openFile', file: open }), 'link')}</p>`;
+}
+
+/** Each hint has the next one folded inside, so the learner reads only as many as needed. */
+function hints(task: LessonTask, progress: TaskState): Part {
+  const fitting = progress.hints.flatMap((index) => task.hints[index] ?? []);
+  const first = fitting[0]?.when === undefined ? 'Hint' : 'Hint for what the cluster has now';
+  return fitting.reduceRight<Part>(
+    (rest, { say }, index) => fold(index === 0 ? first : 'Another hint', html`${text(say)}${rest}`),
+    nothing,
+  );
+}
+
+function analogy({ role, analogy: chosen }: RunningPage, task: LessonTask, send: Send): Part {
+  if (role === undefined) return nothing;
+  const choices = (Object.keys(analogyNames) as Analogy[]).map(
+    (name) => html`<label><input type="radio" name="analogy" .checked=${name === chosen}
+      @change=${() => send({ type: 'analogy', analogy: name })}>${analogyNames[name]}</label>`,
+  );
+  return fold(
+    `Analogy: ${task.analogy}`,
+    html`<p>${role[chosen]}</p><div class="styles" role="radiogroup" aria-label="Analogy for all lessons">${choices}</div>`,
+  );
+}
+
+function taskAhead({ entry, state, shown }: RunningPage, task: LessonTask, _progress: TaskState, send: Send): TemplateResult {
+  return html`${text(task.text)}<p class="muted">You are at task ${state.current + 1}. To jump here, the lesson solves the tasks before it in a new cluster.</p>
+    ${button('Jump to this task', () => send({ type: 'start', id: entry.id, task: shown }))}
+    ${button(`Back to task ${state.current + 1}`, () => send({ type: 'showTask', task: state.current }), 'second')}`;
+}
+
+function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
+  const { entry, lesson, state, shown } = page;
+  const next = lesson.tasks[shown + 1];
+  const isPaused = state.waitsForAnswer && shown + 1 === state.current;
+  const isSkipped = progress.status === 'skipped';
+  const solution = task.solution.trim() === '' ? nothing : code(task.solution);
+  return html`${isSkipped ? html`<p class="muted">The lesson solved this task for you.</p>${solution}` : nothing}
+    ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}
+    ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}
+    ${button(next === undefined ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: shown + 1 }))}
+    ${trace(progress, shown, send)}${analogy(page, task, send)}
+    ${fold(
+      'The task',
+      html`${text(task.text, send)}${isSkipped ? nothing : solution}
+        ${button('Do this task again', () => send({ type: 'start', id: entry.id, task: shown }), 'link')}`,
+    )}`;
+}
+
+function outcome({ question, goals, explanation }: LessonTask, progress: TaskState): TemplateResult {
+  // The learner has read the other answers while working on the goals.
+  const isNews =
+    question !== undefined && (goals.length === 0 || question.outcome !== '' || question.pauses || progress.status === 'skipped');
+  return html`${isNews ? answeredQuestion(question, progress) : nothing}${text(explanation)}`;
+}
+
+function trace({ trace: steps }: TaskState, task: number, send: Send): Part {
+  return steps.length === 0 ? nothing : html`<h2>The ${counted(steps.length, 'step')} that led here</h2>${traceSteps(steps, task, send)}`;
+}
+
+function passPage(page: RunningPage, send: Send): TemplateResult {
+  const { entry, lesson, state, skipped } = page;
+  const last = lesson.tasks.length - 1;
+  const task = lesson.tasks[last];
+  const progress = state.tasks[last];
+  const hasTask = task !== undefined && progress !== undefined;
+  return html`${banner(resultText(page), skipped === 0 ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
+    ${hasTask ? outcome(task, progress) : nothing}${nextCard(page.next, send)}${review(lesson.review)}
+    ${hasTask ? html`${trace(progress, last, send)}${analogy(page, task, send)}` : nothing}${whatIfPart(page, send)}
+    ${fold(
+      'The tasks',
+      html`<ol class="review">${lesson.tasks.map(
+        ({ title }, index) =>
+          html`<li><button class="link" @click=${() => send({ type: 'showTask', task: index })}>${inline(title)}</button></li>`,
+      )}</ol>`,
+    )}
+    ${footer(
+      button('Do it again', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
+      button('Report a problem', () => send({ type: 'report' }), 'link'),
+    )}`;
+}
