@@ -66,6 +66,8 @@ export interface KindDefinition<T extends KubeObject> {
   readonly numericAnnotation?: string;
   /** Sets default values for absent fields (pkg/apis/…/defaults.go). Receives a private copy and can change it. */
   setDefaults?(object: WithoutDefaults<T>): void;
+  /** Only the spec has defaults, so a write that keeps the spec needs none. */
+  readonly defaultsOnlySpec?: true;
   /**
    * For checks without a server: sets placeholders for the values that allocators and admission plugins assign before validation.
    * Can change its argument, which has no defaults yet.

@@ -174,7 +174,7 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   const misnamed = target.name === undefined ? undefined : segmentProblem(target.name);
   if (misnamed !== undefined)
     return finished(refusal(call, badRequest(`Name parameter invalid: ${goQuote(target.name ?? '')}: ${misnamed}`)));
-  for (const text of deprecationOf(target.kind)) warn(call, text);
+  if (target.kind.deprecated !== undefined) for (const text of deprecationOf(target.kind)) warn(call, text);
   if (call.request.isTooLarge === true && readsBody(target)) return finished(refusal(call, requestTooLarge(MAX_BYTES)));
   // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is up to date.
   return readsBody(target) && !server.cache.isFresh

@@ -76,10 +76,20 @@ function shareOf(pod: Pod, previous: Share | undefined): Share | undefined {
   return previous.owner === owner.uid && previous.ready === ready ? previous : { owner: owner.uid, ready, labels, set: previous.set };
 }
 
+/** The pods of a workload share their labels. */
+const texts = new WeakMap<Labels, string>();
+
 function textOf(labels: Labels): string {
-  const pairs: string[] = [];
-  for (const key in labels) pairs.push(`${key}=${labels[key]}`);
-  return pairs.sort().join(',');
+  let text = texts.get(labels);
+  if (text === undefined)
+    texts.set(
+      labels,
+      (text = Object.entries(labels)
+        .map(([key, value]) => `${key}=${value}`)
+        .sort()
+        .join(',')),
+    );
+  return text;
 }
 
 function add(tallies: Map<string, Tally>, share: Share): void {

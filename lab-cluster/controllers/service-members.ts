@@ -66,6 +66,7 @@ export function createServiceMembers(tools: Tools): ServiceMembers {
           const key = keyOf(service);
           const known = members.get(key);
           const matches = !gone && matchesLabels(service.spec.selector, pod.metadata.labels);
+          if (!matches && known?.size === 0) continue;
           const had = known?.has(keyOf(pod)) ?? false;
           if (matches) known?.set(keyOf(pod), pod);
           else known?.delete(keyOf(pod));

@@ -15,7 +15,6 @@ export interface Lease {
 
 export class Lessor {
   readonly #leases = new Map<number, Lease>();
-  readonly #leaseOfKey = new Map<string, number>();
   #lastId = 0;
 
   nextId(): number {
@@ -38,16 +37,11 @@ export class Lessor {
     return lease;
   }
 
-  /** Called after every put and delete: a key belongs to the lease of its last put. */
-  attach(key: string, lease: number): void {
-    const previous = this.#leaseOfKey.get(key) ?? 0;
+  /** Called after every put and delete: a key belongs to the lease of its last put. `previous` is the one it had before. */
+  attach(key: string, lease: number, previous: number): void {
     if (previous === lease) return;
     if (previous !== 0) this.#leases.get(previous)?.keys.delete(key);
-    if (lease === 0) this.#leaseOfKey.delete(key);
-    else {
-      this.#leaseOfKey.set(key, lease);
-      this.#leases.get(lease)?.keys.add(key);
-    }
+    if (lease !== 0) this.#leases.get(lease)?.keys.add(key);
   }
 
   /** Removes a lease and returns the keys that were attached to it. */
@@ -55,7 +49,6 @@ export class Lessor {
     const lease = this.#leases.get(id);
     if (lease === undefined) return [];
     this.#leases.delete(id);
-    for (const key of lease.keys) this.#leaseOfKey.delete(key);
     return [...lease.keys].sort();
   }
 
@@ -66,7 +59,7 @@ export class Lessor {
   load(saved: ReturnType<Lessor['save']>, keys: readonly { readonly key: string; readonly lease: number }[], nowUs: number): void {
     this.#lastId = saved.lastId;
     for (const { id, ttlSeconds } of saved.leases) this.grant(id, ttlSeconds, nowUs, { span: 0, background: true });
-    for (const { key, lease } of keys) if (lease !== 0) this.attach(key, lease);
+    for (const { key, lease } of keys) if (lease !== 0) this.attach(key, lease, 0);
   }
 
   /** After a restart, gives every lease its full time again. */

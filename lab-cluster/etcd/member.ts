@@ -151,7 +151,9 @@ class Member {
         if (missing !== undefined) return leaseNotFound();
         const written = store.commit(plan.changes, nowUs, ctx);
         for (const version of written) {
-          lessor.attach(version.key, version.lease);
+          const previous =
+            version.version === 1 ? undefined : store.history(version.key).findLast(({ modRevision }) => modRevision < version.modRevision);
+          lessor.attach(version.key, version.lease, previous?.lease ?? 0);
           events.push(version);
         }
         const value: TxnResult = { succeeded: plan.succeeded, revision: store.revision, written, found: plan.found };

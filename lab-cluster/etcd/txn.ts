@@ -23,14 +23,19 @@ export function planTxn(store: MvccStore, request: TxnRequest): TxnPlan {
 }
 
 /** True when neither branch writes. Such a request needs no log entry. */
-export function isReadOnly(request: TxnRequest): boolean {
-  const reads = (ops: readonly TxnOp[] | undefined): boolean => (ops ?? []).every((op) => op.type === 'range');
-  return reads(request.success) && reads(request.failure);
+export function isReadOnly({ success, failure = NO_OPS }: TxnRequest): boolean {
+  return success.every(isRead) && failure.every(isRead);
+}
+
+const NO_OPS: readonly TxnOp[] = [];
+
+function isRead({ type }: TxnOp): boolean {
+  return type === 'range';
 }
 
 /** Returns a key that one branch puts twice, which etcd rejects. */
 export function duplicateKey(request: TxnRequest): string | undefined {
-  return findDuplicate(request.success) ?? findDuplicate(request.failure ?? []);
+  return findDuplicate(request.success) ?? findDuplicate(request.failure ?? NO_OPS);
 }
 
 function findDuplicate(ops: readonly TxnOp[]): string | undefined {

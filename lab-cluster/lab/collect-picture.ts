@@ -118,7 +118,7 @@ export function openWatches(kernel: Kernel): ReadonlyMap<string, readonly string
   for (const { from, request } of kernel.exchanges()) {
     const { path, query } = request as Partial<ApiRequest>;
     if (path === undefined || query?.['watch'] === undefined) continue;
-    const plural = path.split('/').at(-1) ?? '';
+    const plural = path.slice(path.lastIndexOf('/') + 1);
     const known = watches.get(from) ?? [];
     if (!known.includes(plural)) known.push(plural);
     watches.set(from, known);

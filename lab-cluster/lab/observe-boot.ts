@@ -16,7 +16,8 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   const scheduler = isWatching('kube-scheduler', 'pods') && isWatching('kube-scheduler', 'nodes');
   const controllers = isWatching('kube-controller-manager', 'deployments') && isWatching('kube-controller-manager', 'pods') && accounts;
   // kube-proxy in a pod starts later, like all pods.
-  const ownProcesses = new Set(kernel.processes().flatMap(({ name, isSupervised }) => (isSupervised ? [] : name)));
+  const processes = kernel.processes();
+  const ownProcesses = new Set(processes.filter(({ isSupervised }) => !isSupervised).map(({ name }) => name));
   const hasProxy = (node: string): boolean => !ownProcesses.has(`kube-proxy/${node}`) || isWatching(`kube-proxy/${node}`, 'services');
   const nodes = new Map(store.listAt<KubeNode>('nodes').map((node) => [node.metadata.name, node]));
   return [
@@ -24,7 +25,7 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
     step('API server', serving, 'serving', 'waiting for etcd'),
     step('Scheduler', scheduler, 'watching', 'waiting for the API server'),
     step('Controllers', controllers, 'watching', 'waiting for the API server'),
-    ...(kernel.processes().some(({ name }) => name === CLOUD_CONTROLLER)
+    ...(processes.some(({ name }) => name === CLOUD_CONTROLLER)
       ? [step('Cloud controller', isWatching(CLOUD_CONTROLLER, 'services'), 'watching', 'waiting for the API server')]
       : []),
     ...machines.nodes.map(({ name }) => nodeStep(name, nodes.get(name), isWatching(`kubelet/${name}`, 'pods'), hasProxy(name))),

@@ -193,7 +193,8 @@ function scoreNodes(
   const feasible = found.nodes;
   const totals: number[] = new Array(feasible.length).fill(0);
   const scores: number[] = new Array(feasible.length).fill(0);
-  for (const [slot, plugin] of plugins.entries()) {
+  for (let slot = 0; slot < plugins.length; slot++) {
+    const plugin = plugins[slot] as SchedulerPlugin;
     const { score, normalize, weight = 1 } = plugin;
     if (score === undefined) continue;
     const prepared = plugin.beforeScore?.(input, feasible, placed) ?? noState;

@@ -4,6 +4,7 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodShape } from './pod-info.ts';
 
 interface Places {
+  readonly shape: PodShape;
   readonly byNode: Map<string, number>;
   readonly byZone: Map<string, number>;
 }
@@ -26,7 +27,7 @@ export class PlacedCounts {
   add(shape: PodShape, { name, zone }: NodeInfo, change: number): void {
     let places = this.#places.get(shape);
     if (places === undefined) {
-      places = { byNode: new Map(), byZone: new Map() };
+      places = { shape, byNode: new Map(), byZone: new Map() };
       this.#places.set(shape, places);
     }
     increase(places.byNode, name, change);
@@ -36,7 +37,7 @@ export class PlacedCounts {
 
   /** Adds the matching pods to the zones that `zones` has. */
   countZones(matches: (shape: PodShape) => boolean, zones: Map<string, number>): void {
-    for (const [shape, { byZone }] of this.#places) {
+    for (const { shape, byZone } of this.#places.values()) {
       if (!matches(shape)) continue;
       for (const [zone, count] of byZone) if (zones.has(zone)) increase(zones, zone, count);
     }
@@ -45,11 +46,10 @@ export class PlacedCounts {
   /** The number of matching pods on each node that has any. */
   countNodes(matches: (shape: PodShape) => boolean): ReadonlyMap<string, number> {
     const found: ReadonlyMap<string, number>[] = [];
-    for (const [shape, { byNode }] of this.#places) if (matches(shape)) found.push(byNode);
-    const [first = none, ...others] = found;
-    if (others.length === 0) return first;
-    const counts = new Map(first);
-    for (const byNode of others) for (const [name, count] of byNode) increase(counts, name, count);
+    for (const { shape, byNode } of this.#places.values()) if (matches(shape)) found.push(byNode);
+    if (found.length < 2) return found[0] ?? none;
+    const counts = new Map<string, number>();
+    for (const byNode of found) for (const [name, count] of byNode) increase(counts, name, count);
     return counts;
   }
 }

@@ -2,6 +2,7 @@
 
 /** The default date at virtual time 0: 2026-01-01T00:00:00Z, in milliseconds since 1970. */
 const DEFAULT_START_MS = Date.UTC(2026, 0, 1);
+const TEXT_LIMIT = 64;
 
 /** From `fromUs` on, virtual time 0 has the date `originMs`, in milliseconds since 1970. */
 interface Stretch {
@@ -13,9 +14,8 @@ export class Calendar {
   #latest: Stretch;
   /** Oldest first, each with a later origin than the one before. */
   readonly #stretches: Stretch[];
-  /** The last text, because thousands of objects get the same one and then share it. */
-  #lastMs = -1;
-  #lastText = '';
+  /** Recent texts by their second since 1970. Thousands of objects get the same one and then share it. */
+  readonly #texts = new Map<number, string>();
 
   /** `startMs`: the date at virtual time 0. It is cut to whole seconds, so that virtual seconds and those of the date begin together. */
   constructor(startMs: number = DEFAULT_START_MS) {
@@ -39,12 +39,15 @@ export class Calendar {
 
   /** A date in RFC 3339, in whole seconds. */
   timestamp(atUs: number): string {
-    const ms = this.#originAt(atUs) + Math.floor(atUs / 1_000_000) * 1000;
-    if (ms !== this.#lastMs) {
-      this.#lastMs = ms;
-      this.#lastText = `${new Date(ms).toISOString().slice(0, 19)}Z`;
-    }
-    return this.#lastText;
+    const second = this.#originAt(atUs) / 1000 + Math.floor(atUs / 1_000_000);
+    return this.#texts.get(second) ?? this.#print(second);
+  }
+
+  #print(second: number): string {
+    const text = `${new Date(second * 1000).toISOString().slice(0, 19)}Z`;
+    if (this.#texts.size >= TEXT_LIMIT) this.#texts.clear();
+    this.#texts.set(second, text);
+    return text;
   }
 
   /** A date in RFC 3339, in microseconds. */

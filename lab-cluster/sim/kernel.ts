@@ -124,7 +124,7 @@ class KernelState implements Kernel {
   readonly #unplugged = new Set<Machine>();
   readonly #changedUs = new Map<Machine, Micros>();
   /** Tasks to continue within the current event, in order. A task is never resumed from inside another task. */
-  #ready: Runnable[] = [];
+  readonly #ready: Runnable[] = [];
   #isDraining = false;
 
   constructor(options: KernelOptions) {
@@ -319,14 +319,12 @@ class KernelState implements Kernel {
 
   settle(): void {
     // A task can start or end processes. What then becomes ready runs after it.
-    if (this.#isDraining) return;
+    if (this.#isDraining || this.#ready.length === 0) return;
     this.#isDraining = true;
-    let ready = this.#ready;
-    while (ready.length > 0) {
-      this.#ready = [];
-      for (const next of ready) next.run();
-      ready = this.#ready;
-    }
+    const ready = this.#ready;
+    for (let at = 0; at < ready.length; at++) ready[at]?.run();
+    // Unlike a new length of 0, this keeps the memory of the list for the next event.
+    while (ready.length > 0) ready.pop();
     this.#isDraining = false;
   }
 

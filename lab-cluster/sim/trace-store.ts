@@ -18,13 +18,8 @@ const KINDS: readonly SpanKind[] = [
   'life',
 ];
 
-/** The name of an object with its hash. The same names occur in many spans, so they are stored and hashed once. */
-interface KnownText {
-  readonly text: string;
-  readonly hash: number;
-}
-
-const TEXT_LIMIT = 4096;
+/** A power of two. */
+const NAME_SLOTS = 8192;
 
 /**
  * Background spans (heartbeats) have a small ring of their own. Otherwise hours of heartbeats would push out the user's actions.
@@ -33,7 +28,8 @@ const TEXT_LIMIT = 4096;
 export class TraceStore {
   readonly #foreground: SpanRing;
   readonly #background: SpanRing;
-  readonly #texts = new Map<string, KnownText>();
+  /** Recent names of objects, by their hash. The same name occurs in many spans, and is stored once. */
+  readonly #names = new Array<string>(NAME_SLOTS).fill('');
   #low = 0x811c9dc5 | 0;
   #high = 0x01234567 | 0;
 
@@ -56,12 +52,13 @@ export class TraceStore {
   start(nowUs: Micros, lane: Lane, kind: SpanKind, cause: Context, fields: SpanStart): Context {
     const { background } = cause;
     const ring = background ? this.#background : this.#foreground;
-    const object = this.#knownText(fields.object ?? '');
+    const { object = '' } = fields;
+    const hash = hashText(object);
     const activity = lane.activity(fields.verb);
-    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, object.text);
+    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash));
     this.#mix(nowUs);
     this.#mix(activity.hash);
-    this.#mix(object.hash ^ cause.span);
+    this.#mix(hash ^ cause.span);
     return { span: number * 2 + (background ? 1 : 0) + 2, background };
   }
 
@@ -111,14 +108,10 @@ export class TraceStore {
     return this.#foreground.next * 2 + 2;
   }
 
-  #knownText(text: string): KnownText {
-    let known = this.#texts.get(text);
-    if (known === undefined) {
-      if (this.#texts.size >= TEXT_LIMIT) this.#texts.clear();
-      known = { text, hash: hashText(text) };
-      this.#texts.set(text, known);
-    }
-    return known;
+  #sharedName(name: string, hash: number): string {
+    const slot = hash & (NAME_SLOTS - 1);
+    const known = this.#names[slot] as string;
+    return known === name ? known : (this.#names[slot] = name);
   }
 
   #mix(value: number): void {

@@ -52,14 +52,13 @@ export function impersonate(request: ApiRequest, user: UserInfo, authorizers: Au
 
 function readHeaders(headers: ApiRequest['headers']): Impersonation | undefined {
   if (headers === undefined) return undefined;
-  let found = false;
-  const extra: Record<string, readonly string[]> = {};
+  let extra: Record<string, readonly string[]> | undefined;
   for (const name in headers) {
     if (!name.startsWith('impersonate-')) continue;
-    found = true;
+    extra ??= {};
     if (name.startsWith(EXTRA_PREFIX)) extra[unescaped(name.slice(EXTRA_PREFIX.length))] = listOf(headers[name]);
   }
-  if (!found) return undefined;
+  if (extra === undefined) return undefined;
   const text = (name: string): string => listOf(headers[name])[0] ?? '';
   const wanted = { user: text('impersonate-user'), uid: text('impersonate-uid'), groups: listOf(headers['impersonate-group']), extra };
   // Headers with empty values ask for no impersonation.

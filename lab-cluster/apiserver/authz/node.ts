@@ -29,6 +29,8 @@ export class NodeAuthorizer implements Authorizer {
   readonly #graph: NodeGraph;
   readonly #cache: WatchCache;
   #rules: readonly PolicyRule[] | undefined;
+  /** Tried first, because kubelets send many requests of the same kind. */
+  #lastRule: PolicyRule | undefined;
 
   constructor(cache: WatchCache, graph: NodeGraph) {
     this.#cache = cache;
@@ -41,8 +43,10 @@ export class NodeAuthorizer implements Authorizer {
     if (node === '') return noOpinion(`unknown node for user ${JSON.stringify(access.user.name)}`);
     const special = access.isResource ? this.#special(access, node) : undefined;
     if (special !== undefined) return special;
+    if (this.#lastRule !== undefined && allows(this.#lastRule, access)) return ALLOWED;
     this.#rules ??= bootstrapRules(NODE_ROLE);
-    return this.#rules.some((rule) => allows(rule, access)) ? ALLOWED : NO_OPINION;
+    this.#lastRule = this.#rules.find((rule) => allows(rule, access));
+    return this.#lastRule === undefined ? NO_OPINION : ALLOWED;
   }
 
   rulesFor(user: UserInfo): KnownRules {

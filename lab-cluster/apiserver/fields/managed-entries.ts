@@ -51,7 +51,13 @@ export function listOf(entries: readonly OwnerEntry[]): ManagedFieldsList | unde
   if (entries.length === 0) return undefined;
   const list = new ManagedFieldsList(entries.length);
   for (let index = 0; index < entries.length; index++) list[index] = entries[index] as OwnerEntry;
-  return list.length < 2 ? list : (list.sort((one, other) => compareEntries(one as OwnerEntry, other as OwnerEntry)) as ManagedFieldsList);
+  return isSorted(entries)
+    ? list
+    : (list.sort((one, other) => compareEntries(one as OwnerEntry, other as OwnerEntry)) as ManagedFieldsList);
+}
+
+function isSorted(entries: readonly OwnerEntry[]): boolean {
+  return entries.every((entry, index) => index === 0 || compareEntries(entries[index - 1] as OwnerEntry, entry) <= 0);
 }
 
 function compareEntries(one: OwnerEntry, other: OwnerEntry): number {
@@ -74,6 +80,7 @@ function order(one: string, other: string): number {
 
 /** If too many managers have updated an object, merges the oldest entries. */
 export function capUpdates(entries: readonly OwnerEntry[]): readonly OwnerEntry[] {
+  if (entries.length <= UPDATE_MANAGER_LIMIT) return entries;
   const updates = entries.filter((entry) => entry.operation === 'Update');
   if (updates.length <= UPDATE_MANAGER_LIMIT) return entries;
   const oldest = updates.toSorted((one, other) => secondOf(one) - secondOf(other) || order(identity(one), identity(other)));

@@ -8,6 +8,7 @@ import { difference, type FieldSet, isLeaf, union } from './field-set.ts';
 import { capUpdates, decodeEntries, entryOf, isSameOwner, listOf, type Owner, type OwnerEntry } from './managed-entries.ts';
 import type { StructType } from './merge-type.ts';
 import { fieldElement } from './path-element.ts';
+import { LayoutCache } from './layout.ts';
 
 export interface Writer extends Owner {
   readonly time: string | undefined;
@@ -37,8 +38,13 @@ export function withoutUnowned(set: FieldSet | undefined): FieldSet | undefined 
 
 /** The owners of a new object. `reset` names the top-level field that the kind's strategy resets. */
 export function ownersOfNew(type: StructType, object: object, writer: Writer, reset: string | undefined): ManagedFieldsList | undefined {
-  return updatedList(NONE, undefined, compareObjects(type, NO_OBJECT, object, reset), writer);
+  let known = fieldsOfNew.get(type);
+  if (known === undefined || known.reset !== reset) fieldsOfNew.set(type, (known = { reset, cache: new LayoutCache() }));
+  const changes = known.cache.get(object, () => compareObjects(type, NO_OBJECT, object, reset));
+  return updatedList(NONE, undefined, changes, writer);
 }
+
+const fieldsOfNew = new WeakMap<StructType, { readonly reset: string | undefined; readonly cache: LayoutCache<Changes> }>();
 
 /**
  * The owners of an object after an update. `sent` is the list in the request: clients may edit the list with the whole object,

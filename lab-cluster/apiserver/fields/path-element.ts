@@ -36,6 +36,7 @@ export function valueElement(value: unknown): string {
 
 /** Go's encoder escapes characters that could end a script in an HTML page. */
 function goJson(value: unknown): string {
+  if (typeof value === 'string' && /^[\w.:/-]*$/.test(value)) return `"${value}"`;
   return JSON.stringify(value).replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 

@@ -157,7 +157,7 @@ function createHistogram(): Histogram {
 
 function observe(histogram: Histogram, seconds: number): void {
   const { counts } = histogram;
-  const at = BUCKETS.findIndex((bound) => seconds <= bound);
+  const at = seconds <= BUCKETS[0] ? 0 : BUCKETS.findIndex((bound) => seconds <= bound);
   if (at >= 0) counts[at] = (counts[at] ?? 0) + 1;
   histogram.sum += seconds;
   histogram.count++;

@@ -45,8 +45,9 @@ export function readPatch(kind: Kind, request: ApiRequest, level: FieldValidatio
   return inVersion(kind, (existing) => applyTo(kind, existing, patch.value));
 }
 
-function patchTypeOf(request: ApiRequest): string {
-  return contentTypeOf(request).split(';')[0]?.trim() ?? '';
+export function patchTypeOf(request: ApiRequest): string {
+  const type = contentTypeOf(request);
+  return MEDIA_TYPES.includes(type) ? type : (type.split(';')[0]?.trim() ?? '');
 }
 
 function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldValidation): Result<SentPatch> {

@@ -113,9 +113,14 @@ function mergeOrderedLists(draft: Draft, patch: Json, struct: StructSchema | und
     if (given === null) continue;
     const field = struct?.fields[key];
     const mergeKey = mergeKeyOf(field) ?? '';
+    (done ??= new Set()).add(key);
+    const inOnePass = mergeInOrder(present, given, order, field);
+    if (inOnePass !== undefined) {
+      draft.set(key, sameItems(inOnePass, present) ? present : inOnePass);
+      continue;
+    }
     const problem = checkOrder((given ?? []) as List, order as List, mergeKey);
     if (problem !== undefined) return problem;
-    (done ??= new Set()).add(key);
     if (present === undefined && given === undefined) continue;
     const merged =
       present === undefined
@@ -129,6 +134,40 @@ function mergeOrderedLists(draft: Draft, patch: Json, struct: StructSchema | und
     draft.set(key, sameItems(list, present) ? present : list);
   }
   return done ?? NO_KEYS;
+}
+
+/** For longer lists, searching each item takes too long. */
+const SHORT = 16;
+
+/**
+ * Merges the usual case in one pass: a short list of objects, whose order names each item of both lists once. Undefined for other cases,
+ * and for errors.
+ */
+function mergeInOrder(present: List | undefined, given: List | undefined, order: List, field: FieldSchema | undefined): List | undefined {
+  const key = mergeKeyOf(field);
+  if (!key || present === undefined || given === undefined || order.length > SHORT) return undefined;
+  const ids = idsOf(order, key);
+  const presentIds = idsOf(present, key);
+  const givenIds = idsOf(given, key);
+  const merged: Json[] = [];
+  let kept = 0;
+  let next = 0;
+  for (let index = 0; index < ids.length; index++) {
+    const id = ids[index];
+    if (id === undefined || ids.indexOf(id) < index) return undefined;
+    const old = presentIds.includes(id) ? (present[presentIds.indexOf(id)] as Json) : undefined;
+    const change = givenIds[next] === id ? (given[next++] as Json) : undefined;
+    if (old !== undefined) kept++;
+    const item = old === undefined || change === undefined ? (old ?? change) : mergeMap(old, change, innerStruct(field?.value));
+    if (item === undefined || item instanceof PatchProblem || item[key] !== id) return undefined;
+    merged.push(item);
+  }
+  return kept === present.length && next === given.length ? merged : undefined;
+}
+
+/** Undefined for items that are no objects, or that are directives. */
+function idsOf(items: List, key: string): List {
+  return items.map((item) => (isPlainObject(item) && item[DIRECTIVE] === undefined ? item[key] : undefined));
 }
 
 /** The items in the patch must have the order that the patch itself asks for. */

@@ -42,12 +42,13 @@ export interface ListQuery {
 
 /** Returns the first value of a parameter. Values that are no text do not count. Models Convert_Slice_string_To_string. */
 export function queryText(query: Query, name: string): string {
-  return queryTexts(query, name)[0] ?? '';
+  return query === undefined ? '' : (queryTexts(query, name)[0] ?? '');
 }
 
 /** Returns all values of a parameter, for options that are lists. */
 export function queryTexts(query: Query, name: string): readonly string[] {
-  const value: unknown = query !== undefined && Object.hasOwn(query, name) ? query[name] : undefined;
+  if (query === undefined) return NO_TEXTS;
+  const value: unknown = Object.hasOwn(query, name) ? query[name] : undefined;
   if (typeof value === 'string') return [value];
   return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : NO_TEXTS;
 }

@@ -3,8 +3,7 @@ import type { Result } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
-import { contentTypeOf } from '../encoding/decode.ts';
-import { readPatch, unknownPatchType } from '../patch/patch.ts';
+import { patchTypeOf, readPatch, unknownPatchType } from '../patch/patch.ts';
 import type { ResourceCall } from '../call.ts';
 import { warn } from '../pipeline.ts';
 import type { Server } from '../server-state.ts';
@@ -18,8 +17,7 @@ import { change } from './update.ts';
 export const APPLY = 'application/apply-patch+yaml';
 
 export function patch(call: ResourceCall, server: Server): Task<Answer> {
-  const type = contentTypeOf(call.request).split(';')[0]?.trim();
-  if (type === APPLY) return apply(call, server);
+  if (patchTypeOf(call.request) === APPLY) return apply(call, server);
   const unknown = unknownPatchType(call.request);
   return unknown === undefined ? patchByInstructions(call, server) : finished(refusal(call, unknown));
 }

@@ -39,20 +39,38 @@ const OWN_GROUPS: ReadonlySet<string> = new Set([
   'storagemigration.k8s.io',
 ]);
 
-/** Caches prefixes, because every read and write of an object needs one. */
-const prefixes = new WeakMap<Pick<Kind, 'group' | 'plural'>, string>();
+/** The prefix of a kind, and its last key. A request needs its key several times, and maps find a string faster if they have seen it. */
+interface KindKeys {
+  readonly prefix: string;
+  namespace: string | undefined;
+  name: string | undefined;
+  key: string;
+}
+
+const keysOfKinds = new WeakMap<Pick<Kind, 'group' | 'plural'>, KindKeys>();
+
+function keysOf(kind: Pick<Kind, 'group' | 'plural'>): KindKeys {
+  let keys = keysOfKinds.get(kind);
+  if (keys === undefined) {
+    const resource = OWN_GROUPS.has(kind.group) ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
+    keysOfKinds.set(kind, (keys = { prefix: `${REGISTRY}${resource}/`, namespace: undefined, name: undefined, key: '' }));
+  }
+  return keys;
+}
 
 /** The prefix of all objects of a kind, with the slash at its end. */
 export function registryPrefix(kind: Pick<Kind, 'group' | 'plural'>, namespace?: string): string {
-  let prefix = prefixes.get(kind);
-  if (prefix === undefined) {
-    const resource = OWN_GROUPS.has(kind.group) ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
-    prefixes.set(kind, (prefix = `${REGISTRY}${resource}/`));
-  }
+  const { prefix } = keysOf(kind);
   return namespace === undefined ? prefix : `${prefix}${namespace}/`;
 }
 
 /** The key of one object. */
 export function registryKey(kind: Pick<Kind, 'group' | 'plural' | 'namespaced'>, namespace: string | undefined, name: string): string {
-  return kind.namespaced ? `${registryPrefix(kind)}${namespace ?? ''}/${name}` : `${registryPrefix(kind)}${name}`;
+  const keys = keysOf(kind);
+  if (keys.key === '' || keys.name !== name || keys.namespace !== namespace) {
+    keys.namespace = namespace;
+    keys.name = name;
+    keys.key = kind.namespaced ? `${keys.prefix}${namespace ?? ''}/${name}` : `${keys.prefix}${name}`;
+  }
+  return keys.key;
 }

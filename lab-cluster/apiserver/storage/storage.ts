@@ -79,6 +79,7 @@ export class Storage {
     this.#leases = new ObjectLeases(sim, etcd);
   }
 
+  /** Stores `draft` itself, so the caller must not change it afterwards. */
   *create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
     const { namespace, name } = draft.metadata;
     const key = registryKey(kind, namespace, name);
@@ -91,7 +92,7 @@ export class Storage {
     const answer = yield* this.#etcd.txn(ctx, {
       op: 'txn',
       compare: [{ key, target: 'modRevision', result: '=', value: 0 }],
-      success: [put(key, draft, lease)],
+      success: [{ type: 'put', key, value: draft, lease }],
     });
     if (!answer.ok) return answer;
     if (!answer.value.succeeded) return { ok: false, status: alreadyExists(kind, name) };

@@ -44,7 +44,10 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
   const attempt = (existing: KubeObject): Attempt => {
     const pod = existing as Pod;
     const status = otherPod(kind, pod, binding) ?? objection(kind, pod);
-    return status === undefined ? { type: 'write', object: bound(pod, binding, server.sim.clock.timestamp) } : { type: 'fail', status };
+    if (status !== undefined) return { type: 'fail', status };
+    const object = bound(pod, binding, server.sim.clock.timestamp);
+    server.siblings.shareConditions(object, pod);
+    return { type: 'write', object };
   };
   const written = yield* server.storage.update(call.ctx, kind, namespace, name, attempt, query.value);
   noteStorage(call, registryKey(kind, namespace, name), written);

@@ -3,11 +3,17 @@ import { prepareForCreate, prepareForUpdate } from '../../api/prepare-object.ts'
 import { warn } from '../pipeline.ts';
 import { reuse } from './reuse.ts';
 import type { Change, Write } from './write.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
 
 /** Fills the fields that the client left out. Subresources that write only a part of the object have no defaults. */
 export function setDefaults({ storedKind: kind, subresource, object, oldObject }: Write): undefined {
   const isWhole = subresource === undefined || subresource === 'status' || kind.subresourceRules?.[subresource] !== undefined;
-  if (isWhole && object !== oldObject) kind.setDefaults?.(object);
+  const hasAll = object === oldObject || (kind.defaultsOnlySpec === true && specOf(object) === specOf(oldObject));
+  if (isWhole && !hasAll) kind.setDefaults?.(object);
+}
+
+function specOf(object: (KubeObject & { readonly spec?: unknown }) | undefined): unknown {
+  return object === undefined ? null : object.spec;
 }
 
 export function prepareNew({ call, storedKind: kind, object, user }: Write): undefined {

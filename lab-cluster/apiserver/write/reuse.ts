@@ -18,7 +18,7 @@ function reuseAny(next: unknown, previous: unknown): unknown {
 function reuseItems(next: unknown[], previous: readonly unknown[]): readonly unknown[] {
   let same = next.length === previous.length;
   for (let index = 0; index < next.length; index++) {
-    const before = previous[index];
+    const before = index < previous.length ? previous[index] : undefined;
     const item = next[index];
     if (item === before) continue;
     const shared = reuseAny(item, before);
@@ -36,7 +36,7 @@ function reuseFields(next: Record<string, unknown>, previous: Readonly<Record<st
     const before = previous[key];
     if (value !== undefined) surplus++;
     if (value === before) continue;
-    const shared = reuseAny(value, before);
+    const shared = typeof value === 'object' ? reuseAny(value, before) : value;
     if (shared !== value) next[key] = shared;
     if (shared !== before) same = false;
   }

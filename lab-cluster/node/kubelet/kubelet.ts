@@ -283,9 +283,11 @@ function removePod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   requestSync(kubelet, worker, ctx);
 }
 
-function logPod({ sim }: Kubelet, change: 'ADD' | 'DELETE' | 'REMOVE', { metadata }: Pod): void {
+const LOG_PLACES = { ADD: 'kubelet.go:2420', DELETE: 'kubelet.go:2436', REMOVE: 'kubelet.go:2430' };
+
+function logPod({ sim }: Kubelet, change: keyof typeof LOG_PLACES, { metadata }: Pod): void {
   const message = (): string => `"SyncLoop ${change}" source="api" pods=["${metadata.namespace}/${metadata.name}"]`;
-  writeJournal(sim, 'kubelet', 'I', { ADD: 'kubelet.go:2420', DELETE: 'kubelet.go:2436', REMOVE: 'kubelet.go:2430' }[change], message);
+  writeJournal(sim, 'kubelet', 'I', LOG_PLACES[change], message);
 }
 
 /** Removes sandboxes of pods that were deleted while the kubelet was down. Models HandlePodCleanups. */

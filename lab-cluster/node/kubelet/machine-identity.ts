@@ -1,6 +1,6 @@
 // The ids of a machine that a kubelet reads from /etc/machine-id, the firmware and the kernel.
 // Simplified: the ids are computed from the machine's name, so that every replay has the same ids.
-import { bootsOf, type Machine } from '../../sim/machine.ts';
+import { bootsOf, type Machine, slot } from '../../sim/machine.ts';
 import { sha256 } from '../../sim/sha256.ts';
 
 export interface MachineIdentity {
@@ -10,6 +10,10 @@ export interface MachineIdentity {
 }
 
 export function machineIdentity(machine: Machine): MachineIdentity {
+  return slot(machine.kernel, 'identity', () => computeIdentity(machine));
+}
+
+function computeIdentity(machine: Machine): MachineIdentity {
   const { name } = machine;
   const boots = bootsOf(machine);
   const boot = boots === 1 ? name : `${name} ${boots}`;

@@ -177,17 +177,18 @@ export class NodeAgent {
     const leaseMs = settings.nodeLeaseDurationSeconds * RENEW_MS_PER_SECOND;
     const statusMs = periodMs(settings.nodeStatusUpdateFrequency);
     const renew = (): Task<void> => this.#renewLease(ctx);
-    const check = (): Task<void> => this.#checkStatus(ctx);
+    const reportUs = periodMs(settings.nodeStatusReportFrequency) * 1000;
+    const check = (): Task<void> => this.#checkStatus(ctx, reportUs);
     // With the default settings one timer serves both, which halves the events of an idle node.
     if (leaseMs === statusMs) return sim.spawn(repeat(sim, leaseMs, [renew, check]));
     sim.spawn(repeat(sim, leaseMs, [renew]));
     sim.spawn(repeat(sim, statusMs, [check]));
   }
 
-  *#checkStatus(ctx: Context): Task<void> {
-    const { sim, runtime, settings } = this.#parts;
+  *#checkStatus(ctx: Context, reportUs: Micros): Task<void> {
+    const { sim, runtime } = this.#parts;
     if (this.#imagesChanged) yield* this.#refreshImages(ctx, runtime);
-    const isDue = sim.clock.nowUs - this.#reportedUs >= periodMs(settings.nodeStatusReportFrequency) * 1000;
+    const isDue = sim.clock.nowUs - this.#reportedUs >= reportUs;
     if (this.#imagesChanged || this.#isOutdated() || isDue) yield* this.report(ctx);
   }
 
@@ -251,7 +252,8 @@ export class NodeAgent {
   }
 
   #problems(): readonly string[] {
-    return [...this.#parts.problems(), ...(this.#lacksStorage ? ['CSINode is not yet initialized'] : [])];
+    const problems = this.#parts.problems();
+    return this.#lacksStorage ? [...problems, 'CSINode is not yet initialized'] : problems;
   }
 
   #facts(): NodeFacts {

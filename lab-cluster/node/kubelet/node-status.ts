@@ -148,9 +148,11 @@ function nodeConditions({ problems, pressures, now }: NodeFacts, previous: reado
  * the capacity only. Undefined: none is needed.
  */
 export function extendedChanges({ capacity = {}, allocatable = {} }: NodeStatus): Readonly<Record<string, string | null>> | undefined {
-  const names = [...new Set([...Object.keys(capacity), ...Object.keys(allocatable)])].filter((name) => name.includes('/'));
-  const changed = names.filter((name) => capacity[name] !== allocatable[name]);
-  return changed.length === 0 ? undefined : Object.fromEntries(changed.map((name) => [name, capacity[name] ?? null]));
+  let changes: Record<string, string | null> | undefined;
+  for (const name of Object.keys(capacity).concat(Object.keys(allocatable))) {
+    if (name.includes('/') && capacity[name] !== allocatable[name]) (changes ??= {})[name] = capacity[name] ?? null;
+  }
+  return changes;
 }
 
 /** The patch for nodes/status. It always has the conditions, because they contain the heartbeat, and otherwise only changed fields. */

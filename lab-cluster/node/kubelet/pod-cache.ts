@@ -49,23 +49,23 @@ export class PodCache {
     // A reply and an event may arrive in either order. A stopped sandbox never becomes ready again.
     if (known?.state === 'notready') return;
     const others = pod.sandboxes.filter((each) => each.id !== sandbox.id);
-    this.#pods.set(podUid, { ...pod, sandboxes: others.concat(sandbox) });
+    this.#pods.set(podUid, { sandboxes: others.concat(sandbox), containers: pod.containers });
   }
 
   putContainer(container: CriContainer): void {
     const pod = this.get(container.podUid);
     const at = pod.containers.findIndex((each) => each.id === container.id);
-    const known = pod.containers[at];
+    const known = at < 0 ? undefined : pod.containers[at];
     if (known !== undefined && ranks[known.state] >= ranks[container.state]) return;
     const containers = at < 0 ? pod.containers.concat(container) : pod.containers.with(at, container);
-    this.#pods.set(container.podUid, { ...pod, containers });
+    this.#pods.set(container.podUid, { sandboxes: pod.sandboxes, containers });
   }
 
   /** For a container that has changed without a new state. */
   replaceContainer(container: CriContainer): void {
     const pod = this.get(container.podUid);
     const containers = pod.containers.map((each) => (each.id === container.id && each.state === container.state ? container : each));
-    this.#pods.set(container.podUid, { ...pod, containers });
+    this.#pods.set(container.podUid, { sandboxes: pod.sandboxes, containers });
   }
 
   removeContainer(container: CriContainer): void {

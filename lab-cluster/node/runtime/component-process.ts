@@ -25,9 +25,9 @@ function keyOf({ sandboxId, name }: ContainerRecord): string {
 
 /** As the cluster's own component, the program is not the image's server. */
 export function definitionFor({ components }: Daemon, image: ImageDefinition, sandbox: CriSandbox): ImageDefinition {
-  const { server, component, ...rest } = image;
-  if (server === undefined || component === undefined || components?.isNeeded(component, sandbox) !== true) return image;
-  return { ...rest, component };
+  if (image.server === undefined || image.component === undefined || components?.isNeeded(image.component, sandbox) !== true) return image;
+  const { server: _, ...rest } = image;
+  return rest;
 }
 
 /** Call this when the container runs. */

@@ -1,6 +1,8 @@
 // Creates the hexadecimal ids of containers, sandboxes and image digests. Equal texts give equal ids in every run.
 
-const byteDigits: readonly string[] = Array.from({ length: 256 }, (_, value) => value.toString(16).padStart(2, '0'));
+const HEX = '0123456789abcdef';
+/** Buffer for the characters of an id; every call overwrites it. */
+const codes: number[] = new Array<number>(64).fill(0);
 
 /** 64 hexadecimal digits, computed from `text`. Not a cryptographic hash, because ids need only be unique. */
 export function hexIdentifier(text: string): string {
@@ -11,13 +13,11 @@ export function hexIdentifier(text: string): string {
     a = Math.imul(a ^ code, 0x01000193);
     b = Math.imul(b ^ code, 0x85ebca6b) ^ (a >>> 13);
   }
-  let digits = '';
   for (let word = 0; word < 8; word++) {
     a = Math.imul(a ^ (b >>> 15), 0x2c1b3c6d);
     b = Math.imul(b ^ (a >>> 12), 0x297a2d39);
     const mixed = a ^ b;
-    digits +=
-      (byteDigits[mixed >>> 24] as string) + byteDigits[(mixed >>> 16) & 255] + byteDigits[(mixed >>> 8) & 255] + byteDigits[mixed & 255];
+    for (let digit = 0; digit < 8; digit++) codes[word * 8 + digit] = HEX.charCodeAt((mixed >>> (28 - digit * 4)) & 15);
   }
-  return digits;
+  return String.fromCharCode.apply(undefined, codes);
 }

@@ -18,6 +18,14 @@ export interface ImageTag {
 
 /** Undefined if the name is invalid. */
 export function readImageTag(image: string): ImageTag | undefined {
+  if (image !== last.image) last = { image, tag: parseTag(image) };
+  return last.tag;
+}
+
+/** The pods of a workload come one after another, with the same image. */
+let last: { readonly image: string | undefined; readonly tag: ImageTag | undefined } = { image: undefined, tag: undefined };
+
+function parseTag(image: string): ImageTag | undefined {
   if (image.length > MAX_NAME * 4 || IDENTIFIER.test(image)) return undefined;
   const at = image.indexOf('@');
   const digest = at < 0 ? undefined : image.slice(at + 1);

@@ -44,6 +44,7 @@ export const pods: Kind<Pod> = defineKind<Pod>({
     if (spec !== undefined) spec.serviceAccountName ||= 'default';
   },
   setDefaults: setPodDefaults,
+  defaultsOnlySpec: true,
   prepareForCreate: preparePod,
   prepareForUpdate: (next, previous) => {
     next.status = previous.status;
@@ -138,6 +139,7 @@ type Conditions = PodStatus['conditions'];
  */
 function keepObservedGenerations(next: Conditions, previous: Conditions): Conditions {
   if (next === previous || next === undefined || previous === undefined) return next;
+  if (next.every(({ observedGeneration }) => observedGeneration)) return next;
   const known = new Map<string, (number | undefined)[]>();
   for (const { type, observedGeneration } of previous) known.set(type, [...(known.get(type) ?? []), observedGeneration]);
   let changed = false;

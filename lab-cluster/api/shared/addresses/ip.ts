@@ -171,9 +171,8 @@ function isMapped(text: string, ip: Ip): boolean {
 }
 
 function parseOctets(text: string): readonly number[] | undefined {
-  const octets = text.split('.');
-  if (octets.length !== 4 || !octets.every((octet) => /^\d+$/.test(octet) && Number(octet) <= 255)) return undefined;
-  return octets.map(Number);
+  const octets = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text)?.slice(1).map(Number);
+  return octets?.every((octet) => octet <= 255) === true ? octets : undefined;
 }
 
 function parseGroups(text: string): readonly number[] | undefined {

@@ -20,7 +20,8 @@ export function deepEqual(left: unknown, right: unknown): boolean {
     const value = one[key];
     if (value === undefined) continue;
     present++;
-    if (!deepEqual(value, other[key])) return false;
+    const counterpart = other[key];
+    if (value !== counterpart && !deepEqual(value, counterpart)) return false;
   }
   for (const key in other) {
     if (other[key] !== undefined) present--;

@@ -67,7 +67,9 @@ export interface Condition {
 
 /** The controller that owns `object`, if any (`metav1.GetControllerOf`). */
 export function controllerOf(object: KubeObject): OwnerReference | undefined {
-  return object.metadata.ownerReferences?.find((owner) => owner.controller === true);
+  const owners = object.metadata.ownerReferences;
+  // Dozens of handlers ask this for every change of a pod, which seldom has a second owner.
+  return owners?.[0]?.controller === true ? owners[0] : owners?.find((owner) => owner.controller === true);
 }
 
 /**

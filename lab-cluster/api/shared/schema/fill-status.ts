@@ -14,7 +14,9 @@ export function fillStatus(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: Kube
 function fillValue(schema: ValueSchema, value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
   if (schema.form === 'struct') fillStruct(schema.struct, value as Fields);
-  else if (schema.form !== 'scalar' && schema.item.form !== 'scalar') for (const item of Object.values(value)) fillValue(schema.item, item);
+  else if (schema.form !== 'scalar' && schema.item.form !== 'scalar') {
+    for (const item of Array.isArray(value) ? value : Object.values(value)) fillValue(schema.item, item);
+  }
 }
 
 function fillStruct(struct: StructSchema, object: Fields): void {

@@ -35,8 +35,13 @@ const LENGTHS = { Time: 20, MicroTime: 27 };
 const PRINTED = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{6})?Z$/;
 
 export function readGoTime(text: string, type: GoTimeType): GoTime {
-  return text.length === LENGTHS[type] && PRINTED.test(text) ? { text } : parse(text, type);
+  if (text.length !== LENGTHS[type]) return parse(text, type);
+  if (text === lastPrinted.text) return lastPrinted;
+  return PRINTED.test(text) ? (lastPrinted = { text }) : parse(text, type);
 }
+
+/** Most times in a request are the present second. */
+let lastPrinted = { text: '' };
 
 function parse(text: string, type: GoTimeType): GoTime {
   const parts: Record<string, string> = {};

@@ -19,12 +19,13 @@ export function notNegative(errors: Errors, field: string, value: number | undef
 }
 
 export function immutable(errors: Errors, field: string, next: unknown, previous: unknown): void {
-  if (!deepEqual(next, previous)) errors.push(invalid(field, next ?? null, IMMUTABLE));
+  if (next !== previous && !deepEqual(next, previous)) errors.push(invalid(field, next ?? null, IMMUTABLE));
 }
 
 /** Adds an error for each message that `rule` returns for `value`. */
 export function follow(errors: Errors, field: string, value: string, rule: (value: string) => readonly string[]): void {
-  for (const problem of rule(value)) errors.push(invalid(field, value, problem));
+  const problems = rule(value);
+  if (problems.length > 0) errors.push(...problems.map((problem) => invalid(field, value, problem)));
 }
 
 export function validateLabels(errors: Errors, field: string, labels: Labels | undefined): void {

@@ -44,6 +44,7 @@ export class EvictionManager {
   }
 
   get pressures(): readonly Pressure[] {
+    if (this.#crossedUs.size === 0) return [];
     const { nowUs } = this.#kubelet.sim.clock;
     return [...this.#crossedUs].filter(([, atUs]) => atUs === nowUs || nowUs - atUs < this.#transitionUs).map(([pressure]) => pressure);
   }
@@ -53,7 +54,7 @@ export class EvictionManager {
     const ctx: Context = { span: start.span, background: true };
     for (;;) {
       yield* sleep(sim, MONITOR_MS, true);
-      yield* this.#collectImages(ctx);
+      if (sim.clock.nowUs - this.#imagesCheckedUs >= IMAGE_COLLECTION_US) yield* this.#collectImages(ctx);
       for (let victim = yield* this.#check(ctx); victim !== undefined; victim = yield* this.#check(ctx)) {
         for (let second = 0; second < CLEANUP_SECONDS && victim.stage !== 'stopped'; second++) yield* sleep(sim, 1000, true);
       }
@@ -71,9 +72,7 @@ export class EvictionManager {
   }
 
   *#collectImages(ctx: Context): Task<void> {
-    const { nowUs } = this.#kubelet.sim.clock;
-    if (nowUs - this.#imagesCheckedUs < IMAGE_COLLECTION_US) return;
-    this.#imagesCheckedUs = nowUs;
+    this.#imagesCheckedUs = this.#kubelet.sim.clock.nowUs;
     const problem = yield* this.#images.collect(ctx);
     if (problem !== undefined) this.#recordNodeEvent(ctx, 'FreeDiskSpaceFailed', problem);
   }
@@ -88,11 +87,12 @@ export class EvictionManager {
     if (greedy !== undefined) return greedy;
     let seen = this.#observe();
     const { nowUs } = this.#kubelet.sim.clock;
+    const fresh = crossed(this.#thresholds, seen, false);
+    if (fresh.length + this.#sinceUs.size === 0) return undefined;
     // A threshold stays crossed until the minimum is reclaimed.
     const unresolved = crossed([...this.#sinceUs.keys()], seen, true);
-    const fresh = crossed(this.#thresholds, seen, false);
     const all = this.#thresholds.filter((each) => fresh.includes(each) || unresolved.includes(each));
-    if (all.length + this.#sinceUs.size > 0) this.#sinceUs = new Map(all.map((each) => [each, this.#sinceUs.get(each) ?? nowUs]));
+    this.#sinceUs = new Map(all.map((each) => [each, this.#sinceUs.get(each) ?? nowUs]));
     for (const { resource } of all) this.#crossedUs.set(pressureOf[resource], nowUs);
     const threshold = all.find((each) => nowUs - (this.#sinceUs.get(each) ?? nowUs) >= (each.graceUs ?? 0));
     if (threshold === undefined) return undefined;

@@ -9,14 +9,14 @@ import type { ContainerStatus, Pod } from '../types.ts';
 import { validateId } from './security-context.ts';
 import { validateAnnotationsAnew } from './update.ts';
 
-const SYSTEM_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized']);
+/** Every running pod has these. Their names are valid. */
+const USUAL_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers']);
 
 export function validatePodStatus(next: Pod, previous: Pod): readonly FieldError[] {
   const errors: Errors = [];
   if (next.metadata.annotations !== previous.metadata.annotations) validateAnnotationsAnew(errors, next, previous);
   const { status } = next;
-  for (const [index, { type }] of (status.conditions ?? []).entries())
-    if (!SYSTEM_CONDITIONS.has(type)) follow(errors, `metadata.conditions[${index}].Type`, type ?? '', qualifiedName);
+  if (status.conditions?.some(({ type }) => !USUAL_CONDITIONS.has(type))) validateConditionTypes(errors, status.conditions);
   const { nominatedNodeName } = status;
   if (nominatedNodeName && nominatedNodeName !== previous.status.nominatedNodeName)
     follow(errors, 'status.nominatedNodeName', nominatedNodeName, dns1123Subdomain);
@@ -30,8 +30,13 @@ export function validatePodStatus(next: Pod, previous: Pod): readonly FieldError
     errors.push(invalid('status.hostIPs[0].ip', first.ip, 'must be equal to `hostIP`'));
   if (status.hostIPs !== previous.status.hostIPs) validateAddresses(errors, 'HostIP', 'status.hostIPs', status.hostIPs ?? []);
   for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const)
-    validateUsers(errors, `status.${list}`, status[list] ?? [], next.spec.os?.name ?? 'linux');
+    if (status[list]?.some(({ user }) => user !== undefined))
+      validateUsers(errors, `status.${list}`, status[list], next.spec.os?.name ?? 'linux');
   return errors;
+}
+
+function validateConditionTypes(errors: Errors, conditions: readonly { readonly type?: string }[]): void {
+  for (const [index, { type = '' }] of conditions.entries()) follow(errors, `metadata.conditions[${index}].Type`, type, qualifiedName);
 }
 
 /** The status has one entry for each claim, with the claim's name in the pod. */
@@ -52,6 +57,7 @@ function validateClaimStatuses(errors: Errors, { spec, status }: Pod): void {
 /** A container that has exited for good must not be running again. */
 function validateTransitions(errors: Errors, next: Pod, previous: Pod): void {
   const { restartPolicy, initContainers = [] } = previous.spec;
+  if (restartPolicy === 'Always' && previous.status.ephemeralContainerStatuses === undefined) return;
   const mayRestart = ({ exitCode }: { readonly exitCode: number }): boolean => exitCode !== 0 && restartPolicy === 'OnFailure';
   const sidecars = new Set(initContainers.filter((one) => one.restartPolicy === 'Always').map(({ name }) => name));
   const { status } = next;

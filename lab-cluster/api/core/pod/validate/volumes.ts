@@ -42,7 +42,7 @@ export function validateVolumes(errors: Errors, at: string, volumes: readonly Vo
 function validateSource(errors: Errors, at: string, volume: Volume, podName: string | undefined): void {
   const { name = '' } = volume;
   let sources = 0;
-  for (const rule of RULES) {
+  for (const rule of rulesFor(volume)) {
     const source = sourceOf(volume, rule.field);
     if (source === undefined) continue;
     if (++sources > 1) shared.secondSource(errors, `${at}.${rule.forbiddenAt ?? rule.field}`);
@@ -54,6 +54,12 @@ function validateSource(errors: Errors, at: string, volume: Volume, podName: str
       errors.push(invalid(`${at}.name`, name, shared.LONG_ISCSI));
   }
   if (sources === 0) errors.push(required(at, 'must specify a volume type'));
+}
+
+/** The rules of the sources that a volume has, in upstream's order. */
+function rulesFor(volume: Volume): readonly SourceRule[] {
+  const rules = Object.keys(volume).flatMap((field) => RULES_BY_FIELD.get(field) ?? []);
+  return rules.length < 2 ? rules : RULES.filter((rule) => rules.includes(rule));
 }
 
 /** The name of an ephemeral volume's claim consists of the names of pod and volume. */
@@ -95,6 +101,8 @@ const RULES: readonly SourceRule[] = [
   { field: 'csi', check: validateCsi },
   { field: 'ephemeral', check: validateEphemeral },
 ];
+
+const RULES_BY_FIELD = new Map(RULES.map((rule) => [rule.field, rule]));
 
 function validateEmptyDir(errors: Errors, at: string, source: Source): void {
   const limit = textOf(source, 'sizeLimit');
