@@ -101,7 +101,7 @@ commands: |
   kubectl get pods -o jsonpath='{range .items[*]}{range .spec.containers[*]}{.image}, {end}{"\n"}{end}'
   kubectl get nodes -o jsonpath='{.items[*].status.addresses[?(@.type=="InternalIP")].address}'
   kubectl get pods -o jsonpath="{.items[*]['metadata.name', 'status.phase']}"
-  kubectl get pods -o jsonpath='{..image}'
+  kubectl get pods -o jsonpath='{.items[*].spec..image}'
   kubectl get pods -o jsonpath='{.items[-1:].metadata.labels}{.items[0:4:2].metadata.name}'
   kubectl get svc web -o jsonpath='{.spec.ports[?(@.port>79)]} {.spec.nope}'
   kubectl get cm settings -o jsonpath='{.data.file\.txt}'
@@ -174,7 +174,7 @@ commands: |
   kubectl get --raw /apis/apps/v1 | head -c 300
   kubectl get --raw '/api/v1/pods?labelSelector=app%3Dsolo' | head -c 120 | cut -d, -f1,2
   kubectl get deploy,cm -o custom-columns=KIND:.kind,NAME:.metadata.name
-  kubectl get pods -o 'custom-columns=NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,IMAGE:..image'
+  kubectl get pods -o 'custom-columns=NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,IMAGE:.spec..image'
   kubectl get pods -A -o custom-columns=N:.metadata.name --sort-by=.spec.nodeName
   kubectl get nodes --sort-by=.status.capacity.cpu
   kubectl get pods --sort-by=.spec.containers # differs: a stock kubectl crashes with a log line
