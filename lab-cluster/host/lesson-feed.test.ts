@@ -107,3 +107,12 @@ test('says why a lesson cannot start, and keeps its cluster running', async () =
   await expect(lab.call('startLesson', { folder: broken }, 1)).rejects.toThrow('start: ends with exit code 1: cat: absent: No such file');
   expect(lab.state).toMatchObject({ phase: 'running', paused: false });
 });
+
+test('says what the cluster has instead of a goal in a lesson, but not in a drill', async () => {
+  const lab = new HostedLab();
+  const text = 'title: T\ntasks: [{ title: A, goals: [{ title: G, object: cm/a }] }]';
+  await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
+  expect(progressOf(lab)?.tasks[0]?.goals[0]?.found).toBe('There is no ConfigMap a.');
+  await lab.call('startLesson', { folder: { 'lesson.yaml': `kind: drill\n${text}` } }, 1);
+  expect(progressOf(lab)?.tasks[0]?.goals).toEqual([{ isMet: false, isLost: false, found: '' }]);
+});

@@ -1,5 +1,5 @@
 // Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
-import type { Cluster, Progress } from '../index.ts';
+import type { Cluster, LessonState, Progress } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
 
 export class LessonFeed {
@@ -49,9 +49,17 @@ export class LessonFeed {
   }
 
   update(): void {
-    const state = this.#progress?.state();
+    const state = this.#progress && shownState(this.#progress);
     const text = JSON.stringify(state) ?? '';
     if (text !== this.#sent) this.#post({ event: 'lesson', state });
     this.#sent = text;
   }
+}
+
+/** In a drill, what the cluster has instead of a goal would give the cause away. */
+function shownState(progress: Progress): LessonState {
+  const state = progress.state();
+  if (progress.lesson.kind !== 'drill') return state;
+  const tasks = state.tasks.map((task) => ({ ...task, goals: task.goals.map((goal) => (goal.isLost ? goal : { ...goal, found: '' })) }));
+  return { ...state, tasks };
 }

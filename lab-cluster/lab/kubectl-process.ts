@@ -13,6 +13,9 @@ import type { SessionHandlers } from './session-handlers.ts';
 export const ADMIN: UserInfo = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins', 'system:authenticated'] };
 const SERVER = 'kube-apiserver:6443';
 
+/** The name in a longer JSON text is not worth the time to find it. */
+const LONGEST_NAMED_BODY = 16_384;
+
 const VERBS = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' } as const;
 
 /** What kubectl prints if the API server does not answer. */
@@ -175,6 +178,7 @@ export function describeRequest({ method, path, headers }: ApiRequest): string {
 }
 
 function nameIn(body: unknown): string[] {
+  if (typeof body === 'string') return body.length <= LONGEST_NAMED_BODY && body.startsWith('{') ? nameIn(parsed(body)) : [];
   const metadata = (body as { readonly metadata?: { readonly name?: unknown; readonly generateName?: unknown } } | undefined)?.metadata;
   if (typeof metadata?.name === 'string') return [metadata.name];
   return typeof metadata?.generateName === 'string' ? [`${metadata.generateName}*`] : [];
@@ -191,4 +195,13 @@ function unreachable(fault: NetFault): ApiResponse {
     code: 503,
     body: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason: 'ServiceUnavailable', message, code: 503 },
   };
+}
+
+/** The API server reports what is wrong with the text. */
+function parsed(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined;
+  }
 }

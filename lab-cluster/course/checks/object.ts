@@ -47,6 +47,7 @@ export const object = defineCheck<ObjectCheck>({
     const holds = isCounted && (together === undefined || isTrue(together, matching));
     const flaw = flaws.find((each) => each !== undefined);
     if (all.length === 0) return { holds, text: noneText(selection) };
+    if (most === 0 && matching.length > 0) return { holds, text: `${selection.kind} ${matching[0]?.metadata.name} exists.` };
     if (isCounted && !holds) return { holds, text: `The ${selection.plural} are not yet as the goal asks.` };
     if (all.length === 1 && least <= 1) return { holds, text: flaw ?? `${selection.kind} ${all[0]?.metadata.name} exists.` };
     const count = `${matching.length} of ${all.length} ${selection.plural} ${matching.length === 1 ? 'matches' : 'match'}.`;

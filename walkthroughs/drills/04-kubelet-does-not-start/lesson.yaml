@@ -44,7 +44,7 @@ tasks:
         mistake: kubectl taint node node-2 node.kubernetes.io/unreachable-
       - when: { not: { running: containerd/node-2 } }
         say: The runtime was healthy, and is stopped now. Start it again. `journalctl -u kubelet` shows the real fault.
-        mistake: ssh node-2 sudo systemctl stop containerd
+        mistake: kubelab component containerd/node-2 stop
       - say: "`ssh node-2 journalctl -u kubelet` shows why the kubelet ends."
       - say: Its settings are in `/var/lib/kubelet/config.yaml`. It reads them when it starts.
     solution: |

@@ -32,43 +32,46 @@ tasks:
     solution: kubelab machine node-1 off
     explanation: The pod on `node-1` has stopped, but nothing has told the control plane. `kubectl get pods` still says `Running`.
 
-  - title: When is it noticed?
+  - title: The first 50 seconds
     analogy: node-lifecycle-controller
-    text: The node lifecycle controller looks at the heartbeats. After your answer, time passes until it reacts.
+    text: |
+      The node lifecycle controller waits **50 s** for a heartbeat. Only then does it mark the node as `NotReady`.
+
+      After your answer, that time passes.
     question:
       pause: true
-      ask: How long after the last heartbeat is the node NotReady?
+      ask: What happens to requests for web until then?
       choices:
-        - text: At once
-          why: A dead machine sends no message. The controller can only wait for heartbeats that stay away.
-        - text: After 50 seconds
+        - text: All are answered by the other two pods
+          why: That needs new endpoints, and the control plane does not know of the failure yet.
+        - text: Some of them are lost
           right: true
-          why: That is the grace period since Kubernetes 1.32. Older texts say 40 s.
-        - text: After 5 minutes
-          why: That is the wait before pods are evicted. The node is marked much sooner.
+          why: The dead pod still counts as ready, so kube-proxy's rules still choose it.
+        - text: All are lost
+          why: The other two pods run, and get their share.
       outcome: |
         kubectl wait node/node-1 --for=condition=Ready=Unknown --timeout=60s > /dev/null
         sleep 6
         kubectl get nodes
-    explanation: The controller marked the node and its pods as not ready, and tainted the node as unreachable. The Service now sends requests only to the other two pods.
+    explanation: The controller marked the node and its pods as not ready, and tainted the node as unreachable. The Service now sends requests only to the other two pods. Older texts say 40 s, which was true before 1.32.
     trace: { object: node/node-1 }
 
-  - title: When is the pod replaced?
+  - title: Five more minutes
     text: |
-      The control plane cannot tell a dead machine from a broken cable. The pod may still run, and the node may return in a moment.
+      The control plane cannot tell a dead machine from a broken cable. So each pod tolerates an unreachable node for **300 s**.
 
-      After your answer, time passes until a new pod appears.
+      After your answer, that time passes.
     question:
       pause: true
-      ask: How much longer does the cluster wait?
+      ask: How many pods of web does kubectl list then?
       choices:
-        - text: Not at all
-          why: Each short outage would then restart many pods.
-        - text: Until an administrator acts
-          why: That is true of a StatefulSet's pod, which must never run twice. A Deployment heals by itself.
-        - text: 5 minutes
+        - text: Two
+          why: The ReplicaSet wants three, and creates a new pod.
+        - text: Three, and one has moved
+          why: Pods never move. The old one is deleted, and another is created.
+        - text: Four
           right: true
-          why: By default each pod tolerates an unreachable node for 300 s.
+          why: Three run, and the old one stays as `Terminating`.
       outcome: |
         for round in $(seq 32); do
           [ "$(kubectl get pods -o name | wc -l)" -gt 3 ] && break
@@ -98,7 +101,6 @@ tasks:
       - say: It is the command of the first task, with `on`.
     solution: kubelab machine node-1 on
     explanation: The kubelet reported again, and removed the deleted pod. The node stays empty, because Kubernetes never moves a running pod.
-    trace: { object: node/node-1 }
 
   - title: Plan the next outage
     text: |
