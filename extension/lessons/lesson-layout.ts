@@ -8,17 +8,24 @@ import { isInside } from './folder-files.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
 
+interface Area {
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+const twoColumnsPx = standardPx.lesson + standardPx['cluster view'];
+/** VS Code enlarges a group of 220 pixels to the whole window when it gets the focus. */
+const leastGroupPx = 230;
 /** A file needs less than its standard width beside a lesson. */
-const threeColumnsPx = standardPx.lesson + 250 + standardPx['cluster view'];
+const threeColumnsPx = twoColumnsPx + 250;
 const terminalShare = 0.32;
 const terminalTimeoutMs = 5000;
 
 export class LessonLayout {
   readonly #services: CourseServices;
   readonly #page: PagePanel;
-  /** The groups of the last lesson, with their sizes. */
+  /** That of the last lesson's terminal. */
   #folder: vscode.Uri | undefined;
-  #last: { readonly shape: string; readonly layout: object } | undefined;
 
   constructor(services: CourseServices, page: PagePanel) {
     this.#services = services;
@@ -29,9 +36,12 @@ export class LessonLayout {
   async arrange(folder: string, file: string | undefined): Promise<void> {
     const { clusterView, columns, terminals, extension } = this.#services;
     await columns.whileArranging(async () => {
-      // Keep the widths that the user has chosen.
       const isArranged = shape() === lessonShape(file !== undefined);
-      const hasFileColumn = isArranged ? file !== undefined : await this.#createColumns(file !== undefined);
+      if (!isArranged) await this.#joinColumns();
+      const area = await makeRoom(file === undefined ? twoColumnsPx : threeColumnsPx);
+      const hasFileColumn = file !== undefined && (isArranged || area.widthPx >= threeColumnsPx);
+      // Keep the widths that the user has chosen.
+      if (!isArranged) await setColumns(area, hasFileColumn);
       // An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it.
       const options = { viewColumn: hasFileColumn ? 2 : 1, preview: false, preserveFocus: true };
       if (file !== undefined) await vscode.window.showTextDocument(vscode.Uri.file(file), options);
@@ -51,10 +61,11 @@ export class LessonLayout {
   /** Shows the page. If the learner has closed it during a lesson, it gets its place back. */
   async revealPage(): Promise<void> {
     if (this.#page.isOpen) return this.#page.reveal();
-    const isMissing = `page ${shape()}` === this.#last?.shape;
+    const before = `page ${shape()}`;
+    const hasFileColumn = before === lessonShape(true);
+    const isMissing = hasFileColumn || before === lessonShape(false);
     this.#page.reveal(await this.#services.columns.forLesson());
-    const hasAllGroups = vscode.window.tabGroups.all.length === this.#last?.shape.split(' ').length;
-    if (isMissing && hasAllGroups) await vscode.commands.executeCommand('vscode.setEditorLayout', this.#last?.layout);
+    if (isMissing) await setColumns(await editorArea(), hasFileColumn);
   }
 
   /** Where the file would cover the lesson page, it opens only if the learner asks for it. */
@@ -77,34 +88,55 @@ export class LessonLayout {
     this.#services.terminals.run(script, { folder: vscode.Uri.file(folder), preserveFocus: true });
   }
 
-  /** Returns whether files have a column of their own. */
-  async #createColumns(hasFile: boolean): Promise<boolean> {
-    const run = (command: string, ...args: unknown[]): Thenable<unknown> => vscode.commands.executeCommand(command, ...args);
+  async #joinColumns(): Promise<void> {
     // VS Code removes a column when its last tab moves away, so these two open anew.
     this.#services.clusterView.close();
     if (this.#folder !== undefined) this.#services.terminals.close(this.#folder);
-    await run('workbench.action.focusFirstEditorGroup');
-    await run('workbench.action.editorLayoutSingle');
-    await run('workbench.action.unlockEditorGroup');
-    await run('workbench.action.closePanel');
-    let widthPx = await areaWidthPx();
-    const neededPx = hasFile ? threeColumnsPx : standardPx.lesson + standardPx['cluster view'];
-    if (widthPx < neededPx) {
-      await run('workbench.action.closeAuxiliaryBar');
-      if ((await areaWidthPx()) < neededPx) await run('workbench.action.closeSidebar');
-      widthPx = await areaWidthPx();
-    }
-    const hasFileColumn = hasFile && widthPx >= threeColumnsPx;
-    const sparePx = Math.max(0, widthPx - standardPx.lesson - standardPx['cluster view'] - (hasFileColumn ? standardPx.files : 140));
-    const pagePx = standardPx.lesson + Math.min(sparePx / 3, 150);
-    const restPx = widthPx - pagePx;
-    const clusterPx = standardPx['cluster view'] + sparePx / 3;
-    const beside = hasFileColumn ? { groups: [{ size: 1 - clusterPx / restPx }, { size: clusterPx / restPx }] } : {};
-    const right = { size: restPx / widthPx, groups: [{ size: 1 - terminalShare, ...beside }, { size: terminalShare }] };
-    this.#last = { shape: lessonShape(hasFileColumn), layout: { orientation: 0, groups: [{ size: pagePx / widthPx }, right] } };
-    await run('vscode.setEditorLayout', this.#last.layout);
-    return hasFileColumn;
+    for (const action of ['focusFirstEditorGroup', 'editorLayoutSingle', 'unlockEditorGroup', 'closePanel']) await workbench(action);
   }
+}
+
+function workbench(action: string): Thenable<unknown> {
+  return vscode.commands.executeCommand(`workbench.action.${action}`);
+}
+
+/** Closes side bars until the editor area has this width. */
+async function makeRoom(neededPx: number): Promise<Area> {
+  let area = await editorArea();
+  for (const action of ['closeAuxiliaryBar', 'closeSidebar']) {
+    if (area.widthPx >= neededPx) break;
+    await workbench(action);
+    area = await editorArea();
+  }
+  return area;
+}
+
+/** VS Code reports the size of each group only in the direction of its parent. */
+async function editorArea(): Promise<Area> {
+  const read = (): Thenable<EditorLayout> => vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
+  const sum = (groups: readonly unknown[] = []): number => groups.reduce<number>((px, group) => px + (group as { size: number }).size, 0);
+  const { orientation, groups } = await read();
+  const along = sum(groups);
+  let across = sum(groups.find((group) => group.groups !== undefined)?.groups);
+  if (groups.length === 1 && across === 0) {
+    await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 1 - orientation, groups: [{}] });
+    across = sum((await read()).groups);
+  }
+  // A row or column of groups says nothing about the other direction.
+  across ||= threeColumnsPx;
+  return orientation === 0 ? { widthPx: along, heightPx: across } : { widthPx: across, heightPx: along };
+}
+
+/** The sizes are in pixels, because VS Code does not always scale those of nested groups. */
+async function setColumns({ widthPx, heightPx }: Area, hasFileColumn: boolean): Promise<void> {
+  const sparePx = Math.max(0, widthPx - twoColumnsPx - (hasFileColumn ? standardPx.files : 140));
+  const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
+  const restPx = widthPx - pagePx;
+  const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - leastGroupPx);
+  const terminalPx = Math.round(heightPx * terminalShare);
+  const beside = hasFileColumn ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
+  const right = { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] };
+  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: [{ size: pagePx }, right] });
 }
 
 function untilTerminalTab(): Promise<void> {
@@ -129,13 +161,6 @@ function shape(): string {
   const contentOf = ({ tabs }: vscode.TabGroup): string =>
     tabs.some(isLessonPage) ? 'page' : tabs.some(isClusterView) ? 'cluster' : tabs.some(isTerminal) ? 'terminal' : 'file';
   return groups.map(contentOf).join(' ');
-}
-
-/** The width of the only editor group. */
-async function areaWidthPx(): Promise<number> {
-  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: [{}] });
-  const { groups } = await vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
-  return groups[0]?.size ?? threeColumnsPx;
 }
 
 /** Closes the saved files of earlier lessons, those that a reset has removed, and Get Started, whose tab has no type. */

@@ -95,6 +95,7 @@ export const firstLesson: readonly Step[] = [
       await page.screenshot({ path: `${context.screenshots}/lesson-7-strip.png` });
       await cluster.getByRole('button', { name: 'Check answer' }).click();
       await untilText(await lessonPage(page), /Not quite:|Right:/);
+      await untilTabs(page, ['Lesson', 'web.yaml', 'Cluster', 'Kubelab']);
     },
   },
   {
