@@ -108,7 +108,7 @@ export function summarizePod(pod: Pod, node?: Node): Summary {
 }
 
 /** The column STATUS of `kubectl get pods`. */
-export function podStatus(pod: Pod): string {
+function podStatus(pod: Pod): string {
   return printedStatus(printable(pod));
 }
 

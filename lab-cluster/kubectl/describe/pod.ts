@@ -64,7 +64,7 @@ export const podDescriber: Describer = {
   },
 };
 
-export function isFinished(pod: Fields): boolean {
+function isFinished(pod: Fields): boolean {
   return ['Succeeded', 'Failed'].includes(pod.text('status.phase'));
 }
 
