@@ -19,18 +19,18 @@ tasks:
           - { requested: read, resource: nodes }
           - printed: node-\d
     hints:
-      - when: { printed: 'command not found' }
+      - when: { printed: "command not found" }
         say: The terminal does not know that word. The command is spelt `kubectl`, with a small L at the end.
         mistake: kubctl get nodes
-      - when: { printed: 'unknown command' }
-        say: 'kubectl wants the action first, and then the thing: `get nodes`.'
+      - when: { printed: "unknown command" }
+        say: "kubectl wants the action first, and then the thing: `get nodes`."
         mistake: kubectl nodes
       - when: { printed: "doesn't have a resource type" }
         say: Kubernetes calls its machines `nodes`. Use that word after `get`.
         mistake: kubectl get machines
       - say: Click **Run** at the command. You can also type it into the terminal and press Enter.
     solution: kubectl get nodes
-    explanation: 'All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**: the programs that manage the cluster.'
+    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**: the programs that manage the cluster."
 
   - title: Run a web server
     text: |
@@ -47,7 +47,8 @@ tasks:
         object: deployment/web
         where: object.status.readyReplicas >= 3
     hints:
-      - when: { object: pods, labels: app=web, where: "object.status.containerStatuses.exists(c, c.state.waiting.reason.contains('Image'))" }
+      - when:
+          { object: pods, labels: app=web, where: "object.status.containerStatuses.exists(c, c.state.waiting.reason.contains('Image'))" }
         say: The nodes cannot download a program with that name. Run `kubectl delete deployment web`, and try again with `--image=nginx`.
         mistake: kubectl create deployment web --image=ngnix --replicas=3
       - when: { object: deployment/web, where: object.spec.replicas < 3 }
@@ -86,12 +87,12 @@ tasks:
       - when: { object: deployment/web, where: object.spec.replicas < 6 && object.spec.replicas != 3 }
         say: The number after `--replicas` is the total that you want. Set it to 6.
         mistake: kubectl scale deployment web --replicas=5
-      - when: { printed: 'already exists' }
+      - when: { printed: "already exists" }
         say: The Deployment exists already, so `create` fails. Change it with `scale`.
         mistake: kubectl create deployment web --image=nginx --replicas=6
       - say: Answer the question, then click **Run**.
     solution: kubectl scale deployment web --replicas=6
-    explanation: 'You changed one number, and the cluster started the three missing pods. All of Kubernetes works this way: you say what you want, and it does the steps.'
+    explanation: "You changed one number, and the cluster started the three missing pods. All of Kubernetes works this way: you say what you want, and it does the steps."
     trace: { object: pods, labels: app=web }
 review:
   - A cluster has nodes, which run your programs, and a control plane, which manages them.

@@ -18,10 +18,10 @@ tasks:
       - title: The pod hello exists
         object: pod/hello
     hints:
-      - when: { printed: 'does not exist' }
+      - when: { printed: "does not exist" }
         say: kubectl cannot find that file. Its name is `hello.yaml`; `ls` lists your files.
         mistake: kubectl apply -f hello.yml
-      - when: { printed: 'must specify one of -f|Unexpected args' }
+      - when: { printed: "must specify one of -f|Unexpected args" }
         say: Put `-f` before the name of the file.
         mistake: kubectl apply hello.yaml
       - say: The word **Apply** stands in small letters above the first line of `hello.yaml`.
@@ -75,14 +75,14 @@ tasks:
         printed: Successfully assigned default/hello
     hints:
       - when: { printed: "doesn't have a resource type" }
-        say: 'kubectl needs the kind before the name: `pod hello`.'
+        say: "kubectl needs the kind before the name: `pod hello`."
         mistake: kubectl describe hello
       - when: { printed: 'READY\s+STATUS' }
-        say: '`get` prints one line for each pod. `describe` prints the details, with the events.'
+        say: "`get` prints one line for each pod. `describe` prints the details, with the events."
         mistake: kubectl get pod hello
       - say: Click **Run**, and look at the last lines in the terminal.
     solution: kubectl describe pod hello
-    explanation: '`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first.'
+    explanation: "`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first."
 
   - title: Read its log
     text: |
@@ -123,7 +123,7 @@ tasks:
       - when: { requested: any, resource: pods, code: 422 }
         say: That is the rejection. A pod's name may have only small letters, digits, `-` and `.`. Change `name` in line 4.
         mistake: kubectl apply -f cache.yaml
-      - say: 'Line 4 must be `name: cache`, with two spaces before it.'
+      - say: "Line 4 must be `name: cache`, with two spaces before it."
     solution: |
       # Names have no capital letters and no underscores.
       sed -i 's/My_Cache/cache/' cache.yaml
@@ -154,7 +154,7 @@ tasks:
         count: 0
     hints:
       - when: { printed: "doesn't have a resource type" }
-        say: 'kubectl needs the kind before the name: `pod hello`.'
+        say: "kubectl needs the kind before the name: `pod hello`."
         mistake: kubectl delete hello
       - say: Run the command, or click **Delete** above the manifest in `hello.yaml`.
     solution: kubectl delete pod hello
@@ -163,4 +163,4 @@ review:
   - The API server checks each request, and stores the object in etcd.
   - The scheduler chooses a node. The kubelet on that node starts the containers.
   - These components never call each other. Each one watches the API server.
-  - '`kubectl describe` shows what Kubernetes did, and `kubectl logs` what the program printed.'
+  - "`kubectl describe` shows what Kubernetes did, and `kubectl logs` what the program printed."

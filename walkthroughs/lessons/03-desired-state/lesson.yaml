@@ -16,7 +16,7 @@ tasks:
         has: { status: { readyReplicas: 3 } }
     hints:
       - when: { object: deployment/web, where: object.spec.replicas != 3 }
-        say: 'This task needs `replicas: 3`. Set it back, and apply the file again.'
+        say: "This task needs `replicas: 3`. Set it back, and apply the file again."
         mistake: "sed 's/replicas: 3/replicas: 1/' web.yaml | kubectl apply -f -"
       - say: Click **Apply** above the manifest, or run `kubectl apply -f web.yaml`.
     solution: kubectl apply -f web.yaml
@@ -57,7 +57,7 @@ tasks:
         say: You deleted the whole Deployment. Apply `web.yaml` again, and then delete only a pod.
         mistake: kubectl delete deployment web
       - when: { requested: any, resource: pods, name: web, code: 404 }
-        say: '`web` is the name of the Deployment. Its pods have longer names, which `kubectl get pods` shows.'
+        say: "`web` is the name of the Deployment. Its pods have longer names, which `kubectl get pods` shows."
         mistake: kubectl delete pod web
       - say: Type `kubectl delete pod web-` and press Tab to complete a name.
     solution: |
@@ -76,10 +76,10 @@ tasks:
         has: { spec: { replicas: 5 }, status: { readyReplicas: 5 } }
     hints:
       - when: { object: deployment/web, where: object.spec.replicas != 3 && object.spec.replicas != 5 }
-        say: '`replicas` is the total number of pods, not the number to add. Set it to 5.'
+        say: "`replicas` is the total number of pods, not the number to add. Set it to 5."
         mistake: "sed 's/replicas: 3/replicas: 2/' web.yaml | kubectl apply -f -"
-      - when: { printed: 'web unchanged' }
-        say: 'The file still says `replicas: 3`. Change it and save it before you run kubectl.'
+      - when: { printed: "web unchanged" }
+        say: "The file still says `replicas: 3`. Change it and save it before you run kubectl."
         mistake: kubectl apply -f web.yaml
       - say: Change the number in line 6.
     solution: |
@@ -147,7 +147,7 @@ tasks:
         count: 5
     hints:
       - when: { object: deployment/web, count: 0 }
-        say: 'The Deployment is gone, so nothing asks for pods. Apply `web.yaml` again, with `replicas: 5`.'
+        say: "The Deployment is gone, so nothing asks for pods. Apply `web.yaml` again, with `replicas: 5`."
       - when: { all: [{ requested: read, resource: deployments }, { not: { running: kube-controller-manager } }] }
         say: The Deployment is fine, and applying it again changes nothing. It needs a running controller manager.
         mistake: kubectl apply -f web.yaml
@@ -181,7 +181,7 @@ tasks:
     solution: |
       # Setting replicas to 0 works, too.
       kubectl delete deployment web
-    explanation: 'Pods stay away only when the desired state no longer has them. Deleting a Deployment also deletes what it owns: its ReplicaSet and the pods.'
+    explanation: "Pods stay away only when the desired state no longer has them. Deleting a Deployment also deletes what it owns: its ReplicaSet and the pods."
 review:
   - You write the desired state into `spec`. The actual state appears in `status`.
   - Controllers compare the two, and correct the difference.

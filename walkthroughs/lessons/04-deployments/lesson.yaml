@@ -27,9 +27,9 @@ tasks:
       - title: Four pods with nginx:1.28 are ready
         object: pods
         labels: app=web
-        has: { spec: { containers: [{ image: 'nginx:1.28' }] } }
+        has: { spec: { containers: [{ image: "nginx:1.28" }] } }
         condition: Ready
-        count: '>=4'
+        count: ">=4"
       - title: No old pod is left
         object: pods
         labels: app=web
@@ -39,14 +39,14 @@ tasks:
       - when: { object: deployment/web, where: "!(object.spec.template.spec.containers[0].image in ['nginx:1.27', 'nginx:1.28'])" }
         say: The Deployment has another image now. Write exactly `nginx:1.28`, and apply the file again.
         mistake: sed 's/nginx:1.27/nginx:v1.28/' web.yaml | kubectl apply -f -
-      - when: { printed: 'web unchanged' }
+      - when: { printed: "web unchanged" }
         say: The file still has the old image. Change it and save it before you run kubectl.
         mistake: kubectl apply -f web.yaml
-      - say: 'The last line must be `image: nginx:1.28`. The update then takes about ten seconds.'
+      - say: "The last line must be `image: nginx:1.28`. The update then takes about ten seconds."
     solution: |
       sed -i 's/nginx:1.27/nginx:1.28/' web.yaml
       kubectl apply -f web.yaml
-    explanation: 'Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready.'
+    explanation: "Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready."
     trace: { object: pods, labels: app=web }
 
   - title: Find the old version
@@ -94,7 +94,7 @@ tasks:
         labels: app=web
         where: object.status.containerStatuses.exists(c, c.state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff'])
     hints:
-      - when: { printed: 'unable to find container' }
+      - when: { printed: "unable to find container" }
         say: The word before `=` is the name of the container, which is `nginx`.
         mistake: kubectl set image deployment/web web=nginx:1.288
       - say: Run the command, and wait until a node has tried to download the image.
@@ -114,13 +114,13 @@ tasks:
     goals:
       - title: The Deployment asks for nginx:1.28 again
         object: deployment/web
-        has: { spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } } }
+        has: { spec: { template: { spec: { containers: [{ image: "nginx:1.28" }] } } } }
       - title: All pods are ready
         object: pods
         labels: app=web
         together: "objects.size() >= 4 && objects.all(p, p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))"
     hints:
-      - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } } } }
+      - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
         say: You went back too far, to 1.27. Set the image to `nginx:1.28` with `kubectl set image`.
         mistake: kubectl rollout undo deployment/web --to-revision=1
       - when: { requested: delete, resource: pods }
@@ -128,7 +128,7 @@ tasks:
         mistake: kubectl delete pods --field-selector status.phase=Pending
       - say: Run `kubectl rollout undo deployment/web` once. A second undo would return to the broken version.
     solution: kubectl rollout undo deployment/web
-    explanation: '`undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more.'
+    explanation: "`undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more."
     trace: { object: pods, labels: app=web }
 
   - title: Update without losing a pod
@@ -148,15 +148,29 @@ tasks:
         together: "objects.size() >= 4 && objects.all(p, p.spec.containers[0].image == 'nginx:1.29')"
     hints:
       - when: { object: deployment/web, has: { spec: { strategy: { rollingUpdate: { maxSurge: 0 } } } } }
-        say: '`maxSurge` limits the extra pods, and must stay 1. The missing pods are limited by `maxUnavailable`.'
+        say: "`maxSurge` limits the extra pods, and must stay 1. The missing pods are limited by `maxUnavailable`."
         mistake: "sed 's/maxSurge: 1/maxSurge: 0/' web.yaml | kubectl apply -f -"
-      - when: { object: deployment/web, has: { spec: { strategy: { rollingUpdate: { maxUnavailable: 1 } }, template: { spec: { containers: [{ image: 'nginx:1.29' }] } } } } }
+      - when:
+          {
+            object: deployment/web,
+            has:
+              {
+                spec: { strategy: { rollingUpdate: { maxUnavailable: 1 } }, template: { spec: { containers: [{ image: "nginx:1.29" }] } } },
+              },
+          }
         say: The image is right, but one pod may still be missing. Set `maxUnavailable` to 0.
         mistake: kubectl set image deployment/web nginx=nginx:1.29
-      - when: { object: deployment/web, has: { spec: { strategy: { rollingUpdate: { maxUnavailable: 0 } }, template: { spec: { containers: [{ image: 'nginx:1.28' }] } } } } }
+      - when:
+          {
+            object: deployment/web,
+            has:
+              {
+                spec: { strategy: { rollingUpdate: { maxUnavailable: 0 } }, template: { spec: { containers: [{ image: "nginx:1.28" }] } } },
+              },
+          }
         say: The strategy is right, but only a change of the template starts a rollout. Set the image to `nginx:1.29`.
         mistake: "sed 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml | kubectl apply -f -"
-      - say: 'Set `maxUnavailable: 0` and the new image. The rollout takes about 20 seconds; **+10 s** in the cluster view skips ahead.'
+      - say: "Set `maxUnavailable: 0` and the new image. The rollout takes about 20 seconds; **+10 s** in the cluster view skips ahead."
     solution: |
       sed -i 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml
       sed -i 's/image: .*/image: nginx:1.29/' web.yaml
@@ -165,6 +179,6 @@ tasks:
     trace: { object: pods, labels: app=web }
 review:
   - A change of the template starts a rollout, from an old ReplicaSet to a new one.
-  - '`maxSurge` and `maxUnavailable` say how many pods may be extra or missing.'
+  - "`maxSurge` and `maxUnavailable` say how many pods may be extra or missing."
   - A rollout waits when new pods do not become ready. It never rolls back by itself.
-  - '`kubectl rollout undo` returns to the previous revision.'
+  - "`kubectl rollout undo` returns to the previous revision."

@@ -99,7 +99,7 @@ tasks:
       - title: You have seen the scheduler's reason
         printed: Insufficient cpu
     hints:
-      - when: { printed: 'StrategyType:' }
+      - when: { printed: "StrategyType:" }
         say: You described the Deployment, which has done its job. The scheduler reports on the pod.
         mistake: kubectl describe deployment report
       - when: { requested: read, resource: pods/log }
@@ -107,7 +107,7 @@ tasks:
         mistake: kubectl logs deployment/report
       - say: Run `kubectl describe pod -l app=report`, and read the last line.
     solution: kubectl describe pod -l app=report
-    explanation: '`0/3 nodes are available: 3 Insufficient cpu` counts the nodes for each reason. The part about preemption says that no less important pod could be removed to make room.'
+    explanation: "`0/3 nodes are available: 3 Insufficient cpu` counts the nodes for each reason. The part about preemption says that no less important pod could be removed to make room."
 
   - title: Make room
     text: |
@@ -161,7 +161,7 @@ tasks:
       - when: { object: pod/backup, where: "object.spec.nodeName != 'node-3'" }
         say: The pod got another node, and a pod never moves. Remove a wrong label with `kubectl label node NAME disk-`. Then delete the pod, and apply it again.
         mistake: kubectl label node node-1 disk=ssd; kubectl apply -f backup.yaml
-      - when: { object: nodes, labels: 'disk,disk!=ssd' }
+      - when: { object: nodes, labels: "disk,disk!=ssd" }
         say: The value must be exactly `ssd`. Add `--overwrite` to change a label that exists.
         mistake: kubectl label node node-3 disk=SSD
       - when: { object: pod/backup, labels: disk }
@@ -171,7 +171,7 @@ tasks:
     solution: |
       kubectl apply -f backup.yaml
       kubectl label node node-3 disk=ssd
-    explanation: 'A `nodeSelector` is one more filter. **Affinity** rules are a more flexible form of it. A **taint** works the other way: it marks a node, and keeps out pods that do not tolerate the mark.'
+    explanation: "A `nodeSelector` is one more filter. **Affinity** rules are a more flexible form of it. A **taint** works the other way: it marks a node, and keeps out pods that do not tolerate the mark."
     trace: { object: pod/backup }
 review:
   - The scheduler filters the nodes, scores those that are left, and writes its choice into the pod.

@@ -29,7 +29,7 @@ tasks:
       - when: { object: service/web, where: "object.spec.selector.app.startsWith('web-')" }
         say: A selector names a label, not a pod. All three pods have the label `app=web`.
         mistake: sed 's/change-me/web-1/' service.yaml | kubectl apply -f -
-      - when: { object: service/web, where: 'object.spec.ports[0].targetPort != 8080' }
+      - when: { object: service/web, where: "object.spec.ports[0].targetPort != 8080" }
         say: These pods listen on port 8080, so `targetPort` must be 8080.
         mistake: sed 's/change-me/web/; s/8080/80/' service.yaml | kubectl apply -f -
       - say: Replace `change-me` with `web`.
@@ -60,9 +60,9 @@ tasks:
           why: Each pod is equally likely, so the same pod may answer twice in a row.
     goals:
       - title: You have got three answers
-        printed: '(?s)(Hostname: web-.*){3}'
+        printed: "(?s)(Hostname: web-.*){3}"
     hints:
-      - when: { printed: 'Could not resolve host' }
+      - when: { printed: "Could not resolve host" }
         say: The name `web` exists only inside the cluster. Run curl in the pod, with `kubectl exec client --` before it.
         mistake: curl -sS web
       - say: Click **Run** three times.
@@ -155,11 +155,11 @@ tasks:
       - when: { all: [{ object: service/shop }, { object: deployment/shop, count: 0 }] }
         say: The file has two manifests, and you applied only the Service. Apply the Deployment, too.
         mistake: sed '/^---/,$d' shop.yaml | kubectl apply -f -
-      - when: { object: service/shop, where: 'object.spec.ports.all(p, p.port != 80)' }
+      - when: { object: service/shop, where: "object.spec.ports.all(p, p.port != 80)" }
         say: "`port` is what clients call, and must stay 80. The pod's port belongs in `targetPort`."
         mistake: "sed 's/port: 80$/port: 5678/' shop.yaml | kubectl apply -f -"
       - when: { object: deployment/shop, has: { spec: { template: { spec: { containers: [{ ports: [{ containerPort: 8080 }] }] } } } } }
-        say: '`containerPort` only documents a port. The program still listens on 5678, so change the Service instead.'
+        say: "`containerPort` only documents a port. The program still listens on 5678, so change the Service instead."
         mistake: sed 's/5678/8080/' shop.yaml | kubectl apply -f -
       - say: The selector is right. Compare the Service's `targetPort` with the port of the container.
     solution: |

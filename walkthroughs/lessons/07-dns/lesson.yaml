@@ -24,7 +24,7 @@ tasks:
       - title: You have seen the address for the name
         printed: 'web\.default\.svc\.cluster\.local\s+Address: 10\.96\.0\.80'
     hints:
-      - when: { all: [{ printed: 'NXDOMAIN|not found' }, { not: { requested: any, resource: pods/exec } }] }
+      - when: { all: [{ printed: "NXDOMAIN|not found" }, { not: { requested: any, resource: pods/exec } }] }
         say: Your computer does not use the cluster's DNS server. Run the lookup in the pod, with `kubectl exec client --` before it.
         mistake: nslookup web.default.svc.cluster.local
       - say: Click **Run**. The first address is the DNS server, and the last one is the answer.
@@ -68,13 +68,13 @@ tasks:
           why: Namespaces separate names. They do not block packets.
     goals:
       - title: A pod of cart has answered
-        printed: 'Hostname: cart-'
+        printed: "Hostname: cart-"
     hints:
-      - when: { printed: 'resolve host: shop' }
+      - when: { printed: "resolve host: shop" }
         say: The Service comes first in the name, and then its namespace.
         mistake: kubectl exec client -- curl -sS shop.cart
       - when: { printed: 'pods "client" not found' }
-        say: '`-n` tells kubectl where the pod is, and `client` is in `default`. Put `shop` into the name that curl gets.'
+        say: "`-n` tells kubectl where the pod is, and `client` is in `default`. Put `shop` into the name that curl gets."
         mistake: kubectl exec -n shop client -- curl -sS cart
       - say: Add a dot and the namespace to the name of the Service.
     solution: kubectl exec client -- curl -sS cart.shop
@@ -93,8 +93,8 @@ tasks:
       - title: You have seen the addresses for its name
         printed: 'web-pods\.default\.svc\.cluster\.local\s+Address: 10\.244\.'
     hints:
-      - when: { all: [{ printed: 'NXDOMAIN' }, { object: service/web-pods, count: 0 }] }
-        say: '`NXDOMAIN` means that the name does not exist. Apply the file first. CoreDNS may remember the miss for up to 30 seconds.'
+      - when: { all: [{ printed: "NXDOMAIN" }, { object: service/web-pods, count: 0 }] }
+        say: "`NXDOMAIN` means that the name does not exist. Apply the file first. CoreDNS may remember the miss for up to 30 seconds."
         mistake: kubectl exec client -- nslookup web-pods.default.svc.cluster.local
       - say: Run `kubectl exec client -- nslookup web-pods.default.svc.cluster.local`.
     solution: |
@@ -138,11 +138,11 @@ tasks:
         labels: k8s-app=kube-dns
         count: 0
       - title: The call by name has failed
-        printed: 'Could not resolve host|Resolving timed out'
+        printed: "Could not resolve host|Resolving timed out"
       - title: The call by address has worked
-        printed: 'Hostname: web-'
+        printed: "Hostname: web-"
     hints:
-      - when: { all: [{ printed: 'not found|no objects passed' }, { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }] }
+      - when: { all: [{ printed: "not found|no objects passed" }, { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }] }
         say: kubectl looked in the namespace `default`. Add `-n kube-system`.
         mistake: kubectl scale deployment coredns --replicas=0
       - say: Run all three commands. If the call by name still works, CoreDNS is still stopping. Try again in a few seconds.
@@ -163,7 +163,7 @@ tasks:
         labels: k8s-app=kube-dns
         condition: Ready
     hints:
-      - when: { printed: 'not found|no objects passed' }
+      - when: { printed: "not found|no objects passed" }
         say: CoreDNS is in another namespace. Add `-n kube-system`.
         mistake: kubectl scale deployment coredns --replicas=2
       - say: Use the `scale` command of the last task, with `--replicas=2`.

@@ -83,9 +83,9 @@ tasks:
           why: A Service only adds a stable address. Pods can always call each other's addresses.
     goals:
       - title: The packet has been answered
-        any: [{ printed: 'default/server on node-2 answered|Hostname: server' }, { sent: answered }]
+        any: [{ printed: "default/server on node-2 answered|Hostname: server" }, { sent: answered }]
     hints:
-      - when: { printed: 'from the internet' }
+      - when: { printed: "from the internet" }
         say: The world outside has no route to pods. Add `--from pod/client`.
         mistake: kubelab packet pod/server
       - say: Click **Run**, and compare the addresses in the square brackets.
@@ -111,9 +111,9 @@ tasks:
         from: { object: pod/client }
     hints:
       - when: { object: service/server, has: { spec: { clusterIP: None } } }
-        say: '`None` makes a headless Service, and you cannot change that later. Delete the Service, remove the line, and apply again.'
+        say: "`None` makes a headless Service, and you cannot change that later. Delete the Service, remove the line, and apply again."
         mistake: sed 's/10.244.1.99/None/' service.yaml | kubectl apply -f -
-      - when: { printed: 'already allocated' }
+      - when: { printed: "already allocated" }
         say: Another Service has that address. Choose a different one, or delete the line.
         mistake: sed 's/10.244.1.99/10.96.0.10/' service.yaml | kubectl apply -f -
       - when: { requested: any, resource: services, code: 422 }
@@ -141,12 +141,12 @@ tasks:
         logs: pods
         labels: app=pair
         container: caller
-        contains: 'Hostname: pair-'
+        contains: "Hostname: pair-"
     hints:
-      - when: { logs: pods, labels: app=pair, container: caller, contains: 'resolve host: whoami' }
+      - when: { logs: pods, labels: app=pair, container: caller, contains: "resolve host: whoami" }
         say: Containers have no names in DNS. Use the name by which every machine calls itself.
         mistake: sed 's/change-me/whoami/' pair.yaml | kubectl apply -f -
-      - when: { logs: pods, labels: app=pair, container: caller, contains: 'Hostname: server' }
+      - when: { logs: pods, labels: app=pair, container: caller, contains: "Hostname: server" }
         say: That answer comes from the other pod, `server`. Call the container in the same pod.
         mistake: sed 's/change-me/server/' pair.yaml | kubectl apply -f -
       - say: Replace `change-me` with `localhost`.

@@ -27,12 +27,12 @@ tasks:
         has: { spec: { type: NodePort, ports: [{ port: 80, nodePort: 30080 }] } }
     hints:
       - when: { object: service/web, has: { spec: { type: NodePort } } }
-        say: 'The API server chose a port at random. Make the last line `nodePort: 30080`, aligned with `port`, and apply again.'
+        say: "The API server chose a port at random. Make the last line `nodePort: 30080`, aligned with `port`, and apply again."
         mistake: sed 's/ClusterIP/NodePort/' service.yaml | kubectl apply -f -
-      - when: { printed: 'may not be used when' }
+      - when: { printed: "may not be used when" }
         say: A Service of type `ClusterIP` cannot have a node port. Change `type`, too.
         mistake: sed 's/# //' service.yaml | kubectl apply -f -
-      - when: { printed: 'not in the valid range' }
+      - when: { printed: "not in the valid range" }
         say: Node ports are between 30000 and 32767. Use 30080.
         mistake: sed 's/ClusterIP/NodePort/; s/# //; s/30080/80/' service.yaml | kubectl apply -f -
       - say: Change line 6 and the last line. `nodePort` must begin in the same column as `port`.
@@ -60,9 +60,9 @@ tasks:
           why: Requests never start pods. The Deployment says how many there are.
     goals:
       - title: A pod has answered
-        printed: 'Hostname: web-'
+        printed: "Hostname: web-"
     hints:
-      - when: { printed: 'port 80 after' }
+      - when: { printed: "port 80 after" }
         say: Port 80 belongs to the cluster IP. On a node, call the node port 30080.
         mistake: curl -sS -m 2 10.0.1.1
       - say: Click **Run**.
@@ -130,7 +130,7 @@ tasks:
         printed: 'RemoteAddr: 203\.0\.113\.7'
     hints:
       - when: { object: service/web, has: { spec: { internalTrafficPolicy: Local } } }
-        say: '`internalTrafficPolicy` is about clients inside the cluster. You need `externalTrafficPolicy`.'
+        say: "`internalTrafficPolicy` is about clients inside the cluster. You need `externalTrafficPolicy`."
         mistake: kubectl patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'
       - when: { object: service/web, has: { spec: { externalTrafficPolicy: Local } } }
         say: The policy is set. Now call the external address with `curl` again. If it hangs, press Ctrl+C and try once more.
@@ -143,7 +143,7 @@ tasks:
     explanation: The load balancer's health checks now pass only on node-2, which has the pods. No node forwards to another, so the sender can stay as it is.
     trace: { object: service/web }
 review:
-  - '`ClusterIP` works inside the cluster. `NodePort` adds a port on every node, and `LoadBalancer` an external address.'
+  - "`ClusterIP` works inside the cluster. `NodePort` adds a port on every node, and `LoadBalancer` an external address."
   - The cloud controller manager orders the load balancer from the cloud.
   - A request passes the load balancer, a node port and the rules of kube-proxy.
   - "`externalTrafficPolicy: Local` keeps the client's address, and uses only nodes with a pod."

@@ -32,14 +32,14 @@ tasks:
       - title: You have looked at its external address
         printed: '<pending>|Type:\s+LoadBalancer'
     hints:
-      - when: { all: [{ printed: 'not found' }, { object: service/web, count: 0 }] }
+      - when: { all: [{ printed: "not found" }, { object: service/web, count: 0 }] }
         say: The Service does not exist yet. Apply `service.yaml` first.
         mistake: kubectl get service web
       - say: Apply the file, and then click **Run**.
     solution: |
       kubectl apply -f service.yaml
       kubectl get service web
-    explanation: '`<pending>` stays until a controller writes an address into the Service. On your own machines, you must install that controller.'
+    explanation: "`<pending>` stays until a controller writes an address into the Service. On your own machines, you must install that controller."
     trace: { object: service/web }
 
   - title: Install MetalLB
@@ -66,7 +66,7 @@ tasks:
         namespace: metallb-system
         labels: component=speaker
         condition: Ready
-        count: '>=3'
+        count: ">=3"
     hints:
       - when: { all: [{ printed: 'namespaces "metallb-system" not found' }, { object: namespace/metallb-system, count: 0 }] }
         say: That file has settings for MetalLB. Install MetalLB first, with `metallb.yaml`.
@@ -150,7 +150,7 @@ tasks:
           - reach: service/web
           - any: [{ not: { running: kubelet/node-1 } }, { not: { running: kubelet/node-2 } }, { not: { running: kubelet/node-3 } }]
       - title: You have seen a packet answered
-        any: [{ printed: 'answered: ' }, { sent: answered }]
+        any: [{ printed: "answered: " }, { sent: answered }]
     hints:
       - when: { not: { running: kubelet/control-plane } }
         say: That machine runs the pod and the control plane. Bring it back with `kubelab machine control-plane on`, and choose the node that answered the router.
@@ -163,7 +163,7 @@ tasks:
         mistake: |
           node=$(kubelab packet service/web | grep 'who has' | grep -o 'node-[0-9]' | head -1)
           kubelab machine "$(printf 'node-1\nnode-2\n' | grep -v "$node" | head -1)" off
-      - say: '`kubelab packet service/web` names the node in the line of the router.'
+      - say: "`kubelab packet service/web` names the node in the line of the router."
     solution: |
       # The router's line names the node.
       node=$(kubelab packet service/web | grep 'who has' | grep -o 'node-[0-9]' | head -1)
@@ -188,9 +188,14 @@ tasks:
         namespace: metallb-system
         where: "object.data.config.contains('protocol: bgp')"
       - title: A packet has taken a route from BGP
-        printed: '(?s)answered: .*BGP'
+        printed: "(?s)answered: .*BGP"
     hints:
-      - when: { object: configmap/config, namespace: metallb-system, where: "object.data.config.contains('protocol: bgp') && !object.data.config.contains('peers')" }
+      - when:
+          {
+            object: configmap/config,
+            namespace: metallb-system,
+            where: "object.data.config.contains('protocol: bgp') && !object.data.config.contains('peers')",
+          }
         say: BGP needs a peer, the router that gets the routes. Apply `bgp.yaml`, which names it.
         mistake: sed 's/layer2/bgp/' pool.yaml | kubectl apply -f -
       - say: Apply `bgp.yaml`, and click **Run**.

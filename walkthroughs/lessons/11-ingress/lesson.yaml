@@ -34,7 +34,7 @@ tasks:
       - title: You have looked at it
         printed: 'site\s+nginx|Ingress Class:'
     hints:
-      - when: { all: [{ printed: 'No resources found' }, { object: ingress/site, count: 0 }] }
+      - when: { all: [{ printed: "No resources found" }, { object: ingress/site, count: 0 }] }
         say: There is no Ingress yet. Apply `ingress.yaml` first.
         mistake: kubectl get ingress
       - say: Apply the file, and then click **Run**.
@@ -88,9 +88,9 @@ tasks:
           why: The load balancer forwards every connection. It does not read host names.
     goals:
       - title: A pod of shop has answered
-        printed: 'Hostname: shop-'
+        printed: "Hostname: shop-"
     hints:
-      - when: { printed: 'Could not resolve host' }
+      - when: { printed: "Could not resolve host" }
         say: That name is in no DNS server. Call the address, and put the name into the header.
         mistake: curl -sS shop.example
       - say: Click **Run**. `kubectl get ingress` shows the address.
@@ -115,18 +115,20 @@ tasks:
         object: ingresses
         has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /cart, backend: { service: { name: cart } } }] } }] } }
       - title: A pod of cart has answered
-        printed: 'Hostname: cart-'
+        printed: "Hostname: cart-"
     hints:
       - when: { object: ingress/site, where: "object.spec.rules.all(r, r.http.paths.all(p, p.path != '/'))" }
         say: You replaced the shop's path. Keep it, and add `/cart` as a second item of `paths`.
         mistake: "sed 's|path: /|path: /cart|; s/name: shop/name: cart/' ingress.yaml | kubectl apply -f -"
-      - when: { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ path: /cart, backend: { service: { name: shop } } }] } }] } } }
+      - when:
+          { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ path: /cart, backend: { service: { name: shop } } }] } }] } } }
         say: The new path still leads to `shop`. Change `name` in the copy, too.
         mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|') | kubectl apply -f -"
-      - when: { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ backend: { service: { port: { number: 8080 } } } }] } }] } } }
+      - when:
+          { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ backend: { service: { port: { number: 8080 } } } }] } }] } } }
         say: An Ingress names the port of the Service, which is 80, and not that of the pod.
         mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/cart/; s/80/8080/') | kubectl apply -f -"
-      - say: 'The copy needs `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column.'
+      - say: "The copy needs `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column."
     solution: |
       cat >> ingress.yaml <<END
                 - path: /cart
@@ -156,12 +158,20 @@ tasks:
         object: ingresses
         has: { spec: { rules: [{ host: shop.example, http: { paths: [{ backend: { service: { name: shop } } }] } }] } }
       - title: A pod of blog has answered
-        printed: 'Hostname: blog-'
+        printed: "Hostname: blog-"
     hints:
-      - when: { object: ingresses, where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog']) || p.backend.service.port.number != 80))" }
+      - when:
+          {
+            object: ingresses,
+            where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog']) || p.backend.service.port.number != 80))",
+          }
         say: A rule names a Service or port that does not exist, so the controller answers 503. Use the Service `blog` with port 80.
         mistake: kubectl create ingress blog --rule='blog.example/*=blog:8080'
-      - when: { object: ingresses, has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } } }
+      - when:
+          {
+            object: ingresses,
+            has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } },
+          }
         say: The rule is there. Now test it with `curl` and the header for `blog.example`.
         mistake: kubectl create ingress blog --rule='blog.example/*=blog:80'
       - say: Run `kubectl create ingress blog --rule='blog.example/*=blog:80'`. Then call the same address with the new host.
@@ -174,4 +184,4 @@ review:
   - An Ingress routes HTTP requests to Services, by host and path.
   - It does nothing until you install an ingress controller.
   - The controller runs in pods behind one load balancer, and answers 404 if no rule matches.
-  - 'The newer Gateway API has the same idea: you write routes, and a controller serves them.'
+  - "The newer Gateway API has the same idea: you write routes, and a controller serves them."

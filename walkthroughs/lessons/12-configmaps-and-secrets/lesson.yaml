@@ -49,7 +49,8 @@ tasks:
       - title: You have read its log
         printed: file=blue
     hints:
-      - when: { all: [{ object: configmaps, where: "object.metadata.name != 'kube-root-ca.crt'" }, { object: configmap/settings, count: 0 }] }
+      - when:
+          { all: [{ object: configmaps, where: "object.metadata.name != 'kube-root-ca.crt'" }, { object: configmap/settings, count: 0 }] }
         say: The pod finds its ConfigMap by name, and that name must be `settings`.
         mistake: kubectl create configmap config --from-literal=COLOR=blue
       - when: { object: configmap/settings, where: "!has(object.data.COLOR) || object.data.COLOR != 'blue'" }
@@ -92,13 +93,13 @@ tasks:
     hints:
       - when: { object: configmap/settings, has: { data: { COLOR: green } } }
         say: The ConfigMap is right. The kubelet needs up to 90 seconds, so skip ahead with **+10 s**.
-      - when: { printed: 'already exists' }
-        say: '`create` cannot change a ConfigMap that exists. Edit `settings.yaml`, and apply it.'
+      - when: { printed: "already exists" }
+        say: "`create` cannot change a ConfigMap that exists. Edit `settings.yaml`, and apply it."
         mistake: kubectl create configmap settings --from-literal=COLOR=green
-      - when: { printed: 'Read-only file system' }
+      - when: { printed: "Read-only file system" }
         say: The files of a ConfigMap are read-only in the pod. Change the ConfigMap itself.
         mistake: kubectl exec deployment/app -- sh -c 'echo green > /config/COLOR'
-      - say: 'The last line must be `COLOR: green`.'
+      - say: "The last line must be `COLOR: green`."
     solution: |
       sed -i 's/blue/green/' settings.yaml
       kubectl apply -f settings.yaml
@@ -118,7 +119,7 @@ tasks:
         labels: app=app
         contains: variable=green
     hints:
-      - when: { printed: 'app unchanged' }
+      - when: { printed: "app unchanged" }
         say: The template is the same as before, so applying it starts no rollout. Use `rollout restart`.
         mistake: kubectl apply -f app.yaml
       - say: Click **Run**, and wait for the new pod.
@@ -140,25 +141,43 @@ tasks:
     goals:
       - title: The Deployment refers to the Secret login
         any:
-          - { object: deployment/app, has: { spec: { template: { spec: { containers: [{ envFrom: [{ secretRef: { name: login } }] }] } } } } }
-          - { object: deployment/app, has: { spec: { template: { spec: { containers: [{ env: [{ valueFrom: { secretKeyRef: { name: login } } }] }] } } } } }
+          - {
+              object: deployment/app,
+              has: { spec: { template: { spec: { containers: [{ envFrom: [{ secretRef: { name: login } }] }] } } } },
+            }
+          - {
+              object: deployment/app,
+              has: { spec: { template: { spec: { containers: [{ env: [{ valueFrom: { secretKeyRef: { name: login } } }] }] } } } },
+            }
       - title: The program has its colour and the password
         logs: pods
         labels: app=app
         matches: 'variable=\w+ .*password=set'
     hints:
-      - when: { object: deployment/app, has: { spec: { template: { spec: { containers: [{ envFrom: [{ configMapRef: { name: login } }] }] } } } } }
-        say: '`login` is a Secret, so the new item must be a `secretRef`.'
+      - when:
+          {
+            object: deployment/app,
+            has: { spec: { template: { spec: { containers: [{ envFrom: [{ configMapRef: { name: login } }] }] } } } },
+          }
+        say: "`login` is a Secret, so the new item must be a `secretRef`."
         mistake: 'sed ''s/^          envFrom:/&\n            - configMapRef:\n                name: login/'' app.yaml | kubectl apply -f -'
-      - when: { all: [{ object: secret/login, count: 0 }, { object: pods, has: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } } }] }
+      - when:
+          {
+            all:
+              [
+                { object: secret/login, count: 0 },
+                { object: pods, has: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } } },
+              ],
+          }
         say: The new pod waits with `CreateContainerConfigError`, because the Secret is missing. Run the command.
         mistake: 'sed ''s/^          envFrom:/&\n            - secretRef:\n                name: login/'' app.yaml | kubectl apply -f -'
-      - when: { object: deployment/app, where: "object.spec.template.spec.containers[0].env.exists(e, e.name == 'PASSWORD' && has(e.value))" }
+      - when:
+          { object: deployment/app, where: "object.spec.template.spec.containers[0].env.exists(e, e.name == 'PASSWORD' && has(e.value))" }
         say: Now everyone who reads the Deployment sees the password. Refer to the Secret instead.
         mistake: kubectl set env deployment/app PASSWORD=tulip42
-      - when: { logs: pods, labels: app=app, contains: 'variable= ' }
+      - when: { logs: pods, labels: app=app, contains: "variable= " }
         say: The colour is gone. Keep the `configMapRef`, and add the `secretRef` as a second item.
-      - say: 'Add the line `- secretRef:` in the column of `- configMapRef:`. Below it, write `name: login` in the column of `name: settings`.'
+      - say: "Add the line `- secretRef:` in the column of `- configMapRef:`. Below it, write `name: login` in the column of `name: settings`."
     solution: |
       kubectl create secret generic login --from-literal=PASSWORD=tulip42
       sed -i 's/^          envFrom:/&\n            - secretRef:\n                name: login/' app.yaml
@@ -193,9 +212,9 @@ tasks:
         printed: tulip42
     hints:
       - when: { printed: 'PASSWORD:\s+\d+ bytes' }
-        say: '`describe` hides the values. Use `get` with `-o yaml`.'
+        say: "`describe` hides the values. Use `get` with `-o yaml`."
         mistake: kubectl describe secret login
-      - when: { printed: 'ZEhWc2FYQTBNZz09' }
+      - when: { printed: "ZEhWc2FYQTBNZz09" }
         say: You encoded the value once more. Add `-d` to decode it.
         mistake: echo dHVsaXA0Mg== | base64
       - say: Copy the text after `PASSWORD:` in place of `VALUE`.

@@ -46,9 +46,9 @@ tasks:
     question:
       ask: The count is 2. Which number will the new pod print?
       choices:
-        - text: '3'
+        - text: "3"
           why: The new pod has a volume with the same name, but it is another folder.
-        - text: '1'
+        - text: "1"
           right: true
           why: An emptyDir is created with its pod, and deleted with it.
         - text: 3 on the same node, and 1 on another
@@ -88,7 +88,7 @@ tasks:
       - title: You have seen its status
         printed: Pending|Bound
     hints:
-      - when: { all: [{ printed: 'not found' }, { object: pvc/counter-data, count: 0 }] }
+      - when: { all: [{ printed: "not found" }, { object: pvc/counter-data, count: 0 }] }
         say: The claim does not exist yet. Apply `claim.yaml` first.
         mistake: kubectl describe pvc counter-data
       - say: Apply the file, and then click **Run**.
@@ -129,13 +129,17 @@ tasks:
       - title: You have seen that the claim is bound
         printed: '\sBound\s'
     hints:
-      - when: { object: deployment/counter, where: "object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName != 'counter-data')" }
+      - when:
+          {
+            object: deployment/counter,
+            where: "object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName != 'counter-data')",
+          }
         say: No claim has that name, so the pod stays `Pending`. `claimName` must be `counter-data`.
         mistake: "sed 's/emptyDir: {}/persistentVolumeClaim: {claimName: data}/' counter.yaml | kubectl apply -f -"
       - when: { requested: any, resource: deployments, code: 422 }
         say: The API server rejected that. A volume has only one kind, so remove the line with `emptyDir`. It also needs its `claimName`.
         mistake: "(cat counter.yaml; echo '          persistentVolumeClaim: {claimName: counter-data}') | kubectl apply -f -"
-      - say: '`persistentVolumeClaim` begins in the column of `name`, and `claimName` two spaces further right. The disk takes some seconds.'
+      - say: "`persistentVolumeClaim` begins in the column of `name`, and `claimName` two spaces further right. The disk takes some seconds."
     solution: |
       sed -i 's/emptyDir: {}/persistentVolumeClaim:\n            claimName: counter-data/' counter.yaml
       kubectl apply -f counter.yaml
@@ -155,7 +159,7 @@ tasks:
           - { logs: pods, labels: app=counter, matches: 'Start number ([2-9]|\d\d)' }
           - { object: pods, labels: app=counter, has: { status: { containerStatuses: [{ restartCount: 0, ready: true }] } } }
     hints:
-      - when: { object: pods, labels: app=counter, where: 'object.status.containerStatuses[0].restartCount > 0' }
+      - when: { object: pods, labels: app=counter, where: "object.status.containerStatuses[0].restartCount > 0" }
         say: That restarted only the container, which even an `emptyDir` survives. Delete the pod.
         mistake: kubectl exec deployment/counter -- kill 1
       - say: Run `kubectl delete pod -l app=counter`, and then `kubectl logs deployment/counter`.

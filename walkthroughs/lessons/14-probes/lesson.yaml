@@ -29,7 +29,7 @@ tasks:
       - title: A pod answers with an error
         printed: 403 Forbidden
     hints:
-      - when: { all: [{ printed: 'No such file' }, { not: { requested: any, resource: pods/exec } }] }
+      - when: { all: [{ printed: "No such file" }, { not: { requested: any, resource: pods/exec } }] }
         say: That file is in the pod, not on your computer. Run the whole command, with `kubectl exec`.
         mistake: rm /usr/share/nginx/html/index.html
       - say: Click **Run**.
@@ -50,13 +50,13 @@ tasks:
         condition: Ready
         together: objects.size() >= 2 && objects.all(p, has(p.spec.containers[0].readinessProbe.httpGet))
     hints:
-      - when: { object: deployment/web, where: 'object.spec.template.spec.containers[0].readinessProbe.httpGet.port != 80' }
+      - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].readinessProbe.httpGet.port != 80" }
         say: nginx listens on port 80. A probe on another port fails, so the new pod never becomes ready.
         mistake: "sed 's/# //; s/port: 80/port: 8080/' web.yaml | kubectl apply -f -"
       - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].readinessProbe.httpGet.path == '/healthz'" }
         say: This nginx has no page `/healthz`, and 404 counts as a failure. Use the path `/`.
         mistake: "sed 's/# //; s|path: /|path: /healthz|' web.yaml | kubectl apply -f -"
-      - say: '`readinessProbe` must begin in the same column as `image`.'
+      - say: "`readinessProbe` must begin in the same column as `image`."
     solution: |
       sed -i 's/# //' web.yaml
       kubectl apply -f web.yaml
@@ -123,13 +123,13 @@ tasks:
         condition: Ready
         where: has(object.spec.containers[0].livenessProbe) && object.status.containerStatuses[0].restartCount > 0
     hints:
-      - when: { object: deployment/web, where: '!has(object.spec.template.spec.containers[0].readinessProbe)' }
+      - when: { object: deployment/web, where: "!has(object.spec.template.spec.containers[0].readinessProbe)" }
         say: Keep the readiness probe, too. It keeps requests away from a container that is broken or still starting.
         mistake: sed 's/readinessProbe/livenessProbe/' web.yaml | kubectl apply -f -
       - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }
         say: The probe is there. When both new pods are ready, run the command to break one.
         mistake: (cat web.yaml; tail -5 web.yaml | sed s/readiness/liveness/) | kubectl apply -f -
-      - say: '`livenessProbe` begins in the same column as `readinessProbe`, and has the same four lines below it.'
+      - say: "`livenessProbe` begins in the same column as `readinessProbe`, and has the same four lines below it."
     solution: |
       cat >> web.yaml <<END
                 livenessProbe:
@@ -171,11 +171,15 @@ tasks:
         condition: Ready
         has: { spec: { containers: [{ startupProbe: {} }] } }
     hints:
-      - when: { object: deployment/search, where: '!has(object.spec.template.spec.containers[0].livenessProbe)' }
+      - when: { object: deployment/search, where: "!has(object.spec.template.spec.containers[0].livenessProbe)" }
         say: Without the liveness probe, nothing notices a later hang. Keep it, and add the startup probe beside it.
         mistake: sed '/livenessProbe/,$d' search.yaml | kubectl apply -f -
-      - when: { object: deployment/search, where: 'object.spec.template.spec.containers.exists(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 16)' }
-        say: 'The startup probe gives up too early. Add `failureThreshold: 15` to it, in the column of `periodSeconds`.'
+      - when:
+          {
+            object: deployment/search,
+            where: "object.spec.template.spec.containers.exists(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 16)",
+          }
+        say: "The startup probe gives up too early. Add `failureThreshold: 15` to it, in the column of `periodSeconds`."
         mistake: (cat search.yaml; tail -5 search.yaml | sed s/liveness/startup/) | kubectl apply -f -
       - say: Add the startup probe below the liveness probe, and apply the file. Then wait 15 seconds for the start.
     solution: |
