@@ -43,6 +43,10 @@ export class OrderedMap<V> {
     return this.#values;
   }
 
+  values(): Iterable<V> {
+    return this.#values.values();
+  }
+
   /** Calls `visit` with the values of the keys in [start, end), in key order. */
   forRange(start: string, end: string, visit: (value: V) => void): void {
     for (const key of this.#unordered) if (this.#values.has(key)) this.#order.set(key, undefined);

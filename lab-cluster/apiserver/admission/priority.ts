@@ -67,8 +67,14 @@ function keep({ object, oldObject }: AdmissionRequest<Pod>): undefined {
  * is fast.
  */
 function globalDefault({ cache }: AdmissionEnv): PriorityClass | undefined {
-  const marked = cache.of(priorityClasses).list(undefined, ({ globalDefault: isDefault }) => isDefault === true);
+  const classes = cache.of(priorityClasses);
+  if (!classes.some(isDefault)) return undefined;
+  const marked = classes.list(undefined, isDefault);
   let least = marked[0];
   for (const one of marked) if ((one.value ?? 0) < (least?.value ?? 0)) least = one;
   return least;
+}
+
+function isDefault(one: PriorityClass): boolean {
+  return one.globalDefault === true;
 }

@@ -1,6 +1,6 @@
 // Builds the nodes of field sets so that equal nodes are the same object. Objects from one template have equal fields, and a
 // cluster contains thousands of them. A new node is searched for among the last few of the same type.
-import { type FieldSet, isLarge, LEAF, nodeOf, SELF } from './field-set.ts';
+import { type FieldSet, isNew, LEAF, nodeOf, SELF } from './field-set.ts';
 
 /** The last nodes of one type, newest first. */
 export type RecentNodes = RecentNode[];
@@ -62,7 +62,7 @@ function makeNode(start: number, isMember: boolean, recent: RecentNodes): FieldS
   if (isMember) children[SELF] = LEAF;
   for (let index = start; index < top; index++) children[elements[index] as string] = sets[index] as FieldSet;
   const node = nodeOf(children);
-  if (isLarge(node)) return node;
+  if (isNew(node)) return node;
   recent.unshift({ elements: elements.slice(start, top), sets: sets.slice(start, top), isMember, node });
   if (recent.length > RECENT_LIMIT) recent.pop();
   return node;

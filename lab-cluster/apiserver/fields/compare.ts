@@ -25,6 +25,17 @@ const EMPTY_LIST: readonly unknown[] = [];
 const recentNodes = new WeakMap<object, RecentNodes>();
 const FREE_NODES: RecentNodes = [];
 
+interface ComparedLists {
+  readonly type: ListType;
+  readonly before: readonly unknown[];
+  readonly after: readonly unknown[];
+  readonly changes: Changes;
+}
+
+/** The last lists of conditions, whose key is `type`. Objects that change together share them (`write/siblings.ts`). */
+const recentLists: ComparedLists[] = [];
+const LIST_LIMIT = 4;
+
 /** Both must be objects of the kind. The top-level field `reset` is ignored. */
 export function compareObjects(type: StructType, before: object, after: object, reset?: string): Changes {
   if (before === after) return NO_CHANGES;
@@ -151,7 +162,16 @@ function compareMaps(type: MergeType, item: MergeType, before: Fields, after: Fi
 }
 
 function compareLists(type: ListType, before: readonly unknown[], after: readonly unknown[]): Changes {
-  return compareInPlace(type, before, after) ?? compareByElement(type, before, after);
+  const known = recentLists.find((recent) => recent.after === after && recent.before === before && recent.type === type);
+  if (known !== undefined) return known.changes;
+  const changes = compareInPlace(type, before, after) ?? compareByElement(type, before, after);
+  if (
+    type.keys[0] === 'type' &&
+    before.length + after.length <= SHORT &&
+    recentLists.unshift({ type, before, after, changes }) > LIST_LIMIT
+  )
+    recentLists.pop();
+  return changes;
 }
 
 /** Compares lists that have the same items in the same order, as nearly all have. Undefined for other lists. */

@@ -25,9 +25,17 @@ export function isMember(set: FieldSet): boolean {
 /** Returns the node with these children, which may be in any order. */
 export function nodeOf(children: Readonly<Record<string, FieldSet>>): FieldSet {
   const keys = Object.keys(children);
-  const known = keys.some((key) => children[key] === newest) ? undefined : findShared(children, keys.length);
-  if (known !== undefined) return known;
-  return share(isSorted(keys) ? children : inOrder(children, keys), keys.length);
+  const mayRecur = !keys.some((key) => children[key] !== LEAF && isNew(children[key]));
+  const known = mayRecur ? findShared(children, keys.length) : undefined;
+  if (known !== undefined) {
+    if (isNew(known)) newNodes[newNodes.indexOf(known)] = undefined;
+    return known;
+  }
+  const node = isSorted(keys) ? children : inOrder(children, keys);
+  newNodes[nextNew] = node;
+  nextNew = (nextNew + 1) % newNodes.length;
+  if (mayRecur) share(node, keys.length);
+  return node;
 }
 
 function inOrder(children: Readonly<Record<string, FieldSet>>, keys: string[]): FieldSet {
@@ -45,10 +53,17 @@ const SHARED_LIMIT = 20;
 /** Nodes with more keys, or longer ones in total, are not shared. This limits the memory. */
 const SHARED_KEYS = 64;
 const SHARED_WEIGHT = 8_000;
-const large = new WeakSet<FieldSet>();
 
-/** The node that was created last. No other node contains it yet, so a node with it as a child must be new too. */
-let newest: FieldSet | undefined;
+/**
+ * The last nodes that have occurred only once. Many never occur again, such as the one with the address of a pod. So the nodes that
+ * contain them are neither searched for nor shared.
+ */
+const newNodes = new Array<FieldSet | undefined>(8).fill(undefined);
+let nextNew = 0;
+
+export function isNew(set: FieldSet | undefined): boolean {
+  return newNodes.includes(set);
+}
 
 function findShared(node: FieldSet, count: number): FieldSet | undefined {
   const candidates = sharedNodes[count];
@@ -65,21 +80,10 @@ function findShared(node: FieldSet, count: number): FieldSet | undefined {
   return undefined;
 }
 
-function share(node: FieldSet, count: number): FieldSet {
-  newest = node;
-  if (count > SHARED_KEYS || weightOf(node, SHARED_WEIGHT) > SHARED_WEIGHT) {
-    large.add(node);
-    return node;
-  }
+function share(node: FieldSet, count: number): void {
+  if (count > SHARED_KEYS || weightOf(node, SHARED_WEIGHT) > SHARED_WEIGHT) return;
   const candidates = (sharedNodes[count] ??= []);
-  candidates.unshift(node);
-  if (candidates.length > SHARED_LIMIT) candidates.pop();
-  return node;
-}
-
-/** Whether a node is too large to be cached. Few such nodes would fit, and equal ones seldom occur again. */
-export function isLarge(set: FieldSet): boolean {
-  return large.has(set);
+  if (candidates.unshift(node) > SHARED_LIMIT) candidates.pop();
 }
 
 /** The length of all keys in a node. Stops counting beyond `most`. */
@@ -88,7 +92,7 @@ function weightOf(node: FieldSet, most: number): number {
   for (const key in node) {
     weight += key.length;
     const child = node[key] as FieldSet;
-    if (child !== LEAF && weight <= most) weight += large.has(child) ? most + 1 : weightOf(child, most - weight);
+    if (child !== LEAF && weight <= most) weight += weightOf(child, most - weight);
     if (weight > most) break;
   }
   return weight;

@@ -65,6 +65,12 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     return found;
   }
 
+  /** Faster than `list`, because it needs no order. */
+  some(matches: (object: T) => boolean): boolean {
+    for (const object of this.#objects.values()) if (matches(object)) return true;
+    return false;
+  }
+
   /** Returns the object of a bucket with only one name, without checking others. */
   named(bucket: string, matches: Matches): T[] {
     const object = this.#objects.get(`${registryPrefix(this.kind)}${bucket}`);
