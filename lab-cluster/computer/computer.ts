@@ -59,7 +59,8 @@ export class Computer {
 
   constructor(link: ComputerLink, options: ComputerOptions = {}) {
     this.#link = link;
-    this.kernel = createKernel({ seed: 1, traceLimit: 1 });
+    // A later computer must not generate the same names in the same cluster again.
+    this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
     const own = [createKubectl(link), createKubelab(link), createSsh(link), createCrictl(link), sudo, ...(options.tools ?? [])];
     const ownNames = new Set(own.flatMap(({ names }) => names));
     const usual = loadPrograms().tools;

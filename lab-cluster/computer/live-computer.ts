@@ -2,7 +2,7 @@
 // as in `sleep`, follows the cluster's time.
 import { initialKubeconfig } from '../kubectl/config/kubeconfig.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
-import type { Micros, Timer } from '../sim/sim.ts';
+import type { Micros, Task, Timer } from '../sim/sim.ts';
 import { toBytes } from '../unix/bytes.ts';
 import { Computer, ENVIRONMENT, HOME } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
@@ -36,6 +36,8 @@ export class LiveComputer {
   readonly #computer: Computer;
   readonly #terminals = new Map<number, LiveTerminal>();
   readonly #folders = new Map<string, SharedFolder>();
+  /** The folder in which each terminal was opened. */
+  readonly #startFolders = new Map<number, SharedFolder | undefined>();
   /** Processes that have used up their turn. */
   readonly #computing = new Set<() => void>();
   readonly #questions = new Map<number, (answer: TerminalAnswer) => void>();
@@ -79,16 +81,18 @@ export class LiveComputer {
       options,
     );
     terminal.show(`${WELCOME}\n`);
+    const folder = options.folder && this.#share(options.folder);
     const shell = system.launch({
       argv: ['bash'],
       environment: new Map([...ENVIRONMENT, ['TERM', 'xterm']]),
-      folder: options.folder === undefined ? HOME : this.#share(options.folder).path,
+      folder: folder?.path ?? HOME,
       descriptors: new Map([0, 1, 2].map((descriptor) => [descriptor, terminal])),
       onEnd: () => this.close(number),
     });
     if (!shell.ok) throw new Error('The simulated computer has lost its shell. Close all of its terminals to get a new computer.');
     terminal.foreground = shell.value.pid;
     this.#terminals.set(number, terminal);
+    this.#startFolders.set(number, folder);
   }
 
   /** Ends all processes that use the terminal. */
@@ -99,7 +103,8 @@ export class LiveComputer {
     const { system } = this.#computer;
     for (const process of [...system.processes]) if ([...process.descriptors.values()].includes(terminal)) process.signal('KILL');
     terminal.flush();
-    system.sim.spawn(terminal.syncFiles('ifChanged'));
+    this.#startFolders.delete(number);
+    system.sim.spawn(this.#leaveFolders(terminal));
     this.#host.post(number, { type: 'exit' });
   }
 
@@ -154,6 +159,18 @@ export class LiveComputer {
   /** Ends the remaining processes, which closes their connections. */
   switchOff(): void {
     this.#computer.system.signalEntry('KILL');
+  }
+
+  /** Sends the last changes of a closed terminal, and drops the folders that nothing uses any more. */
+  *#leaveFolders(terminal: LiveTerminal): Task<void> {
+    yield* terminal.syncFiles('ifChanged');
+    const { processes } = this.#computer.system;
+    for (const folder of this.#folders.values()) {
+      const isWorkedIn = processes.some((process) => !process.end.settled && `${process.folder}/`.startsWith(`${folder.path}/`));
+      if (isWorkedIn || [...this.#startFolders.values()].includes(folder)) continue;
+      this.#folders.delete(folder.key);
+      folder.discard();
+    }
   }
 
   #share({ key, name }: FolderName): SharedFolder {

@@ -30,7 +30,8 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   readonly history: readonly Bytes[];
   readonly completing = ['kubectl', 'kubelab', 'ssh'];
   readonly #owner: TerminalOwner;
-  readonly #screen: { unsent: Bytes };
+  /** `last`: the end of what the terminal has shown. */
+  readonly #screen: { unsent: Bytes; last: Bytes };
   readonly #sent = new Signal();
   /** The shell that prints its prompt and reads a command. Undefined while a command runs. */
   #promptPid: number | undefined;
@@ -43,11 +44,14 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #hasSaidPaused = false;
 
   constructor(owner: TerminalOwner, { columns, rows, history }: TerminalOptions) {
-    const screen = { unsent: '' };
+    const screen = { unsent: '', last: '\n' };
     super({
       columns,
       rows,
-      output: (bytes) => (screen.unsent += bytes),
+      output: (bytes) => {
+        screen.unsent += bytes;
+        screen.last = (screen.last + bytes.slice(-8)).slice(-8);
+      },
       signal: (group, signal) => void (group > 0 && owner.system.kill(-group, signal, ROOT_USER)),
     });
     this.#screen = screen;
@@ -85,6 +89,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
 
   /** Shows a sentence of the lab between the output of programs. */
   note(text: string): void {
+    this.#beginLine();
     this.show(`\x1b[0;7m * \x1b[0m ${toBytes(text.replace(/[\0-\x1f\x7f-\x9f]/g, '?'))}\n`);
   }
 
@@ -109,6 +114,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
 
   beforePrompt(pid: number): void {
     this.#promptPid = pid;
+    this.#beginLine();
   }
 
   whileReading(): void {
@@ -139,6 +145,11 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   *syncFiles(when: 'always' | 'ifChanged'): Task<void> {
     for (const folder of this.#owner.folders()) this.#problems.push(...(yield* folder.sync(this.ask, when)));
     for (const problem of this.#problems.splice(0)) this.note(problem);
+  }
+
+  /** Output without a final line break, such as that of `-o jsonpath`, keeps a line of its own. `clear` leaves an empty line. */
+  #beginLine(): void {
+    if (!/(?:\n|\x1b\[\d?[HJ])$/.test(this.#screen.last)) this.show('\n');
   }
 
   #typeNextLine(): void {

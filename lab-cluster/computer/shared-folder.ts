@@ -50,6 +50,12 @@ export class SharedFolder {
     return path.startsWith(`${this.path}/`) ? toText(path.slice(this.path.length + 1)) : undefined;
   }
 
+  /** Removes the copy. The real folder stays as it is. */
+  discard(): void {
+    for (const path of [...this.#known.keys()].sort().reverse()) this.#update({ path, entry: false });
+    this.#files.removeFolder(this.path);
+  }
+
   /** Removals come first, with a folder after its content. */
   #takeChanges(): readonly FileChange[] {
     const known = this.#known;

@@ -74,6 +74,7 @@ test('completes commands, files and the arguments of programs', async () => {
   await type('cat no\t\r');
   await type('kubel\tcomp\tkube-sch\tsta\t\r');
   expect(lines.slice(-2).map(({ line }) => line)).toEqual(['cat note ', 'kubelab component kube-scheduler start ']);
+  expect(await type('k descr\tpod w\t--namespace=def\t| head -1\r')).toMatch(/\nName: +web\n/);
 });
 
 test('types each line of a script at its own prompt', async () => {
@@ -94,6 +95,21 @@ test('passes every key to a shell in a container or on a node', async () => {
     await type('exit 5\r');
     expect(lines.at(-1)).toMatchObject({ line: command, exitCode: 5 });
   }
+});
+
+test('runs a pod with a shell, and deletes it afterwards', async () => {
+  expect(await type('k run tools -it --rm --image=busybox --restart=Never\r', 20_000)).toMatch(/\/ # $/);
+  expect(await type('echo $((6*7)); exit\r', 20_000)).toMatch(/\n42\n[^]*pod "tools" deleted/);
+});
+
+test('drops the folder of a closed terminal, and leaves its real files alone', async () => {
+  await lab.call('openTerminal', { terminal: 2, columns: 80, rows: 24, history: [], folder: { key: 'b', name: 'other' } });
+  await lab.call('typeInTerminal', { terminal: 2, text: 'printf a > last; sleep 100\r' });
+  await pass(1000);
+  await lab.call('closeTerminal', { terminal: 2 });
+  await pass(100);
+  expect(await type('ls ~; printf end\r')).toMatch(/\nshop\nend\n[^\n]*shop[^\n]*\$ $/);
+  expect(written.splice(0)).toEqual([{ path: 'last', before: false, entry: 'a' }]);
 });
 
 test('opens a file outside the shared folder in the editor', async () => {

@@ -1,6 +1,7 @@
 // Tests the terminal of the simulated computer: its kubectl, and the files that it shares with the workspace.
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
@@ -43,6 +44,15 @@ async function saveAndClose(document: vscode.TextDocument): Promise<void> {
   await vscode.window.tabGroups.close(
     tabs.filter(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(document.uri)),
   );
+}
+
+function freePort(): Promise<number> {
+  return new Promise((resolve) => {
+    const server = createServer().listen(0, '127.0.0.1', () => {
+      const { port } = server.address() as AddressInfo;
+      server.close(() => resolve(port));
+    });
+  });
 }
 
 export const simulatedTerminal: readonly SuiteTest[] = [
@@ -102,14 +112,34 @@ export const simulatedTerminal: readonly SuiteTest[] = [
     },
   },
   {
+    name: 'port-forward in the terminal also opens a port of this computer',
+    async run() {
+      const port = await freePort();
+      await type('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
+      assert.match(await type(`kubectl port-forward web ${port}:80 & sleep 2; curl -s localhost:${port}`), /^0 [^]*Welcome to nginx/);
+      assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /Welcome to nginx/);
+    },
+  },
+  {
     name: 'the terminal gets a new shell with its history after a reset',
     async run() {
       const { terminals } = exported().app;
       await vscode.commands.executeCommand('kubelab.reset');
       assert.match(await type('history | grep -c "k appl[y]"; kubectl get -f map.yaml'), /^1 [^]*\n1\n.*"shop" not found/);
       terminals.close();
-      await vscode.commands.executeCommand('kubelab.stop');
       rmSync(outside, { recursive: true, force: true });
+    },
+  },
+  {
+    name: 'the terminal profile opens a shell in the workspace folder, and exit closes it',
+    async run() {
+      const earlier = [...vscode.window.terminals];
+      await vscode.commands.executeCommand('workbench.action.terminal.newWithProfile', { profileName: 'Kubelab' });
+      const terminal = await until('the terminal', () => vscode.window.terminals.find((each) => !earlier.includes(each)), Boolean);
+      assert.match(await type('test -f my-app.yaml'), /^0 /);
+      terminal?.sendText('exit');
+      await until('the end', () => terminal?.exitStatus, Boolean);
+      await vscode.commands.executeCommand('kubelab.stop');
     },
   },
 ];

@@ -5,7 +5,8 @@ import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ServerMessage } from '../../api/shared/requests/session.ts';
 import type { NetFault, Task } from '../../sim/sim.ts';
-import { finished, Promised } from '../../sim/task.ts';
+import { Promised } from '../../sim/task.ts';
+import { atExit } from '../../unix/at-exit.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import { readAll } from '../../unix/read-all.ts';
@@ -31,9 +32,6 @@ export interface Session extends SessionLink {
   next(): Task<ServerMessage | undefined>;
 }
 
-/** Above the descriptors that scripts use. */
-const FIRST_CLEANUP_DESCRIPTOR = 200;
-
 export class Context {
   readonly process: Process;
   readonly link: ClusterLink;
@@ -43,7 +41,6 @@ export class Context {
   /** The server's warnings so far. Each is printed once. */
   readonly warnings = new Set<string>();
   #config: ClientConfig | undefined;
-  #cleanups = 0;
 
   constructor(process: Process, link: ClusterLink, globals: GlobalFlags, commandPath: string) {
     this.process = process;
@@ -142,30 +139,9 @@ export class Context {
     return { send: (messages) => session?.send(messages), next: () => inbox.next(), close };
   }
 
-  /**
-   * Calls `act` once when the process ends, also if a signal kills it. The returned function calls it earlier. A killed program runs
-   * no more code, but its descriptors are released, so the action is one.
-   */
+  /** Calls `act` once when the process ends, also if a signal kills it. The returned function calls it earlier. */
   atExit(act: () => void): () => void {
-    const descriptor = FIRST_CLEANUP_DESCRIPTOR + this.#cleanups++;
-    let holders = 0;
-    let isDone = false;
-    const once = (): void => {
-      if (isDone) return;
-      isDone = true;
-      act();
-    };
-    this.process.descriptors.set(descriptor, {
-      isTerminal: false,
-      read: () => finished(''),
-      write: () => finished({ ok: false, error: 'EBADF' } as const),
-      retain: () => void holders++,
-      release: () => (--holders === 0 ? once() : undefined),
-    });
-    return () => {
-      once();
-      this.process.descriptors.delete(descriptor);
-    };
+    return atExit(this.process, act);
   }
 
   #closer(inbox: Inbox<unknown>, cancel: () => void): () => void {

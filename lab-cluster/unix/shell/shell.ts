@@ -137,7 +137,7 @@ export class Shell {
   readonly arrived: Signal[] = [];
   readonly jobs: Job[] = [];
   /** The lines that were typed, the latest last. */
-  readonly history: Bytes[] = [];
+  readonly history: Bytes[];
   /** The exit codes of jobs that `wait` has seen, by process. */
   readonly endedJobs = new Map<number, number>();
   /** What `ulimit` has set, by letter. */
@@ -167,6 +167,7 @@ export class Shell {
     this.aliases = new Map(parent?.aliases);
     this.options = new Set(parent?.options);
     this.bashOptions = new Set(parent?.bashOptions);
+    this.history = parent?.history ?? [];
     this.name = parent?.name ?? process.argv[0] ?? 'sh';
     this.arguments = parent?.arguments ?? [];
     this.mainPid = parent?.mainPid ?? process.pid;
