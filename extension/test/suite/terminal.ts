@@ -134,7 +134,8 @@ export const simulatedTerminal: readonly SuiteTest[] = [
     name: 'the terminal profile opens a shell in the workspace folder, and exit closes it',
     async run() {
       const earlier = [...vscode.window.terminals];
-      await vscode.commands.executeCommand('workbench.action.terminal.newWithProfile', { profileName: 'Kubelab' });
+      const config = { extensionIdentifier: 'kubelab.kubelab', id: 'kubelab.terminal', title: 'Kubelab' };
+      await vscode.commands.executeCommand('workbench.action.terminal.newWithProfile', { config });
       const terminal = await until('the terminal', () => vscode.window.terminals.find((each) => !earlier.includes(each)), Boolean);
       assert.match(await type('test -f my-app.yaml'), /^0 /);
       terminal?.sendText('exit');
