@@ -36,7 +36,7 @@ export class ActivityView extends ViewElement {
       ${this.#axis()}
       <div class="lanes" tabindex="0" role="group" aria-label="Components" @scroll=${scrolled} .style=${`top:${lanesTop}px;height:${lanes.viewHeight}px`}>${this.#sheet(lanes)}</div>
       ${hiddenLanes(lanes, this.top, (top) => this.lanes?.scrollTo({ top }))}
-      ${lanes.lanes.length === 0 ? html`<div class="quiet muted">No component has worked in this time.</div>` : nothing}
+      ${this.activity?.lanes.length === 0 ? html`<div class="quiet muted">No component has worked in this time.</div>` : nothing}
     </div>`;
   }
 

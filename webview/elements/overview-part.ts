@@ -104,7 +104,7 @@ export function keysPart(canExplain: boolean): TemplateResult {
 addStyles(`
 .facts td:first-child{color:var(--mute);width:96px}
 .inspector .facts td:last-child{text-align:left}
-.keys{margin:0;font-size:12px;line-height:17px;display:flex;flex-wrap:wrap;gap:0 12px}
+.keys{margin:0;font-size:12px;line-height:17px;display:flex;flex-wrap:wrap;gap:6px 12px}
 .keys span{white-space:nowrap}
 .needs td:first-child{white-space:nowrap;max-width:150px;overflow:hidden;text-overflow:ellipsis}
 .refusal{display:flex;gap:6px;margin:0;overflow-wrap:anywhere}

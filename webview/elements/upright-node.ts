@@ -139,7 +139,7 @@ function tileMark({ object, look, label, version }: Tile, x: number, y: number, 
   const inset = isFilled ? 0 : 0.5;
   const side = size - 2 * inset;
   return svg`<rect class="${isFilled ? 'ready' : look} ${version ?? ''}" data-object=${object} x=${x + inset} y=${y + inset} width=${side} height=${side}
-    rx="1.5">${title}</rect>`;
+    rx=${size / 6}>${title}</rect>`;
 }
 
 /** The rules that kube-proxy wrote for the Service of a packet. */

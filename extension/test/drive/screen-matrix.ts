@@ -6,6 +6,7 @@ import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { lessonPage, press, untilText } from './lesson.ts';
 import { applyNew, untilAnswer } from './screens.ts';
 import { changeTheme, type Step, type StepContext } from './step.ts';
 import { codeLens, openSideBar, runCommand } from './workbench-actions.ts';
@@ -99,6 +100,21 @@ export const screenMatrix: readonly Step[] = [
       await applyAndWatch(context, 'typo-repaired', deploymentText('typo', 1), '1/1 ready');
       await applyAndWatch(context, 'many', deploymentText('many', 300), '300/300 ready');
       await takeMatrix(context, 'many');
+    },
+  },
+  {
+    name: 'screens of a lesson',
+    async act(context) {
+      const { page } = context;
+      await runCommand(page, 'Stop Cluster');
+      await runCommand(page, 'View: Close All Editors');
+      await runCommand(page, 'Open the Course');
+      const frame = await lessonPage(page);
+      await openSideBar(page, 'Lessons');
+      await press(frame, 'Start the first lesson');
+      await untilText(frame, 'Task 1 of');
+      await (await clusterPage(page)).getByText('Lesson 1, task 1 of').waitFor();
+      await takeMatrix(context, 'lesson');
     },
   },
   {
