@@ -138,6 +138,12 @@ test('says that a command waits for a paused cluster', async () => {
   expect(await pass(1000)).toContain('web\n');
 });
 
+test('ends commands and sleeps at full speed, where an idle cluster stands still', async () => {
+  await lab.call('speed', { speed: 'max' });
+  expect(await type('kubectl exec web -- true; sleep 20; ssh node-1 hostname\r')).toContain('\nnode-1\n');
+  await lab.call('speed', { speed: 1 });
+});
+
 test('keeps its shell through a rewind and a new cluster', async () => {
   await type('name=kept; kubectl get pods --watch\r');
   await lab.call('rewind', { timeUs: 20_000_000 });

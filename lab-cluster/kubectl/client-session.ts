@@ -26,7 +26,11 @@ export class ClientSession {
     this.#link = open({
       opened: (result) => this.answer.settle(result),
       message: (message) => {
-        if (message.type === 'exit') return void (this.status = message.status);
+        if (message.type === 'exit') {
+          this.status = message.status;
+          // All output has arrived. The end of the connection is background work, which a cluster at full speed does not wait for.
+          return this.#end();
+        }
         const stream = this.#streams.get(message.stream);
         if (message.type === 'data') stream?.receive(message.bytes);
         else if (message.type === 'taken') stream?.addWindow(message.count);
