@@ -94,7 +94,7 @@ export function containersOf({ spec }: Pod): readonly Container[] {
 }
 
 /** `web, helper, setup (init)` */
-export function containerNames({ spec }: Pod): string {
+function containerNames({ spec }: Pod): string {
   const names = (containers: readonly Container[] = [], note = ''): readonly string[] => containers.map(({ name }) => name + note);
   return [...names(spec.containers), ...names(spec.ephemeralContainers, ' (ephem)'), ...names(spec.initContainers, ' (init)')].join(', ');
 }
