@@ -43,8 +43,8 @@ export function overlapsOnPage() {
     const clip = element.closest('.ellipsis, .pod-state, .name, .upright-tray, .answer p, .answer dd')?.getBoundingClientRect();
     const right = clip ? Math.min(own.right, clip.right) : own.right;
     const bottom = clip ? Math.min(own.bottom, clip.bottom) : own.bottom;
-    // Lanes that are scrolled out of sight do not overlap other parts.
-    const view = element.closest('.lanes')?.getBoundingClientRect();
+    // Texts that are scrolled out of sight do not overlap other parts.
+    const view = element.closest('.lanes, .inspector.opened')?.getBoundingClientRect();
     if (view && (own.bottom > view.bottom + 1 || own.top < view.top - 1)) continue;
     if (own.width > 0) boxes.push({ left: own.left, right, top: own.top, bottom, text: element.textContent.trim().slice(0, 28) });
     if (own.right > innerWidth + 1 && !clip && !element.closest('.loops'))

@@ -83,4 +83,6 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .explanation{mask-image:none}
 .inspector .note{margin:0;overflow-wrap:anywhere}
 .explanation :is(.monospace,.heading,.note,.keys,table,.code,.command-line,kbd){font-size:var(--small);line-height:1.35}
 .links{display:flex;flex-wrap:wrap;gap:0 12px}
+/* In a very narrow panel, the facts alone can fill the room. So they scroll with the explanation. */
+@media (max-width:359px){.inspector.opened{overflow:hidden auto;scrollbar-width:thin}.opened .explanation{flex:none;padding-left:12px;mask-image:none}}
 `);
