@@ -60,7 +60,8 @@ export class ProgressStore {
     const uri = source ?? (await vscode.window.showOpenDialog({ title: 'Import course progress', filters }))?.[0];
     if (uri === undefined) return;
     const imported = readProgress(parsed(new TextDecoder().decode(await vscode.workspace.fs.readFile(uri))));
-    if (typeof imported === 'string') throw new Error(`${path.posix.basename(uri.path)} was not imported, because ${imported}.`);
+    // A notification would turn a Markdown link in the file's text into a command.
+    if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported.replaceAll('](', '] (')}.`);
     this.#save(joinedRecords(this.records, imported));
     void vscode.window.showInformationMessage(`The progress in ${counted(imported.size, 'lesson')} was added to yours.`);
   }

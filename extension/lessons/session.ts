@@ -34,7 +34,7 @@ export class Session implements vscode.Disposable {
   readonly drill: DrillRun | undefined;
   /** What the learner has typed and applied, oldest first. */
   readonly commands: string[] = [];
-  /** The user has also applied manifests that are not part of the lesson. */
+  /** The user has also applied manifests, or typed commands, outside the lesson's folder. */
   hasOwnObjects = false;
   readonly #parts: SessionParts;
   readonly #subscriptions: vscode.Disposable;
@@ -57,9 +57,12 @@ export class Session implements vscode.Disposable {
     this.#replaced = parts.replaced;
     this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, parts.onChange) : undefined;
     this.#subscriptions = vscode.Disposable.from(
-      services.terminals.onLine(({ line, exitCode }) => this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`)),
+      services.terminals.onLine(({ line, exitCode, folder }) => {
+        this.hasOwnObjects ||= folder?.fsPath !== vscode.Uri.file(files.folder).fsPath;
+        this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
+      }),
       services.sentManifests.event(({ verb, source, uri, isAccepted }) => {
-        this.hasOwnObjects ||= verb === 'apply' && uri?.scheme === 'file' && !isInside(files.folder, uri.fsPath);
+        this.hasOwnObjects ||= verb === 'apply' && (uri?.scheme === 'file' ? !isInside(files.folder, uri.fsPath) : this.isOver);
         this.#noteCommand(`kubectl ${verb} -f ${source}  # from the editor${isAccepted ? '' : ', rejected'}`);
       }),
       // The terminal reads the saved files, and beginners expect it to see what the editor shows.

@@ -56,8 +56,8 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
       : button(`Next ${next.kind}: ${next.title}`, () => send({ type: 'start', id: next.id, task: 0 }), isSolved ? 'main' : 'second');
   const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
-    ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}${text(task.explanation)}
-    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${code(task.solution)}
+    ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}
+    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${code(task.solution)}${text(task.explanation)}
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}
     ${footer(button('Report a problem', () => send({ type: 'report' }), 'link'))}`;

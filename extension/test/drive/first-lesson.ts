@@ -148,7 +148,7 @@ export const firstLesson: readonly Step[] = [
     },
   },
   {
-    name: 'a drill has a clock and points, ends with a post-mortem, and passes after its repair',
+    name: 'a drill has a clock and points, ends with a post-mortem, and announces its pass while the page is closed',
     async act(context) {
       const { page } = context;
       const drill = lessonText('drills', 1);
@@ -165,11 +165,15 @@ export const firstLesson: readonly Step[] = [
       await takeScreenshots(context, 'lesson-11-drill', () => inspect(context, '11-drill'));
       await press(frame, 'End and see why');
       await untilText(frame, 'What was wrong');
+      await frame.locator('.step').last().click();
+      await (await clusterPage(page)).locator('kl-transport .past').waitFor();
       await inspect(context, '12-post-mortem');
       await press(frame, 'Try again');
       await frame.getByRole('timer').waitFor();
+      await closeTab(page, 'Drill');
       await typeInTerminal(page, drill.tasks[0]?.solution ?? '');
-      await untilText(frame, /Drill 1 passed: (\d+) of \1 points/);
+      await page.locator('.notification-toast').filter({ hasText: 'Drill 1 passed' }).getByText('Show Result').click();
+      await untilText(await lessonPage(page), /Drill 1 passed: (\d+) of \1 points/);
     },
   },
 ];
