@@ -18,7 +18,7 @@ tasks:
     goals:
       - title: The Deployment web has 3 ready pods
         object: deployment/web
-        has: { status: { readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
     hints:
       - when: { object: deployment/web, has: { spec: { replicas: 4 } } }
         say: The Deployment asks for four pods, which is one too many.
