@@ -24,8 +24,6 @@ export class EditorColumns implements vscode.Disposable {
   #windowPx = threeColumnsPx;
   /** New tabs that were not active yet. VS Code reports a new tab before it shows it. */
   readonly #newTabs = new WeakSet<vscode.Tab>();
-  /** The column that showed a lesson page before the tabs changed. */
-  #lessonColumn: vscode.ViewColumn | undefined;
   #isArranging = false;
   readonly #subscriptions = [
     vscode.window.tabGroups.onDidChangeTabs(({ opened }) => {
@@ -76,11 +74,12 @@ export class EditorColumns implements vscode.Disposable {
   }
 
   #handleTabChange(): void {
-    const { all, activeTabGroup } = vscode.window.tabGroups;
-    const lessonColumn = this.#lessonColumn;
-    this.#lessonColumn = all.find(({ activeTab }) => activeTab !== undefined && isLessonPage(activeTab))?.viewColumn;
-    const { activeTab, viewColumn } = activeTabGroup;
-    if (activeTab !== undefined && this.#newTabs.delete(activeTab)) void this.#separate(activeTab, viewColumn === lessonColumn);
+    for (const { activeTab, isActive, tabs } of vscode.window.tabGroups.all) {
+      // A cluster view that has just opened may take the focus from a new tab.
+      const coversLesson = tabs.some(isLessonPage);
+      if (activeTab !== undefined && (isActive || coversLesson) && this.#newTabs.delete(activeTab))
+        void this.#separate(activeTab, coversLesson);
+    }
   }
 
   async #fileColumn(isLessonColumn: (group: vscode.TabGroup) => boolean): Promise<vscode.ViewColumn> {
