@@ -46,7 +46,7 @@ tasks:
       - when: { requested: delete, resource: pods }
         say: The pods are not the cause. Find out why the node does not report.
         mistake: kubectl delete pods -l app=web --wait=false
-      - say: "`kubectl describe node node-2` says who has stopped reporting."
+      - say: "`kubectl describe node node-2` says which program has stopped reporting."
       - say: Run `ssh node-2 systemctl status kubelet`.
     solution: |
       # systemctl status kubelet says that the service is inactive.

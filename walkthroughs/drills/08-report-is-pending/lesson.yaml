@@ -17,12 +17,14 @@ tasks:
         where: object.status.observedGeneration == object.metadata.generation
       - title: Each has half a CPU reserved
         points: 2
-        object: deployment/report
-        has: { spec: { template: { spec: { containers: [ { resources: { requests: { cpu: 500m } } } ] } } } }
+        object: pods
+        labels: app=report
+        has: { spec: { containers: [ { resources: { requests: { cpu: 500m } } } ] } }
+        count: 2
     hints:
       - when:
           object: deployment/report
-          has: { spec: { template: { spec: { containers: [ { resources: { requests: { cpu: null } } } ] } } } }
+          has: { spec: { template: { spec: { containers: [ { resources: { requests: { cpu: null }, limits: { cpu: null } } } ] } } } }
         say: The pods run now, but nothing is reserved for them. They must request half a CPU.
         mistake: |
           kubectl patch deployment report --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources"}]'

@@ -31,7 +31,7 @@ tasks:
                   spec:
                     affinity:
                       nodeAffinity:
-                        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: [ { key: disk, values: [ ssd ] } ] } ] }
+                        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: [ { key: disk, operator: In, values: [ ssd ] } ] } ] }
       - title: The labels of the nodes are unchanged
         points: 0
         all:

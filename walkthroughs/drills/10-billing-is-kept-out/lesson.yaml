@@ -18,12 +18,11 @@ tasks:
         object: deployment/billing
         has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
-      - title: They run on node-2
+      - title: The scheduler has placed them on node-2
         points: 3
-        object: pods
-        labels: app=billing
-        has: { spec: { nodeName: node-2 } }
-        count: 2
+        all:
+          - { object: pods, labels: app=billing, has: { spec: { nodeName: node-2 } }, count: 2 }
+          - { object: deployment/billing, has: { spec: { template: { spec: { nodeName: null } } } } }
       - title: node-2 stays closed to other pods
         points: 0
         object: node/node-2
@@ -35,6 +34,9 @@ tasks:
             has: { spec: { taints: [ { key: team, value: finance, effect: NoSchedule } ] } }
         say: Without its taint, the node accepts every pod. Click **Undo**, and change `billing`.
         mistake: kubectl taint node node-2 team-
+      - when: { object: deployment/billing, where: has(object.spec.template.spec.nodeName) }
+        say: "`nodeName` bypasses the scheduler, and ties the pods to one machine. Remove it, and let the pods tolerate the taint."
+        mistake: kubectl patch deployment billing -p '{"spec":{"template":{"spec":{"nodeName":"node-2"}}}}'
       - when:
           object: deployment/billing
           has: { spec: { template: { spec: { nodeSelector: null, affinity: null } } } }

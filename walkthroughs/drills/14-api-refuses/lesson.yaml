@@ -36,7 +36,7 @@ tasks:
         mistake: |
           kubectl patch deployment api --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/ports","value":[{"containerPort":80}]}]'
       - when: { not: { object: service/api } }
-        say: The Service is gone. Click **Undo**, or create it again with `kubectl expose deployment api`.
+        say: The Service is gone. Click **Undo**, or create it again with `kubectl expose`, `--port=80` and the right `--target-port`.
         mistake: kubectl delete service api
       - when: { object: service/api, where: object.spec.type != 'ClusterIP' }
         say: The type says from where a Service can be reached. The client is inside the cluster, so `ClusterIP` was right.

@@ -18,10 +18,14 @@ tasks:
         for: 1s
       - title: blog in shop does not
         points: 0
-        not: { reach: service/db, namespace: data, from: { object: pod/blog, namespace: shop } }
+        all:
+          - { object: pod/blog, namespace: shop }
+          - not: { reach: service/db, namespace: data, from: { object: pod/blog, namespace: shop } }
       - title: api in test does not
         points: 0
-        not: { reach: service/db, namespace: data, from: { object: pod/api, namespace: test } }
+        all:
+          - { object: pod/api, namespace: test }
+          - not: { reach: service/db, namespace: data, from: { object: pod/api, namespace: test } }
     hints:
       - when: { object: networkpolicies, namespace: data, count: 0 }
         say: Without the policy, every pod reaches the database. Click **Undo**, and change it.

@@ -47,7 +47,7 @@ tasks:
         say: "The name resolves: wget prints the address. The connection to that address fails."
         mistake: kubectl rollout restart deployment coredns -n kube-system
       - when: { not: { object: service/web } }
-        say: The Service is gone. Click **Undo**, or create it again with `kubectl expose deployment web`.
+        say: The Service is gone. Click **Undo**, or create it again with `kubectl expose deployment web --port=80`.
         mistake: kubectl delete service web
       - when: { requested: delete, resource: pods }
         say: The pods answer at their own addresses. Which component makes the address of a Service work?

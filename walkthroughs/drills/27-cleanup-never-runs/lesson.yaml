@@ -16,12 +16,18 @@ tasks:
         points: 2
         object: cronjob/cleanup
         has: { spec: { schedule: 0 2 * * *, suspend: false } }
-      - title: A run has succeeded
+      - title: A run of its program has succeeded
         points: 3
         all:
           - { logs: pods, labels: app=cleanup, contains: cleaned up }
           - { object: jobs, condition: Complete }
+          - not: &broken
+              object: cronjob/cleanup
+              where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.contains('busybox') && c.command[0].endsWith('bash'))
     hints:
+      - when: { all: [ { object: jobs, condition: Complete }, *broken ] }
+        say: Your Job has succeeded, but the Jobs of the CronJob would still fail. Repair its `jobTemplate`.
+        mistake: kubectl create job test --image=busybox:1.37 -- echo cleaned up
       - when: { not: { object: cronjob/cleanup } }
         say: You deleted the CronJob. Click **Undo**, and change it instead.
         mistake: kubectl delete cronjob cleanup

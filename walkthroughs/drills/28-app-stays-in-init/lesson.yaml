@@ -39,7 +39,7 @@ tasks:
         say: This Service selects `app=database`, which no pod has. Delete it, and use `kubectl expose`.
         mistake: kubectl create service clusterip database --tcp=6379:6379
       - when: { object: service/database, where: "object.spec.ports.all(p, p.port != 6379)" }
-        say: The name is right, but the app calls another port. It stands in the log.
+        say: The name is right, but the app calls another port. The log names it.
         mistake: kubectl expose deployment db --name=database --port=80
       - when: { requested: delete, resource: pods }
         say: The new pod waits, too. Read the log of its init container, with `-c`.

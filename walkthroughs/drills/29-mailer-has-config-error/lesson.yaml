@@ -19,10 +19,11 @@ tasks:
         points: 3
         all:
           - { logs: pods, labels: app=mailer, contains: through mail.example.com }
-          - object: deployment/mailer
-            has:
-              spec:
-                template: { spec: { containers: [ { env: [ { valueFrom: { configMapKeyRef: { name: mailer } } } ] } ] } }
+          - any:
+              - object: deployment/mailer
+                where: object.spec.template.spec.containers[0].env.exists(e, e.valueFrom.configMapKeyRef.name == 'mailer')
+              - object: deployment/mailer
+                where: object.spec.template.spec.containers[0].envFrom.exists(e, e.configMapRef.name == 'mailer')
     hints:
       - when:
           all:

@@ -16,10 +16,8 @@ tasks:
     goals:
       - title: thumbs has a place for its temporary files
         points: 2
-        all:
-          - object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [ { volumeMounts: [ { mountPath: /tmp } ] } ] } } } }
-          - { object: deployment/thumbs, has: { spec: { template: { spec: { volumes: [ { emptyDir: {} } ] } } } } }
+        object: deployment/thumbs
+        where: object.spec.template.spec.volumes.all(v, !has(v.hostPath)) && object.spec.template.spec.containers[0].volumeMounts.exists(m, m.mountPath in ['/tmp', '/tmp/'])
       - title: It stays ready
         points: 3
         holds:

@@ -86,9 +86,9 @@ tasks:
       - title: Jane may list Deployments and pods
         all: [{ can: list, resource: deployments, as: jane }, { can: list, resource: pods, as: jane }]
       - title: Jane may not read Secrets
-        not: { can: get, resource: secrets, as: jane }
+        not: { any: [{ can: get, resource: secrets, as: jane }, { can: list, resource: secrets, as: jane }] }
     hints:
-      - when: { can: get, resource: secrets, as: jane }
+      - when: { any: [{ can: get, resource: secrets, as: jane }, { can: list, resource: secrets, as: jane }] }
         say: A `*` allows every resource, and that includes Secrets. Name `deployments`.
         mistake: |
           sed -i 's/\[""\]/["*"]/; s/\[pods\]/["*"]/' role.yaml

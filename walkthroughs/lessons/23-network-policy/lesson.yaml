@@ -116,6 +116,11 @@ tasks:
     goals:
       - title: The database has answered
         printed: PONG
+      - title: api reaches the DNS server
+        reach: service/kube-dns
+        namespace: kube-system
+        port: 53
+        from: { object: pod/api }
       - title: api still cannot reach the metrics server
         not: { reach: service/metrics-server, namespace: kube-system, from: { object: pod/api } }
     hints:

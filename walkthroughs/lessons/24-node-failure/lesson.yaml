@@ -10,7 +10,7 @@ tasks:
     text: |
       `web` has one pod on each node. Every 10 s each kubelet renews a **Lease**, its heartbeat.
 
-      Switch the machine of `node-1` off. Its kubelet cannot even say goodbye.
+      Switch the machine of `node-1` off. Its kubelet gets no time to report that.
 
       ```sh
       kubelab machine node-1 off

@@ -56,7 +56,7 @@ tasks:
     open: static.yaml
     analogy: kubelet
     text: |
-      The kubelet also runs each pod that it finds in the folder `/etc/kubernetes/manifests`. It looks there every 20 s.
+      The kubelet also runs each pod that it finds in the folder `/etc/kubernetes/manifests`. It notices a new file within 20 s.
 
       Do not apply this file. Copy it to the node:
 
