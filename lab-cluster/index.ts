@@ -60,7 +60,7 @@ export { spanLines } from './view/run-output.ts';
 export { type FailedProbe, failedProbeOf } from './view/failed-probe.ts';
 export { type PodHealth, podHealth } from './view/pod-health.ts';
 export type * from './view/picture-types.ts';
-export { roleOf } from './view/roles.ts';
+export { type Analogy, type Role, roleOf } from './view/roles.ts';
 export { taskState } from './view/task-state.ts';
 export type { Why } from './view/why/why.ts';
 export { workloadCounts } from './view/workload-counts.ts';
@@ -70,5 +70,6 @@ export { FOLDER_LIMITS, LESSON_FILE, readLesson } from './course/read-lesson.ts'
 export { trialsOf } from './course/check-lesson.ts';
 export { grade, type GradedTask } from './course/grade.ts';
 export type * from './course/lesson.ts';
+export { earnedPoints } from './course/lesson.ts';
 export type * from './course/lesson-state.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';

@@ -69,6 +69,10 @@ async function installAndRun(folder, source, env) {
   writeFileSync(manifest, POD_WITH_SHELL);
   const { output: steps } = await mustRun('npx', ['--no', 'kubelab', 'run', manifest, '--until', '30s'], { cwd: folder, env });
   if (!steps.includes('exit code 42')) throw new Error(`the container of a pod did not run its shell:\n${steps}`);
+  const submission = path.join(folder, 'submission');
+  mkdirSync(submission);
+  writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
+  await mustRun('npx', ['--no', '--', 'kubelab', 'grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
   return list.trim().split('\n').length - 1;
 }

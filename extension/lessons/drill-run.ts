@@ -1,5 +1,5 @@
 // One attempt at a drill: its clock, the hints that the learner has paid for, the points and the end. It does not depend on VS Code.
-import type { Lesson, LessonState } from '../../lab-cluster/index.ts';
+import { earnedPoints, type Lesson, type LessonState } from '../../lab-cluster/index.ts';
 import type { DrillState } from '../../webview/lesson/protocol.ts';
 
 export class DrillRun {
@@ -27,10 +27,10 @@ export class DrillRun {
 
   get state(): DrillState {
     const goals = this.#lesson.tasks[0]?.goals ?? [];
-    const sum = (counted: typeof goals): number => counted.reduce((total, { points }) => total + points, 0);
-    const earned = sum(goals.filter((_, index) => this.#state.tasks[0]?.goals[index]?.isMet === true));
+    const sum = (counted: readonly number[]): number => counted.reduce((total, points) => total + points, 0);
+    const earned = sum(earnedPoints(goals, this.#state.tasks[0]?.goals ?? []));
     return {
-      score: { points: Math.max(0, earned - this.#hints.length), maxPoints: sum(goals) },
+      score: { points: Math.max(0, earned - this.#hints.length), maxPoints: sum(goals.map(({ points }) => points)) },
       hints: [...this.#hints],
       leftMs: this.#clock && this.#clock.endMs - Date.now(),
       end: this.#end,

@@ -18,5 +18,11 @@ test('lets the time of the cluster pass while a script sleeps', () => {
 });
 
 test('gives up on a script that does not end in time', () => {
-  expect(new ScriptRunner(bootedCluster()).run('sleep 60', 1000).exitCode).toBe(124);
+  const result = new ScriptRunner(bootedCluster()).run('sleep 60', 2000);
+  expect(result).toMatchObject({ exitCode: 124, stderr: 'The script was stopped, because it ran for 2 simulated seconds.\n' });
+});
+
+test('gives up on a script that prints without end', () => {
+  const { exitCode, stderr } = new ScriptRunner(bootedCluster()).run('yes');
+  expect([exitCode, stderr]).toEqual([124, 'The script was stopped, because it printed more than 8 MB.\n']);
 });

@@ -16,7 +16,7 @@ export interface ScriptResult {
   readonly stderr: string;
   /** Both streams, as a terminal shows them. */
   readonly output: string;
-  /** 124 if the script did not end in time. */
+  /** 124 if the script did not end in time, or printed too much. The last line of `stderr` then says which. */
   readonly exitCode: number;
 }
 
@@ -32,6 +32,7 @@ export interface ScriptRunnerOptions {
 const WORKSPACE = '/workspace';
 const TIMED_OUT = 124;
 const LIMIT_MS = 1_800_000;
+const MOST_OUTPUT_BYTES = 8_000_000;
 
 export class ScriptRunner {
   readonly #cluster: Cluster;
@@ -97,7 +98,13 @@ export class ScriptRunner {
     invariant(started.ok, () => 'the shell did not start');
     this.#kernel.settle();
     const endUs = this.#cluster.nowUs + limitMs * 1000;
-    while (exitCode === undefined && this.#step(endUs));
+    while (exitCode === undefined && written.output.length <= MOST_OUTPUT_BYTES && this.#step(endUs));
+    if (exitCode === undefined) {
+      const reason = written.output.length > MOST_OUTPUT_BYTES ? 'printed more than 8 MB' : `ran for ${limitMs / 1000} simulated seconds`;
+      const note = `${/(?:^|\n)$/.test(written.output.slice(-1)) ? '' : '\n'}The script was stopped, because it ${reason}.\n`;
+      written.stderr += note;
+      written.output += note;
+    }
     const result = {
       stdout: toText(written.stdout),
       stderr: toText(written.stderr),

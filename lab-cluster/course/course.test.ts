@@ -131,6 +131,45 @@ describe('a grade', () => {
     expect(metBy({ 'solution.sh': 'kubectl create cm b; cat setup/secret || kubectl create cm a' })).toEqual([true, true]);
   });
 
+  test('fails every goal if there is nothing to run, also one that holds from the start', () => {
+    const easy = lessonOf({ tasks: [task({ running: 'etcd' })] });
+    expect(grade(easy, { 'fix.sh': 'true' })[0]?.goals).toMatchObject([{ isMet: false, found: expect.stringContaining('solution.sh') }]);
+  });
+
+  test('gives no points for a task whose rule is broken', () => {
+    const goals = [
+      { title: 'Goal', object: 'cm/b', points: 3 },
+      { title: 'Rule', not: { object: 'cm/a' }, points: 0 },
+    ];
+    const [graded] = grade(lessonOf({ tasks: [{ title: 'T', goals }] }), { 'a.yaml': manifest('a'), 'b.yaml': manifest('b') });
+    expect(graded?.goals[0]).toMatchObject({ isMet: true, earned: 0 });
+  });
+
+  describe('of a lesson that changes one file twice, with a command between', () => {
+    const steps = [
+      task({ object: 'cm/first' }, { open: 'map.yaml', solution: 'kubectl apply -f map.yaml' }),
+      task({ requested: 'delete', resource: 'cm' }, { question, solution: 'kubectl delete cm first' }),
+      task({ object: 'cm/last' }, { open: 'map.yaml' }),
+    ];
+    const twice = lessonOf({ tasks: steps }, { 'files/map.yaml': manifest('first') });
+    const resultsOf = (files: Readonly<Record<string, string>>): readonly unknown[] =>
+      grade(twice, files).map(({ goals, skipped }) => (skipped === undefined ? goals[0]?.isMet : 'skipped'));
+
+    test('counts the last version of the file, also in a folder and with another spelling of its name', () => {
+      expect(resultsOf({ 'alice/Map.yml': manifest('last') })).toEqual(['skipped', 'skipped', true]);
+    });
+
+    test('fails an unchanged and a wrong file', () => {
+      expect(resultsOf({ 'map.yaml': manifest('first') })).toEqual([true, 'skipped', false]);
+      expect(resultsOf({ 'map.yaml': manifest('other') })).toEqual([false, 'skipped', false]);
+    });
+
+    test('answers the question while one script solves all tasks', () => {
+      const script = 'kubectl apply -f map.yaml; kubectl delete cm first; kubectl create cm last; kubectl delete cm last';
+      expect(resultsOf({ 'solution.sh': script })).toEqual([true, true, true]);
+    });
+  });
+
   test('ends for a script that does not', () => {
     expect(metBy({ 'solution.sh': 'kubectl create cm a; kubectl get pods --watch' })).toEqual([true, false]);
   });

@@ -1,53 +1,86 @@
 // Grades a submission: does what its files say in the lesson's cluster, and reports each goal.
-import type { Lesson } from './lesson.ts';
-import { startHeadless } from './lesson-run.ts';
+import { earnedPoints, type Lesson, type LessonTask } from './lesson.ts';
+import { LessonRun, startHeadless } from './lesson-run.ts';
+import { needsTerminal, readSubmission, type Submission } from './submission.ts';
 
 export interface GradedTask {
   readonly title: string;
-  /** What the submission's commands printed. */
+  /** The end of what the submission's commands printed. */
   readonly output: string;
-  readonly goals: readonly { readonly title: string; readonly points: number; readonly isMet: boolean; readonly found: string }[];
+  /** Why the task does not count. */
+  readonly skipped: string | undefined;
+  readonly goals: readonly (GoalResult & { readonly title: string; readonly points: number; readonly earned: number })[];
 }
 
-const WHOLE_SCRIPT = 'solution.sh';
+interface GoalResult {
+  readonly isMet: boolean;
+  readonly found: string;
+}
+
+interface TaskResult {
+  readonly output: string;
+  readonly goals: readonly GoalResult[];
+  /** The lesson's solution ran instead of the submission. */
+  readonly isLeftOut: boolean;
+}
+
+const MOST_OUTPUT = 20_000;
+const NOTHING_TO_RUN: GoalResult = { isMet: false, found: 'The submission has no solution.sh, no task-N.sh and no manifest.' };
 
 /** Tasks without goals are left out: a submission does not answer questions. */
-export function grade(lesson: Lesson, submission: Readonly<Record<string, string>>): readonly GradedTask[] {
-  const run = startHeadless(lesson, { ...lesson.files, ...submission });
-  const { progress } = run;
-  const outputs = lesson.tasks.map((_, index) => {
-    if (progress.current === index) run.answerRightly();
-    const script = scriptOf(lesson, index, submission);
-    const output = script === '' ? '' : run.type(script).output;
-    run.finish(index);
-    if (progress.current === index) progress.skip(index);
-    return output;
-  });
-  const { tasks } = progress.state();
+export function grade(lesson: Lesson, files: Readonly<Record<string, string>>): readonly GradedTask[] {
+  const submission = readSubmission(lesson, files);
+  const results = submission.scripts.some((script) => script !== '') ? resultsOf(lesson, submission) : [];
+  const hasPassed = (index: number): boolean => results[index]?.goals.every(({ isMet }) => isMet) === true;
+  const skipped = (task: LessonTask, index: number): string | undefined => {
+    if (results[index]?.isLeftOut) return 'This task needs commands, and the submission has only manifests.';
+    if (!submission.hasOnlyManifests || hasPassed(index)) return undefined;
+    return laterUses(lesson, index).some(hasPassed) ? `${task.open} has passed a later task, which changes it again.` : undefined;
+  };
   return lesson.tasks
-    .map(({ title, goals }, index) => ({
-      title,
-      output: outputs[index] ?? '',
-      goals: goals.map(({ title: goal, points }, at) => {
-        const { isMet = false, found = '' } = tasks[index]?.goals[at] ?? {};
-        return { title: goal, points, isMet, found };
-      }),
-    }))
+    .map((task, index) => {
+      const { output = '', goals = task.goals.map(() => NOTHING_TO_RUN) } = results[index] ?? {};
+      const earned = earnedPoints(task.goals, goals);
+      return {
+        title: task.title,
+        output,
+        skipped: skipped(task, index),
+        goals: task.goals.map(({ title, points }, at) => {
+          const { isMet, found } = goals[at] ?? NOTHING_TO_RUN;
+          return { title, points, earned: earned[at] ?? 0, isMet, found };
+        }),
+      };
+    })
     .filter(({ goals }) => goals.length > 0);
 }
 
-/** A submission has a script for each task, or one for the whole lesson, or only manifests. */
-function scriptOf({ tasks }: Lesson, index: number, submission: Readonly<Record<string, string>>): string {
-  const paths = Object.keys(submission).sort();
-  const isFirst = index === tasks.findIndex(({ goals }) => goals.length > 0);
-  const own = submission[`task-${index + 1}.sh`] ?? (isFirst ? submission[WHOLE_SCRIPT] : undefined);
-  if (own !== undefined) return own.replaceAll('\r\n', '\n');
-  if (paths.some((path) => path === WHOLE_SCRIPT || /^task-\d+\.sh$/.test(path)) || tasks[index]?.goals.length === 0) return '';
-  // A file belongs to the tasks that open it, and all others to the first task.
-  const isOwn = (path: string): boolean => path === tasks[index]?.open || (isFirst && tasks.every(({ open }) => open !== path));
-  const flags = paths
-    .filter((path) => /\.(?:ya?ml|json)$/i.test(path) && isOwn(path))
-    .map((path) => `-f './${path.replaceAll("'", "'\\''")}'`);
-  // The second try is for objects whose namespace stands in a later file.
-  return flags.length === 0 ? '' : `kubectl apply ${flags.join(' ')} 2>/dev/null || kubectl apply ${flags.join(' ')}`;
+function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission): readonly TaskResult[] {
+  // The outcomes of questions and the solutions need the lesson's own files.
+  const author = startHeadless(lesson);
+  const { progress } = author;
+  const learner = new LessonRun(progress, { ...lesson.files, ...files }, () => {
+    if (scripts[progress.current] === '' && !hasOnlyManifests) author.answerRightly();
+  });
+  const hasFileTask = lesson.tasks.some((task) => task.goals.length > 0 && !needsTerminal(task));
+  return lesson.tasks.map((task, index) => {
+    if (progress.current === index) author.answerRightly();
+    const script = scripts[index] ?? '';
+    // The outcome of the question is the whole task, so the learner's last version of the file would spoil it.
+    const isShown = hasOnlyManifests && task.solution === '' && (task.question?.outcome ?? '') !== '';
+    const isCommand = hasOnlyManifests && hasFileTask && needsTerminal(task);
+    const output = script === '' || (isShown && laterUses(lesson, index).length > 0) ? '' : learner.type(script).output.slice(-MOST_OUTPUT);
+    const isLeftOut = isCommand && script === '' && progress.current === index;
+    if (!isLeftOut) learner.finish(index);
+    const goals = progress.state().tasks[index]?.goals ?? [];
+    const isOpen = progress.current === index;
+    if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
+    if (progress.current === index) progress.skip(index);
+    return { output, goals, isLeftOut: isCommand && isOpen };
+  });
+}
+
+/** The later tasks with goals that open the same file. */
+function laterUses({ tasks }: Lesson, index: number): readonly number[] {
+  const file = tasks[index]?.open;
+  return tasks.flatMap(({ open, goals }, at) => (at > index && file !== undefined && open === file && goals.length > 0 ? [at] : []));
 }

@@ -52,13 +52,16 @@ export class LessonRun {
   readonly #runner: ScriptRunner;
   readonly #files: Files;
 
-  /** `files`: those of the learner. */
-  constructor(progress: Progress, files: Files) {
+  /** `files`: those of the learner. `afterStep` is called after each event of the cluster while a script runs. */
+  constructor(progress: Progress, files: Files, afterStep?: () => void) {
     this.progress = progress;
     this.#files = files;
     this.#runner = new ScriptRunner(progress.cluster, {
       files,
-      afterStep: () => progress.observe(),
+      afterStep: () => {
+        progress.observe();
+        afterStep?.();
+      },
       onOutput: (text) => progress.print(text),
     });
   }

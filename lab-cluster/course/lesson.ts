@@ -81,3 +81,9 @@ export interface Hint {
   /** A script that makes the mistake. `kubelab lesson check` runs it, and expects this hint. */
   readonly mistake: string | undefined;
 }
+
+/** The points for each goal of a task. A goal with 0 points is a rule, and a task earns nothing while it fails. */
+export function earnedPoints(goals: LessonTask['goals'], states: readonly { readonly isMet: boolean }[]): readonly number[] {
+  const keepsRules = goals.every(({ points }, index) => points > 0 || states[index]?.isMet === true);
+  return goals.map(({ points }, index) => (keepsRules && states[index]?.isMet === true ? points : 0));
+}

@@ -54,10 +54,11 @@ export function goalList({ goals }: LessonTask, states: readonly GoalState[], { 
     const { isMet = false, isLost = false, found = '' } = states[index] ?? {};
     const mark = isMet ? icon('check', 'met') : isLost ? icon('close', 'lost') : html`<span class="open"></span>`;
     const detail = `${showsFound ? found : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
+    const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}
         ${isMet || detail === '' ? nothing : html`<span class="found">${detail}</span>`}</span>
-      ${showsPoints ? html`<span class="muted points">${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span></span>` : nothing}
+      ${showsPoints ? html`<span class="muted points">${worth}</span>` : nothing}
     </li>`;
   })}</ul>`;
 }

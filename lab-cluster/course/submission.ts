@@ -1,0 +1,63 @@
+// Decides what the files of a submission do in each task of a lesson.
+import type { Lesson, LessonTask } from './lesson.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+export interface Submission {
+  readonly files: Files;
+  /** One for each task. Empty if the submission does nothing in it. */
+  readonly scripts: readonly string[];
+  readonly hasOnlyManifests: boolean;
+}
+
+const WHOLE_SCRIPT = 'solution.sh';
+/** A person reads between two commands. Without a pause, a script would be tasks ahead of the cluster. */
+const PAUSES = ['kubectl', 'kubelab']
+  .map((name) => `${name}() { command ${name} "$@"; local code=$?; sleep 15; return $code; }; `)
+  .join('');
+const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|label|annotate)\b/;
+
+/** A submission has a script for each task, or one for the whole lesson, or only manifests. */
+export function readSubmission({ tasks }: Lesson, given: Files): Submission {
+  const files = withoutTopFolder(given, tasks);
+  const paths = Object.keys(files).sort();
+  const first = tasks.findIndex(({ goals }) => goals.length > 0);
+  const hasOnlyManifests = !paths.some((path) => path === WHOLE_SCRIPT || /^task-\d+\.sh$/.test(path));
+  const whole = files[WHOLE_SCRIPT] && (tasks.length > 1 ? PAUSES : '') + files[WHOLE_SCRIPT];
+  const scripts = tasks.map((task, index) => {
+    if (!hasOnlyManifests) return (files[`task-${index + 1}.sh`] ?? (index === first ? whole : '') ?? '').replaceAll('\r\n', '\n');
+    // A file belongs to the tasks that open it, and all others to the first task.
+    const isOwn = (path: string): boolean => opens(task, path) || (index === first && !tasks.some((each) => opens(each, path)));
+    return task.goals.length === 0 ? '' : applying(paths.filter((path) => /\.(?:ya?ml|json)$/i.test(path) && isOwn(path)));
+  });
+  return { files, scripts, hasOnlyManifests };
+}
+
+/** Whether the task is about commands. Otherwise the learner could have written a manifest for it. */
+export function needsTerminal({ open, text, solution }: LessonTask): boolean {
+  const commands = compact(solution.replaceAll(/^\s*(?:#|sleep ).*$|\|\| true/gm, ''));
+  return open === undefined && commands !== '' && (!WRITING_COMMAND.test(commands) || compact(text).includes(commands));
+}
+
+function compact(script: string): string {
+  return script.replaceAll(/(?:\\\n|\s)+/g, ' ').trim();
+}
+
+function applying(paths: readonly string[]): string {
+  const flags = paths.map((path) => `-f './${path.replaceAll("'", "'\\''")}'`).join(' ');
+  // The second try is for objects whose namespace stands in a later file.
+  return flags === '' ? '' : `kubectl apply ${flags} 2>/dev/null || kubectl apply ${flags}`;
+}
+
+function opens({ open }: LessonTask, path: string): boolean {
+  const spelling = (name: string): string => name.toLowerCase().replace(/\.yml$/, '.yaml');
+  return open !== undefined && spelling(open) === spelling(path);
+}
+
+/** An unpacked archive often has all its files in one folder. */
+function withoutTopFolder(files: Files, tasks: readonly LessonTask[]): Files {
+  const entries = Object.entries(files).filter(([path]) => !path.startsWith('__MACOSX/'));
+  const top = /^[^/]+\//.exec(entries[0]?.[0] ?? '')?.[0];
+  const isWrapper = top !== undefined && entries.every(([path]) => path.startsWith(top) && !tasks.some((task) => opens(task, path)));
+  return isWrapper ? withoutTopFolder(Object.fromEntries(entries.map(([path, text]) => [path.slice(top.length), text])), tasks) : files;
+}
