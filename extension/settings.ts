@@ -1,6 +1,7 @@
 // Defines the settings of the extension, and reads them. package.json is generated from these definitions.
 import type * as vscode from 'vscode';
-import { DEFAULT_PRESET, presets } from '../lab-cluster/index.ts';
+import { type Analogy, DEFAULT_PRESET, presets } from '../lab-cluster/index.ts';
+import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
 export const settings = {
   'kubelab.workers': { type: 'integer', default: 3, minimum: 1, maximum: 200, description: 'Worker nodes of a new cluster.' },
@@ -59,8 +60,8 @@ export const settings = {
   'kubelab.analogy': {
     type: 'string',
     default: 'plain',
-    enum: ['plain', 'port', 'office'],
-    enumDescriptions: ['Plain words', 'The cluster as a shipping port', 'The cluster as an office'],
+    enum: analogies,
+    enumDescriptions: Object.values(analogyLabels),
     description: 'How lessons and the cluster view explain the role of a component.',
   },
   'kubelab.openClusterViewOnApply': {
@@ -84,7 +85,7 @@ export function readSetting<N extends SettingName>(configuration: vscode.Workspa
 }
 
 /** Saves the user's choice for all windows. */
-export async function writeAnalogy(configuration: vscode.WorkspaceConfiguration, analogy: string): Promise<void> {
+export async function writeAnalogy(configuration: vscode.WorkspaceConfiguration, analogy: Analogy): Promise<void> {
   const isForAllWindows = configuration.inspect('kubelab.analogy')?.workspaceValue === undefined;
   await configuration.update('kubelab.analogy', analogy, isForAllWindows);
 }

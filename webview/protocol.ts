@@ -1,7 +1,6 @@
 // The messages between the cluster view and the extension, and the format in which both show the clock.
-import type { Episode, Explanation, PacketWalk, PictureDelta, SpanId } from '../lab-cluster/index.ts';
+import type { Analogy, Episode, Explanation, PacketWalk, PictureDelta, SpanId } from '../lab-cluster/index.ts';
 import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
-import type { Analogy } from './lesson/protocol.ts';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
 export type ViewMethod =

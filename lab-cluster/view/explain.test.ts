@@ -7,6 +7,7 @@ import { collectEpisode } from './episode.ts';
 import { type ExplainSource, explainNamed, explainSpan } from './explain.ts';
 import type { SpanRow } from './picture-types.ts';
 import type { WhySource } from './why/question.ts';
+import { mainAnalogies } from './main-analogies.ts';
 import { roleName, roleNames, roleOf } from './roles.ts';
 import { spanLines } from './run-output.ts';
 
@@ -226,9 +227,9 @@ test('steps of a controller that differ only in their counts share the line of t
 });
 
 describe('roles', () => {
-  test('have three different texts each', () => {
+  test('have a different text for each analogy, and the main ones have all analogies', () => {
     const texts = roleNames.flatMap((name) => Object.values(roleOf(name) ?? {}) as string[]);
-    expect(texts.length).toBe(roleNames.length * 3);
+    expect(texts.length).toBe(roleNames.length * 3 + Object.keys(mainAnalogies).length * 2);
     expect(new Set(texts).size).toBe(texts.length);
   });
   test.each([

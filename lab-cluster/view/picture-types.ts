@@ -2,6 +2,7 @@
 // Plain data, because the worker sends it to the cluster view.
 import type { Micros, SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
+import type { Role } from './roles.ts';
 
 /** A process on a machine. */
 export interface ComponentRow {
@@ -321,8 +322,8 @@ export interface Explanation {
   /** The component or kind that `tellings` describes (`kube-scheduler`). */
   readonly role: string;
   /**
-   * Three texts about that role (view/roles.ts): in plain words, and with a shipping port or an office as metaphor. They are
+   * The texts about that role, in plain words and with analogies. They are
    * included here because the cluster view may not import values from the lab. Absent for a role without texts.
    */
-  readonly tellings?: { readonly plain: string; readonly port: string; readonly office: string };
+  readonly tellings?: Role;
 }

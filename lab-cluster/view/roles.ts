@@ -1,12 +1,10 @@
-// Texts about the role of each component and kind, for the inspector: in plain words, and with a shipping port or an office as metaphor.
+// Texts about the role of each component and kind, for the inspector and the lessons: in plain words, and with analogies.
+import { mainAnalogies } from './main-analogies.ts';
 
-export interface Role {
-  readonly plain: string;
-  /** The cluster as an automated shipping port: nodes are ships, containers are the crates on them. */
-  readonly port: string;
-  /** The cluster as a company. */
-  readonly office: string;
-}
+/** In a port, nodes are ships and containers are the crates on them. In an office, the cluster is a company. */
+export type Analogy = 'plain' | 'port' | 'office' | 'contractor' | 'clean-slate';
+
+export type Role = Readonly<{ plain: string } & Partial<Record<Analogy, string>>>;
 
 const processes: Readonly<Record<string, Role>> = {
   kubectl: {
@@ -512,7 +510,12 @@ const kinds: Readonly<Record<string, Role>> = {
 };
 
 /** A map, because an object would also find inherited names such as `constructor`. */
-const roles: ReadonlyMap<string, Role> = new Map(Object.entries({ ...kinds, ...controllers, ...processes }));
+const roles: ReadonlyMap<string, Role> = new Map(
+  Object.entries({ ...kinds, ...controllers, ...processes }).map(([name, role]) => {
+    const more = mainAnalogies[name];
+    return [name, more === undefined ? role : { ...role, contractor: more[0], 'clean-slate': more[1] }];
+  }),
+);
 
 /** The texts for a process, a controller or a kind. Undefined if there are none. */
 export function roleOf(name: string): Role | undefined {

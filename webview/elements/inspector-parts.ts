@@ -1,11 +1,11 @@
 // The parts of the explanation that many subjects use. A part without content is left out.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
-import type { Telling } from '../store/view-data.ts';
+import type { Analogy, DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
+import { roleText } from '../role-text.ts';
 import { begun, sentence, withShortNames } from '../store/format.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
-import { iconButton, segments } from '../theme/toolkit.ts';
+import { iconButton } from '../theme/toolkit.ts';
 
 export type Part = TemplateResult | symbol;
 
@@ -83,23 +83,8 @@ export function commandPart(command: string, copy: (text: string) => void): Part
   return section(title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
 }
 
-const tellingNames = [
-  { value: 'plain', label: 'Plain' },
-  { value: 'port', label: 'Shipping port' },
-  { value: 'office', label: 'Office' },
-];
-
-export function rolePart({ tellings }: Explanation, telling: Telling, pick: (telling: Telling) => void): Part {
-  if (tellings === undefined) {
-    return nothing;
-  }
-  const choice = segments({
-    label: 'Style of the text',
-    choices: tellingNames,
-    value: telling,
-    pick: (value) => pick(value as Telling),
-  });
-  return section('Role', html`${choice}<p class="telling">${tellings[telling]}</p>`);
+export function rolePart({ tellings }: Explanation, telling: Analogy, pick: (telling: Analogy) => void): Part {
+  return tellings === undefined ? nothing : section('Role', roleText(tellings, telling, pick));
 }
 
 addStyles(`
@@ -129,5 +114,5 @@ body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .remov
 .section .section+.note{margin-top:6px}
 .sentence+.note{margin-top:2px}
 .sentence{margin:0}
-.telling{margin:6px 0 0}
+.section .telling{margin-bottom:0}
 `);

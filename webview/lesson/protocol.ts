@@ -1,8 +1,16 @@
 // The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of it at every change.
-import type { Lesson, LessonState, WhatIf } from '../../lab-cluster/index.ts';
+import type { Analogy, Lesson, LessonState, Role, WhatIf } from '../../lab-cluster/index.ts';
 
-/** The style in which pages explain the role of a component. */
-export type Analogy = 'plain' | 'port' | 'office';
+/** The choices of the setting, the lesson page and the cluster view. */
+export const analogyLabels: Readonly<Record<Analogy, string>> = {
+  plain: 'Plain words',
+  port: 'A shipping port',
+  office: 'An office',
+  contractor: 'A main contractor',
+  'clean-slate': 'A clean slate each day',
+};
+
+export const analogies = Object.keys(analogyLabels) as readonly Analogy[];
 
 /** A lesson or drill in the course's table of contents. */
 export interface CourseEntry {
@@ -77,7 +85,7 @@ export interface RunningPage {
   readonly drill: DrillState | undefined;
   readonly next: CourseEntry | undefined;
   /** The texts for the `analogy` of the shown task. */
-  readonly role: Readonly<Record<Analogy, string>> | undefined;
+  readonly role: Role | undefined;
   readonly analogy: Analogy;
   /** The result of the learner's last action, if the page does not show it otherwise. */
   readonly notice: string;

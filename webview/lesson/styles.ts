@@ -69,8 +69,6 @@ input[type=radio]{appearance:none;border:1px solid var(--mute);border-radius:50%
 input[type=radio]:checked{border:4px solid var(--acc)}
 .choice{display:flex;align-items:center;gap:10px;min-height:36px;margin-bottom:6px;padding:6px 12px;border:1px solid var(--line);border-radius:6px;cursor:pointer}
 .choice:has(:checked){border-color:var(--acc);background:var(--acc0)}
-.styles{display:flex;flex-wrap:wrap;gap:0 12px;margin-bottom:8px}
-.styles label{display:flex;align-items:center;gap:5px;min-height:24px;cursor:pointer}
 textarea{display:block;width:100%;margin:6px 0;padding:6px 8px;resize:vertical;font:.93em/1.4 var(--mono);border-radius:4px;
   color:var(--vscode-input-foreground);background:var(--vscode-input-background);border:1px solid var(--vscode-input-border,var(--line))}
 textarea::placeholder{color:var(--vscode-input-placeholderForeground)}

@@ -2,13 +2,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
+import { roleText } from '../role-text.ts';
 import { banner, button, code, fold, footer, goalList, heading, inline, nextCard, placeOf, review, text, traceSteps } from './parts.ts';
 import type { Part, Send } from './parts.ts';
-import { type Analogy, counted, resultText, type RunningPage } from './protocol.ts';
+import { counted, resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
 import { whatIfPart } from './what-if-part.ts';
 
-const analogyNames: Readonly<Record<Analogy, string>> = { plain: 'Plain words', port: 'A port', office: 'An office' };
 const statusWords: Readonly<Record<TaskState['status'], string>> = { ahead: 'ahead', current: 'current', done: 'done', skipped: 'skipped' };
 
 export function taskPage(page: RunningPage, send: Send): TemplateResult {
@@ -70,13 +70,9 @@ function hints(task: LessonTask, progress: TaskState): Part {
 
 function analogy({ role, analogy: chosen }: RunningPage, task: LessonTask, send: Send): Part {
   if (role === undefined) return nothing;
-  const choices = (Object.keys(analogyNames) as Analogy[]).map(
-    (name) => html`<label><input type="radio" name="analogy" .checked=${name === chosen}
-      @change=${() => send({ type: 'analogy', analogy: name })}>${analogyNames[name]}</label>`,
-  );
   return fold(
     `Analogy: ${task.analogy}`,
-    html`<p>${role[chosen]}</p><div class="styles" role="radiogroup" aria-label="Analogy for all lessons">${choices}</div>`,
+    roleText(role, chosen, (picked) => send({ type: 'analogy', analogy: picked })),
   );
 }
 

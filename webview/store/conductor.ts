@@ -1,5 +1,5 @@
 // The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of the state.
-import type { Episode, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
+import type { Analogy, Episode, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Selection } from '../subjects/registry.ts';
@@ -21,7 +21,7 @@ import { actionText, actorOf } from './step-text.ts';
 import { shownStep } from './request-steps.ts';
 import { pictureOf, selectionOf } from './subject.ts';
 import type { UserActions } from './user-actions.ts';
-import { isPast, type Scroll, type Telling, type ViewData } from './view-data.ts';
+import { isPast, type Scroll, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 
 export class Conductor implements UserActions {
@@ -305,7 +305,7 @@ export class Conductor implements UserActions {
   readonly setLevel = (level: Level): void => this.#store.dispatch({ do: 'level', level });
   readonly setTextView = (on: boolean): void => this.#store.dispatch({ do: 'textView', on });
   readonly scrolled = (place: keyof Scroll, key: string, top: number): void => this.#store.dispatch({ do: 'scroll', place, key, top });
-  readonly setTelling = (telling: Telling): void => {
+  readonly setTelling = (telling: Analogy): void => {
     this.#store.dispatch({ do: 'telling', telling });
     this.#host.send({ type: 'analogy', analogy: telling });
   };

@@ -1,5 +1,5 @@
 // Computes the next state of the view from an action.
-import type { Episode, Explanation, Micros, PacketWalk, PictureDelta } from '../../lab-cluster/index.ts';
+import type { Analogy, Episode, Explanation, Micros, PacketWalk, PictureDelta } from '../../lab-cluster/index.ts';
 import type { Cursor, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { LessonStrip } from '../protocol.ts';
 import type { Scene, Selection, Subject } from '../subjects/registry.ts';
@@ -11,7 +11,7 @@ import { shownSteps, stepNumbered } from './numbered-steps.ts';
 import { shownStep } from './request-steps.ts';
 import { pictureOf, sceneOf } from './subject.ts';
 import type { TraceModel } from './trace-model.ts';
-import type { Bookmark, Scroll, Telling, Timeline } from './view-data.ts';
+import type { Bookmark, Scroll, Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
 
 export type Action =
@@ -41,7 +41,7 @@ export type Action =
   | { readonly do: 'explain'; readonly on: boolean }
   | { readonly do: 'traceOpen'; readonly on: boolean }
   | { readonly do: 'lesson'; readonly strip: LessonStrip | undefined }
-  | { readonly do: 'telling'; readonly telling: Telling }
+  | { readonly do: 'telling'; readonly telling: Analogy }
   | { readonly do: 'scroll'; readonly place: keyof Scroll; readonly key: string; readonly top: number }
   | { readonly do: 'announce'; readonly text: string }
   | { readonly do: 'problem'; readonly text: string }

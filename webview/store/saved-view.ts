@@ -1,9 +1,10 @@
 // Saves what the user chose and looked at, so that it is the same after the page was hidden or reloaded. The cluster is not saved.
-import type { SpanId } from '../../lab-cluster/index.ts';
+import type { Analogy, SpanId } from '../../lab-cluster/index.ts';
+import { analogies } from '../lesson/protocol.ts';
 import type { Scene, Subject } from '../subjects/registry.ts';
 import type { HostLink } from './host-link.ts';
 import { pictureOf, selectionOf } from './subject.ts';
-import type { Bookmark, Scroll, Telling, ViewData } from './view-data.ts';
+import type { Bookmark, Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
@@ -19,7 +20,7 @@ interface SavedView {
   /** The request in the trace. */
   readonly root?: SpanId;
   readonly textView?: boolean;
-  readonly telling?: Telling;
+  readonly telling?: Analogy;
   readonly bookmarks?: readonly Bookmark[];
   readonly scroll?: Scroll;
 }
@@ -53,7 +54,7 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(subject === undefined ? {} : { subject }),
     ...(isStep ? { detail: saved.detail === 'story' ? ('story' as const) : ('all' as const) } : {}),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
-    ...(saved.telling === 'port' || saved.telling === 'office' ? { telling: saved.telling } : {}),
+    ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { telling: saved.telling } : {}),
     ...(Array.isArray(saved.bookmarks) ? { bookmarks: saved.bookmarks } : {}),
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
   };

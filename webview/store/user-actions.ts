@@ -1,7 +1,6 @@
 // What the user can do from the explanation of a subject. The conductor does it.
-import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
+import type { Analogy, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { ObjectCommand } from '../protocol.ts';
-import type { Telling } from './view-data.ts';
 
 export interface UserActions {
   /** `plural/namespace/name` or `plural/name`. */
@@ -23,5 +22,5 @@ export interface UserActions {
   sendPacket(order: PacketOrder): void;
   kill(process: string): void;
   restart(process: string): void;
-  setTelling(telling: Telling): void;
+  setTelling(telling: Analogy): void;
 }

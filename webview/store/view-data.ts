@@ -1,13 +1,11 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
-import type { Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
+import type { Analogy, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { clockText, labClock, type LessonStrip, type Source } from '../protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Activity } from './activity.ts';
 import { emptyPicture, type Picture } from './picture.ts';
 import type { TraceModel } from './trace-model.ts';
-
-export type Telling = 'plain' | 'port' | 'office';
 
 export interface Bookmark {
   readonly revision: number;
@@ -58,7 +56,7 @@ export interface ViewData {
   readonly isExplained: boolean;
   /** The user opened the trace, in a panel that shows it as one line otherwise. */
   readonly isTraceOpen: boolean;
-  readonly telling: Telling;
+  readonly telling: Analogy;
   readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
