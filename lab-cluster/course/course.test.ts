@@ -136,6 +136,12 @@ describe('a grade', () => {
     expect(grade(easy, { 'fix.sh': 'true' })[0]?.goals).toMatchObject([{ isMet: false, found: expect.stringContaining('solution.sh') }]);
   });
 
+  test('runs the commands of the text after it has applied a file', () => {
+    const text = 'Look:\n\n```sh\nkubectl get cm\n```\n';
+    const looking = lessonOf({ tasks: [task({ printed: '^b +0' }, { open: 'b.yaml', text })] }, { 'files/b.yaml': manifest('todo') });
+    expect(grade(looking, { 'b.yaml': manifest('b') })[0]?.goals[0]?.isMet).toBe(true);
+  });
+
   test('gives no points for a task whose rule is broken', () => {
     const goals = [
       { title: 'Goal', object: 'cm/b', points: 3 },

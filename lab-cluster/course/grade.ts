@@ -1,7 +1,7 @@
 // Grades a submission: does what its files say in the lesson's cluster, and reports each goal.
 import { earnedPoints, type Lesson, type LessonTask } from './lesson.ts';
 import { LessonRun, startHeadless } from './lesson-run.ts';
-import { needsTerminal, readSubmission, type Submission } from './submission.ts';
+import { givenCommands, needsTerminal, readSubmission, type Submission } from './submission.ts';
 
 export interface GradedTask {
   readonly title: string;
@@ -25,6 +25,8 @@ interface TaskResult {
 }
 
 const MOST_OUTPUT = 20_000;
+/** How long a learner watches after each step. */
+const WATCHING_MS = 20_000;
 const NOTHING_TO_RUN: GoalResult = { isMet: false, found: 'The submission has no solution.sh, no task-N.sh and no manifest.' };
 
 /** Tasks without goals are left out: a submission does not answer questions. */
@@ -68,14 +70,19 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
     // The outcome of the question is the whole task, so the learner's last version of the file would spoil it.
     const isShown = hasOnlyManifests && task.solution === '' && (task.question?.outcome ?? '') !== '';
     const isCommand = hasOnlyManifests && hasFileTask && needsTerminal(task);
-    const output = script === '' || (isShown && laterUses(lesson, index).length > 0) ? '' : learner.type(script).output.slice(-MOST_OUTPUT);
-    const isLeftOut = isCommand && script === '' && progress.current === index;
-    if (!isLeftOut) learner.finish(index);
+    const isRun = script !== '' && !(isShown && laterUses(lesson, index).length > 0);
+    let output = isRun ? learner.type(script).output : '';
+    for (const given of isRun && hasOnlyManifests && task.open !== undefined ? givenCommands(task) : []) {
+      if (progress.current === index) learner.wait(WATCHING_MS);
+      if (progress.current === index) output += learner.type(given).output;
+    }
+    if (!isCommand || isRun) learner.finish(index);
     const goals = progress.state().tasks[index]?.goals ?? [];
     const isOpen = progress.current === index;
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
     if (progress.current === index) progress.skip(index);
-    return { output, goals, isLeftOut: isCommand && isOpen };
+    if (isOpen && hasOnlyManifests && script === '') output = 'No file of the submission belongs to this task.\n';
+    return { output: output.slice(-MOST_OUTPUT), goals, isLeftOut: isCommand && isOpen };
   });
 }
 

@@ -34,9 +34,16 @@ export function readSubmission({ tasks }: Lesson, given: Files): Submission {
 }
 
 /** Whether the task is about commands. Otherwise the learner could have written a manifest for it. */
-export function needsTerminal({ open, text, solution }: LessonTask): boolean {
+export function needsTerminal({ open, text, solution, goals }: LessonTask): boolean {
+  if (open !== undefined) return false;
+  if (goals.some(({ check }) => ['printed', 'requested', 'sent'].includes(check.key))) return true;
   const commands = compact(solution.replaceAll(/^\s*(?:#|sleep ).*$|\|\| true/gm, ''));
-  return open === undefined && commands !== '' && (!WRITING_COMMAND.test(commands) || compact(text).includes(commands));
+  return commands !== '' && (!WRITING_COMMAND.test(commands) || compact(text).includes(commands));
+}
+
+/** The `sh` blocks of a task's text, which every learner runs with a click. */
+export function givenCommands({ text }: LessonTask): readonly string[] {
+  return [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, script = '']) => script);
 }
 
 function compact(script: string): string {
@@ -45,8 +52,8 @@ function compact(script: string): string {
 
 function applying(paths: readonly string[]): string {
   const flags = paths.map((path) => `-f './${path.replaceAll("'", "'\\''")}'`).join(' ');
-  // The second try is for objects whose namespace stands in a later file.
-  return flags === '' ? '' : `kubectl apply ${flags} 2>/dev/null || kubectl apply ${flags}`;
+  // The second try is for objects whose namespace is in a later file, and for objects that must be created again to change.
+  return flags === '' ? '' : `kubectl apply ${flags} 2>/dev/null || kubectl apply --force ${flags}`;
 }
 
 function opens({ open }: LessonTask, path: string): boolean {
