@@ -55,7 +55,13 @@ export function hiddenParts(text: string, type: string, api: OpenApi): readonly 
     const { path, key, value, word } = entry;
     const name = String(path.at(-1));
     const isField = api.schemaAt(type, path.slice(0, -1))?.properties?.[name] !== undefined;
-    const asKey = { what: 'keys', path, text: replaced(text, wholeEntry(text, entry), name.charAt(0)), offset: key.start + 1, expected: name } as const;
+    const asKey = {
+      what: 'keys',
+      path,
+      text: replaced(text, wholeEntry(text, entry), name.charAt(0)),
+      offset: key.start + 1,
+      expected: name,
+    } as const;
     const field = dotted(path);
     const isEnumerated = isField && ENUMERATED.test(field) && !/^\d/.test(word ?? '');
     const what =

@@ -94,7 +94,8 @@ export async function examine(
       count(`completion: ${what}`, isOffered ? 'right' : 'missed', `${path.join('.')} ${expected}`);
       const fields = api.schemaAt(type, path.slice(0, -1))?.properties ?? {};
       // An editor shows only the offers that fit the typed letter.
-      const invalid = what === 'keys' ? offers.filter((offer) => offer.startsWith(expected.charAt(0)) && offer !== 'null' && !(offer in fields)) : [];
+      const invalid =
+        what === 'keys' ? offers.filter((offer) => offer.startsWith(expected.charAt(0)) && offer !== 'null' && !(offer in fields)) : [];
       if (invalid.length > 0) count('completion: keys', 'false', `${path.join('.')} ${invalid.join(' ')}`);
     }
     const mistakes = mistakesIn(text, type.replace(/.*\//, ''));

@@ -1,7 +1,7 @@
 kind: drill
 title: The shop does not start
 chapter: Troubleshooting
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A new Deployment has no ready pod.
 minutes: 4
 start: kubectl apply -f setup/

@@ -1,7 +1,7 @@
 kind: drill
 title: The database restarts
 chapter: Troubleshooting
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A container ends again and again.
 minutes: 6
 start: |

@@ -1,7 +1,7 @@
 kind: drill
 title: A node is not ready
 chapter: Troubleshooting
-exams: [ CKA ]
+exams: [CKA]
 summary: One worker has stopped reporting.
 minutes: 6
 cluster: { preset: kubeadm }

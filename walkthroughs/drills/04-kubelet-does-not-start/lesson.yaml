@@ -1,7 +1,7 @@
 kind: drill
 title: A change on a node went wrong
 chapter: Troubleshooting
-exams: [ CKA ]
+exams: [CKA]
 summary: A worker is not ready since a colleague tuned it.
 minutes: 8
 cluster: { preset: kubeadm }

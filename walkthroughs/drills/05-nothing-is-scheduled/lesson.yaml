@@ -1,7 +1,7 @@
 kind: drill
 title: New pods wait for ever
 chapter: Troubleshooting
-exams: [ CKA ]
+exams: [CKA]
 summary: Pods are Pending, and have no events.
 minutes: 8
 cluster: { preset: kubeadm }

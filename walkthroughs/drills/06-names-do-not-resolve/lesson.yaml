@@ -1,7 +1,7 @@
 kind: drill
 title: No pod finds any Service
 chapter: Troubleshooting
-exams: [ CKA ]
+exams: [CKA]
 summary: Every call by name fails.
 minutes: 6
 start: |

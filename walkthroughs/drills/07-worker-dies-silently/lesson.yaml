@@ -1,7 +1,7 @@
 kind: drill
 title: The worker dies without a word
 chapter: Troubleshooting
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A container ends, and its log has no error.
 minutes: 6
 start: |
@@ -28,11 +28,11 @@ tasks:
       - title: Its program is unchanged
         points: 0
         object: deployment/worker
-        has: { spec: { template: { spec: { containers: [ { command: [ stress, 250M ] } ] } } } }
+        has: { spec: { template: { spec: { containers: [{ command: [stress, 250M] }] } } } }
     hints:
       - when:
           object: deployment/worker
-          has: { spec: { template: { spec: { containers: [ { resources: { limits: { memory: null } } } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: null } } }] } } } }
         say: Without a limit it runs, but it could take the whole node. Set a limit of at most 512Mi.
         mistake: |
           kubectl patch deployment worker --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits/memory"}]'

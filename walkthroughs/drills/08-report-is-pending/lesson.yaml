@@ -1,7 +1,7 @@
 kind: drill
 title: The report stays Pending
 chapter: Workloads and scheduling
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Pods find no node in an almost empty cluster.
 minutes: 5
 start: kubectl apply -f setup/
@@ -19,12 +19,12 @@ tasks:
         points: 2
         object: pods
         labels: app=report
-        has: { spec: { containers: [ { resources: { requests: { cpu: 500m } } } ] } }
+        has: { spec: { containers: [{ resources: { requests: { cpu: 500m } } }] } }
         count: 2
     hints:
       - when:
           object: deployment/report
-          has: { spec: { template: { spec: { containers: [ { resources: { requests: { cpu: null }, limits: { cpu: null } } } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: null }, limits: { cpu: null } } }] } } } }
         say: The pods run now, but nothing is reserved for them. They must request half a CPU.
         mistake: |
           kubectl patch deployment report --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources"}]'

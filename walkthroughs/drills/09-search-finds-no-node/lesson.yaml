@@ -1,7 +1,7 @@
 kind: drill
 title: The search finds no node
 chapter: Workloads and scheduling
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A pod that needs a fast disk stays Pending.
 minutes: 5
 start: |
@@ -31,7 +31,8 @@ tasks:
                   spec:
                     affinity:
                       nodeAffinity:
-                        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: [ { key: disk, operator: In, values: [ ssd ] } ] } ] }
+                        requiredDuringSchedulingIgnoredDuringExecution:
+                          { nodeSelectorTerms: [{ matchExpressions: [{ key: disk, operator: In, values: [ssd] }] }] }
       - title: The labels of the nodes are unchanged
         points: 0
         all:

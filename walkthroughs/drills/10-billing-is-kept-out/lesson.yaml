@@ -1,7 +1,7 @@
 kind: drill
 title: Billing is kept off its own node
 chapter: Workloads and scheduling
-exams: [ CKA ]
+exams: [CKA]
 summary: A node is reserved for a team, whose pods cannot use it.
 minutes: 6
 start: |
@@ -26,12 +26,12 @@ tasks:
       - title: node-2 stays closed to other pods
         points: 0
         object: node/node-2
-        has: { spec: { taints: [ { key: team, value: finance, effect: NoSchedule } ] } }
+        has: { spec: { taints: [{ key: team, value: finance, effect: NoSchedule }] } }
     hints:
       - when:
           not:
             object: node/node-2
-            has: { spec: { taints: [ { key: team, value: finance, effect: NoSchedule } ] } }
+            has: { spec: { taints: [{ key: team, value: finance, effect: NoSchedule }] } }
         say: Without its taint, the node accepts every pod. Click **Undo**, and change `billing`.
         mistake: kubectl taint node node-2 team-
       - when: { object: deployment/billing, where: has(object.spec.template.spec.nodeName) }
@@ -45,13 +45,13 @@ tasks:
           kubectl patch deployment billing --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
       - when:
           object: deployment/billing
-          has: { spec: { template: { spec: { tolerations: [ { effect: NoExecute } ] } } } }
+          has: { spec: { template: { spec: { tolerations: [{ effect: NoExecute }] } } } }
         say: The toleration has another effect than the taint.
         mistake: |
           kubectl patch deployment billing -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","value":"finance","effect":"NoExecute"}]}}}}'
       - when:
           object: deployment/billing
-          has: { spec: { template: { spec: { tolerations: [ { key: team, value: null, operator: null } ] } } } }
+          has: { spec: { template: { spec: { tolerations: [{ key: team, value: null, operator: null }] } } } }
         say: "A toleration without a value matches only a taint without one. Add the value, or `operator: Exists`."
         mistake: |
           kubectl patch deployment billing -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","effect":"NoSchedule"}]}}}}'

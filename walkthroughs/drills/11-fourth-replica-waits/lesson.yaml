@@ -1,7 +1,7 @@
 kind: drill
 title: Two of five replicas wait
 chapter: Workloads and scheduling
-exams: [ CKA ]
+exams: [CKA]
 summary: A Deployment cannot grow beyond three pods.
 minutes: 8
 start: kubectl apply -f setup/

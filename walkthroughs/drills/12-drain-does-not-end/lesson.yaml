@@ -1,7 +1,7 @@
 kind: drill
 title: The drain does not end
 chapter: Workloads and scheduling
-exams: [ CKA ]
+exams: [CKA]
 summary: A node cannot be emptied for maintenance.
 minutes: 8
 start: |

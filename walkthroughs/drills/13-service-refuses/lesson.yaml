@@ -1,7 +1,7 @@
 kind: drill
 title: The Service refuses every call
 chapter: Services and networking
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: The pods are ready, and no request reaches them.
 minutes: 5
 start: kubectl apply -f setup/

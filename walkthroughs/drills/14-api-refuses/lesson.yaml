@@ -1,7 +1,7 @@
 kind: drill
 title: The API has endpoints, and still refuses
 chapter: Services and networking
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Requests reach the pods, and get no answer.
 minutes: 5
 start: kubectl apply -f setup/
@@ -31,7 +31,7 @@ tasks:
           kubectl patch service api --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":8080},{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
       - when:
           object: deployment/api
-          has: { spec: { template: { spec: { containers: [ { ports: [ { containerPort: 80 } ] } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ ports: [{ containerPort: 80 }] }] } } } }
         say: "`containerPort` only describes a port. It does not make the program listen there."
         mistake: |
           kubectl patch deployment api --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/ports","value":[{"containerPort":80}]}]'

@@ -1,7 +1,7 @@
 kind: drill
 title: The database times out
 chapter: Services and networking
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Since an application moved, it cannot connect.
 minutes: 8
 start: kubectl apply -f setup/
@@ -49,7 +49,7 @@ tasks:
           all:
             - object: networkpolicy/db
               namespace: data
-              has: { spec: { ingress: [ { from: [ { namespaceSelector: { matchLabels: { name: shop } } } ] } ] } }
+              has: { spec: { ingress: [{ from: [{ namespaceSelector: { matchLabels: { name: shop } } }] }] } }
             - { object: namespaces, labels: name=shop, count: 0 }
         say: The namespace has no label `name`. Every namespace has `kubernetes.io/metadata.name`.
         mistake: |

@@ -1,7 +1,7 @@
 kind: drill
 title: The site does not answer
 chapter: Services and networking
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: An Ingress sends no request to its pods.
 minutes: 8
 start: kubectl apply -f setup/
@@ -17,17 +17,17 @@ tasks:
       - title: The installed controller serves shop.example
         points: 2
         object: ingress/shop
-        has: { spec: { ingressClassName: nginx, rules: [ { host: shop.example } ] } }
+        has: { spec: { ingressClassName: nginx, rules: [{ host: shop.example }] } }
       - title: Its requests go to the Service of the shop
         points: 3
         all:
           - object: ingress/shop
-            has: { spec: { rules: [ { http: { paths: [ { backend: { service: { name: shop, port: { number: 8080 } } } } ] } } ] } }
-          - { object: service/shop, has: { spec: { type: ClusterIP, ports: [ { port: 8080 } ] } } }
+            has: { spec: { rules: [{ http: { paths: [{ backend: { service: { name: shop, port: { number: 8080 } } } }] } }] } }
+          - { object: service/shop, has: { spec: { type: ClusterIP, ports: [{ port: 8080 }] } } }
     hints:
       - when:
           object: ingress/shop
-          has: { spec: { rules: [ { http: { paths: [ { backend: { service: { name: shop, port: { number: 80 } } } } ] } } ] } }
+          has: { spec: { rules: [{ http: { paths: [{ backend: { service: { name: shop, port: { number: 80 } } } }] } }] } }
         say: An Ingress names the `port` of the Service, and not that of the pods.
         mistake: |
           kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service","value":{"name":"shop","port":{"number":80}}}]'
@@ -35,14 +35,14 @@ tasks:
           all:
             - { object: ingress/shop, has: { spec: { ingressClassName: nginx } } }
             - object: ingress/shop
-              has: { spec: { rules: [ { http: { paths: [ { backend: { service: { name: shop-svc } } } ] } } ] } }
+              has: { spec: { rules: [{ http: { paths: [{ backend: { service: { name: shop-svc } } }] } }] } }
         say: The controller serves the Ingress now, and answers 503. Compare its backend with `kubectl get services`.
         mistake: kubectl patch ingress shop -p '{"spec":{"ingressClassName":"nginx"}}'
       - when:
           all:
             - { object: ingress/shop, has: { spec: { ingressClassName: traefik } } }
             - object: ingress/shop
-              has: { spec: { rules: [ { http: { paths: [ { backend: { service: { name: shop } } } ] } } ] } }
+              has: { spec: { rules: [{ http: { paths: [{ backend: { service: { name: shop } } }] } }] } }
         say: The backend is right now, but the controller ignores this Ingress. Run `kubectl get ingressclass`.
         mistake: |
           kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/name","value":"shop"}]'

@@ -1,7 +1,7 @@
 kind: drill
 title: New Services do not work
 chapter: Services and networking
-exams: [ CKA ]
+exams: [CKA]
 summary: Old Services answer, and new ones time out.
 minutes: 8
 start: |

@@ -1,7 +1,7 @@
 kind: drill
 title: The wiki does not start
 chapter: Storage
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A manifest from another cluster waits for ever.
 minutes: 6
 start: |
@@ -26,9 +26,9 @@ tasks:
             has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/wiki
-            has: { spec: { template: { spec: { volumes: [ { persistentVolumeClaim: { claimName: wiki } } ] } } } }
+            has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: wiki } }] } } } }
     hints:
-      - when: { object: deployment/wiki, has: { spec: { template: { spec: { volumes: [ { emptyDir: {} } ] } } } } }
+      - when: { object: deployment/wiki, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }] } } } } }
         say: The pod runs now, but an `emptyDir` is deleted with its pod. Click **Undo**, and repair the claim.
         mistake: |
           kubectl patch deployment wiki --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'

@@ -1,7 +1,7 @@
 kind: drill
 title: The claim ignores its volume
 chapter: Storage
-exams: [ CKA ]
+exams: [CKA]
 summary: A free volume and a waiting claim do not find each other.
 minutes: 8
 cluster: { preset: kubeadm }
@@ -25,7 +25,7 @@ tasks:
             has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/archive
-            has: { spec: { template: { spec: { volumes: [ { persistentVolumeClaim: { claimName: archive } } ] } } } }
+            has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: archive } }] } } } }
       - title: The volume is unchanged
         points: 0
         object: pv/archive
@@ -39,13 +39,13 @@ tasks:
             where: object.spec.accessModes == ['ReadWriteOnce']
         say: A volume describes a real disk, which does not grow when you edit it. Click **Undo**, and change the claim.
         mistake: kubectl patch pv archive -p '{"spec":{"capacity":{"storage":"10Gi"}}}'
-      - when: { object: deployment/archive, has: { spec: { template: { spec: { volumes: [ { emptyDir: {} } ] } } } } }
+      - when: { object: deployment/archive, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }] } } } } }
         say: The pod runs now, but an `emptyDir` is deleted with its pod. Click **Undo**, and repair the claim.
         mistake: |
           kubectl patch deployment archive --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'
       - when:
           all:
-            - { object: pvc/archive, has: { spec: { accessModes: [ ReadWriteMany ] }, status: { phase: Pending } } }
+            - { object: pvc/archive, has: { spec: { accessModes: [ReadWriteMany] }, status: { phase: Pending } } }
             - not:
                 object: pvc/archive
                 has: { spec: { resources: { requests: { storage: 10Gi } } }, status: { phase: Pending } }
@@ -57,7 +57,7 @@ tasks:
       - when:
           object: pvc/archive
           has:
-            spec: { accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 10Gi } } }
+            spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
             status: { phase: Pending }
         say: The access mode fits now. The claim still asks for more space than the volume has.
         mistake: |

@@ -1,7 +1,7 @@
 kind: drill
 title: The notes get lost
 chapter: Storage
-exams: [ CKAD ]
+exams: [CKAD]
 summary: Data disappears with each new pod.
 minutes: 8
 start: kubectl apply -f setup/
@@ -27,14 +27,14 @@ tasks:
           - object: deployment/notes
             where: object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) && object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath == '/data'))
     hints:
-      - when: { object: deployment/notes, has: { spec: { template: { spec: { volumes: [ { hostPath: {} } ] } } } } }
+      - when: { object: deployment/notes, has: { spec: { template: { spec: { volumes: [{ hostPath: {} }] } } } } }
         say: A `hostPath` stays on one node, and the next pod may run on another. Use a claim.
         mistake: |
           kubectl patch deployment notes --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","hostPath":{"path":"/srv/notes"}}}]'
       - when:
           all:
             - object: deployment/notes
-              has: { spec: { template: { spec: { volumes: [ { persistentVolumeClaim: { claimName: notes } } ] } } } }
+              has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: notes } }] } } } }
             - { not: { object: pvc/notes } }
         say: No claim has that name. Run `kubectl get pvc`.
         mistake: |
@@ -42,9 +42,9 @@ tasks:
       - when:
           all:
             - object: deployment/notes
-              has: { spec: { template: { spec: { volumes: [ { persistentVolumeClaim: { claimName: notes-data } } ] } } } }
+              has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: notes-data } }] } } } }
             - object: deployment/notes
-              has: { spec: { template: { spec: { volumes: [ { name: data, emptyDir: {} } ] } } } }
+              has: { spec: { template: { spec: { volumes: [{ name: data, emptyDir: {} }] } } } }
         say: The pod has the claim now, but `/data` is still the volume `data`. Put the claim into that volume.
         mistake: |
           kubectl patch deployment notes --type=json -p '[{"op":"add","path":"/spec/template/spec/volumes/-","value":{"name":"disk","persistentVolumeClaim":{"claimName":"notes-data"}}}]'

@@ -1,7 +1,7 @@
 kind: drill
 title: The disk is too small
 chapter: Storage
-exams: [ CKA ]
+exams: [CKA]
 summary: A disk must grow, and keep its data.
 minutes: 5
 start: kubectl apply -f setup/

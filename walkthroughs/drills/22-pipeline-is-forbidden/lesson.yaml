@@ -1,7 +1,7 @@
 kind: drill
 title: The pipeline is forbidden
 chapter: Cluster configuration and access
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: A ServiceAccount has a role, and still gets 403.
 minutes: 8
 start: kubectl apply -f setup/
@@ -19,7 +19,7 @@ tasks:
         points: 2
         object: rolebindings
         namespace: shop
-        has: { subjects: [ { name: deployer, namespace: ci } ] }
+        has: { subjects: [{ name: deployer, namespace: ci }] }
       - title: It may patch Deployments there
         points: 3
         can: patch
@@ -49,14 +49,14 @@ tasks:
         mistake: kubectl create rolebinding deployer -n ci --role=deployer --serviceaccount=ci:deployer
       - when:
           all:
-            - { object: rolebindings, namespace: shop, has: { subjects: [ { namespace: ci } ] } }
+            - { object: rolebindings, namespace: shop, has: { subjects: [{ namespace: ci }] } }
             - not: { can: patch, resource: deployments, as: system:serviceaccount:ci:deployer, namespace: shop }
         say: "The binding is right now. The Role has a fault, too: to which API group do Deployments belong?"
         mistake: |
           kubectl patch rolebinding deployer -n shop --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"ci"}]'
       - when:
           all:
-            - { object: role/deployer, namespace: shop, has: { rules: [ { apiGroups: [ apps ] } ] } }
+            - { object: role/deployer, namespace: shop, has: { rules: [{ apiGroups: [apps] }] } }
             - not: { can: patch, resource: deployments, as: system:serviceaccount:ci:deployer, namespace: shop }
         say: The Role is right now. Check which account the binding names.
         mistake: |

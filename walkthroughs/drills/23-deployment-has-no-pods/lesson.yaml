@@ -1,7 +1,7 @@
 kind: drill
 title: The Deployment has no pods at all
 chapter: Cluster configuration and access
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Not even a pending pod appears.
 minutes: 6
 start: |

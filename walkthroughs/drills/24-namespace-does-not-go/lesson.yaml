@@ -1,7 +1,7 @@
 kind: drill
 title: The namespace does not go
 chapter: Cluster configuration and access
-exams: [ CKA ]
+exams: [CKA]
 summary: A deleted namespace stays Terminating.
 minutes: 6
 start: |

@@ -1,7 +1,7 @@
 kind: drill
 title: The release is stuck
 chapter: Application design and deployment
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Go back to the last version that worked.
 minutes: 5
 start: |
@@ -26,7 +26,7 @@ tasks:
         has:
           spec:
             template:
-              spec: { containers: [ { image: nginx:1.27, env: [ { name: THEME, value: winter } ] } ] }
+              spec: { containers: [{ image: nginx:1.27, env: [{ name: THEME, value: winter }] }] }
       - title: The rollout is complete
         points: 2
         object: deployment/web
@@ -38,15 +38,15 @@ tasks:
         mistake: kubectl delete deployment web
       - when:
           object: deployment/web
-          has: { spec: { template: { spec: { containers: [ { image: nginx:1.281 } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ image: nginx:1.281 }] } } } }
         say: "`undo` goes back one revision, and that one is broken, too. Choose one with `--to-revision`."
         mistake: kubectl rollout undo deployment web
-      - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [ { image: nginx:1.26 } ] } } } } }
+      - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ image: nginx:1.26 }] } } } } }
         say: That version works, but a later one did, too. Which image did the running pods have?
         mistake: kubectl rollout undo deployment web --to-revision=1
       - when:
           object: deployment/web
-          has: { spec: { template: { spec: { containers: [ { image: nginx:1.27, env: [ { value: sale } ] } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ image: nginx:1.27, env: [{ value: sale }] }] } } } }
         say: The image is right, but the releases changed more. A rollback restores the whole template.
         mistake: kubectl set image deployment/web web=nginx:1.27
       - when: { requested: delete, resource: pods }

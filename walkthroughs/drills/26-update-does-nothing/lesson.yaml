@@ -1,7 +1,7 @@
 kind: drill
 title: The update does nothing
 chapter: Application design and deployment
-exams: [ CKAD ]
+exams: [CKAD]
 summary: The Deployment has the new image, and its pods the old one.
 minutes: 4
 start: |
@@ -20,7 +20,7 @@ tasks:
         points: 2
         object: pods
         labels: app=api
-        has: { spec: { containers: [ { image: nginx:1.28 } ] } }
+        has: { spec: { containers: [{ image: nginx:1.28 }] } }
         condition: Ready
       - title: The rollout of 1.28 is complete
         points: 3
@@ -28,7 +28,7 @@ tasks:
           - object: deployment/api
             has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
             where: object.status.observedGeneration == object.metadata.generation
-          - { object: deployment/api, has: { spec: { template: { spec: { containers: [ { image: nginx:1.28 } ] } } } } }
+          - { object: deployment/api, has: { spec: { template: { spec: { containers: [{ image: nginx:1.28 }] } } } } }
     hints:
       - when: { not: { object: deployment/api } }
         say: You deleted the Deployment `api`, which must stay. Click **Undo**, and change it instead.

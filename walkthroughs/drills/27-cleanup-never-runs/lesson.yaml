@@ -1,7 +1,7 @@
 kind: drill
 title: The cleanup never runs
 chapter: Application design and deployment
-exams: [ CKAD ]
+exams: [CKAD]
 summary: A CronJob has not worked for weeks.
 minutes: 8
 start: kubectl apply -f setup/
@@ -25,7 +25,7 @@ tasks:
               object: cronjob/cleanup
               where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.contains('busybox') && c.command[0].endsWith('bash'))
     hints:
-      - when: { all: [ { object: jobs, condition: Complete }, *broken ] }
+      - when: { all: [{ object: jobs, condition: Complete }, *broken] }
         say: Your Job has succeeded, but the Jobs of the CronJob would still fail. Repair its `jobTemplate`.
         mistake: kubectl create job test --image=busybox:1.37 -- echo cleaned up
       - when: { not: { object: cronjob/cleanup } }
@@ -34,7 +34,7 @@ tasks:
       - when: { not: { object: cronjob/cleanup, has: { spec: { schedule: 0 2 * * * } } } }
         say: The schedule was right. For a run now, use `kubectl create job test --from=cronjob/cleanup`.
         mistake: kubectl patch cronjob cleanup -p '{"spec":{"schedule":"* * * * *"}}'
-      - when: { all: [ { object: jobs, condition: Failed }, { object: jobs, condition: Complete, count: 0 } ] }
+      - when: { all: [{ object: jobs, condition: Failed }, { object: jobs, condition: Complete, count: 0 }] }
         say: The run failed, so there is a second fault. `kubectl describe pod` shows it. Repair the CronJob, and create a new Job.
         mistake: kubectl create job test --from=cronjob/cleanup
       - when:
@@ -45,7 +45,7 @@ tasks:
         mistake: |
           kubectl patch cronjob cleanup --type=json -p '[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/containers/0/command/0","value":"sh"}]'
           kubectl create job test --from=cronjob/cleanup
-      - when: { all: [ { object: cronjob/cleanup, has: { spec: { suspend: false } } }, { object: jobs, count: 0 } ] }
+      - when: { all: [{ object: cronjob/cleanup, has: { spec: { suspend: false } } }, { object: jobs, count: 0 }] }
         say: It will start at 2:00, but does it work? Try it with `kubectl create job test --from=cronjob/cleanup`.
         mistake: kubectl patch cronjob cleanup -p '{"spec":{"suspend":false}}'
       - say: Read each column of `kubectl get cronjob`.

@@ -1,7 +1,7 @@
 kind: drill
 title: The app never gets past Init
 chapter: Application design and deployment
-exams: [ CKAD ]
+exams: [CKAD]
 summary: A pod waits before its first container.
 minutes: 6
 start: kubectl apply -f setup/
@@ -25,14 +25,14 @@ tasks:
       - title: app still waits for its database
         points: 0
         object: deployment/app
-        has: { spec: { template: { spec: { initContainers: [ { name: wait } ] } } } }
+        has: { spec: { template: { spec: { initContainers: [{ name: wait }] } } } }
     hints:
       - when:
-          not: { object: deployment/app, has: { spec: { template: { spec: { initContainers: [ { name: wait } ] } } } } }
+          not: { object: deployment/app, has: { spec: { template: { spec: { initContainers: [{ name: wait }] } } } } }
         say: The app starts now, but without a database that it can find. Click **Undo**, and read the log of the init container.
         mistake: |
           kubectl patch deployment app --type=json -p '[{"op":"remove","path":"/spec/template/spec/initContainers"}]'
-      - when: { all: [ { object: service/db }, { not: { object: service/database } } ] }
+      - when: { all: [{ object: service/db }, { not: { object: service/database } }] }
         say: The Service has the name of its Deployment. The app calls another name, which `--name` sets.
         mistake: kubectl expose deployment db --port=6379
       - when: { object: service/database, has: { spec: { selector: { app: database } } } }

@@ -1,7 +1,7 @@
 kind: drill
 title: The mailer cannot be created
 chapter: Configuration and security
-exams: [ CKAD ]
+exams: [CKAD]
 summary: A container fails before its program starts.
 minutes: 5
 start: kubectl apply -f setup/
@@ -30,7 +30,7 @@ tasks:
             - object: deployment/mailer
               has:
                 spec:
-                  template: { spec: { containers: [ { env: [ { valueFrom: { configMapKeyRef: { optional: true } } } ] } ] } }
+                  template: { spec: { containers: [{ env: [{ valueFrom: { configMapKeyRef: { optional: true } } }] }] } }
             - { logs: pods, labels: app=mailer, matches: through *$ }
         say: "`optional` hides the fault: the mailer runs without a server. Name the key that exists."
         mistake: |

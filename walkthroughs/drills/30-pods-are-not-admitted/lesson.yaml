@@ -1,7 +1,7 @@
 kind: drill
 title: It runs everywhere but here
 chapter: Configuration and security
-exams: [ CKAD ]
+exams: [CKAD]
 summary: A Deployment gets no pods in one namespace.
 minutes: 8
 start: kubectl apply -f setup/
@@ -35,7 +35,7 @@ tasks:
           object: pods
           labels: app=audit
           namespace: secure
-          has: { status: { containerStatuses: [ { state: { waiting: { reason: CreateContainerConfigError } } } ] } }
+          has: { status: { containerStatuses: [{ state: { waiting: { reason: CreateContainerConfigError } } }] } }
         say: The pod is admitted, but its image runs as root. Choose another user with `runAsUser`.
         mistake: |
           kubectl patch deployment audit -n secure --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext","value":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}}}]'
@@ -47,7 +47,7 @@ tasks:
                   where: has(object.spec.template.spec.containers[0].securityContext)
                 - object: replicasets
                   namespace: secure
-                  has: { spec: { template: { spec: { containers: [ { securityContext: {} } ] } } } }
+                  has: { spec: { template: { spec: { containers: [{ securityContext: {} }] } } } }
                   where: object.spec.replicas > 0 && object.status.conditions.exists(c, c.message.contains('capabilities'))
             - { object: pods, labels: app=audit, namespace: secure, count: 0 }
         say: That was one of several rules. The container must also drop `ALL` capabilities.
@@ -61,7 +61,7 @@ tasks:
                   where: has(object.spec.template.spec.containers[0].securityContext)
                 - object: replicasets
                   namespace: secure
-                  has: { spec: { template: { spec: { containers: [ { securityContext: {} } ] } } } }
+                  has: { spec: { template: { spec: { containers: [{ securityContext: {} }] } } } }
                   where: object.spec.replicas > 0 && object.status.conditions.exists(c, c.message.contains('seccompProfile'))
             - { object: pods, labels: app=audit, namespace: secure, count: 0 }
         say: It also needs a `seccompProfile` of the type `RuntimeDefault`.

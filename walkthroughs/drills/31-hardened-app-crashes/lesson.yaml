@@ -1,7 +1,7 @@
 kind: drill
 title: The hardened app crashes
 chapter: Configuration and security
-exams: [ CKAD ]
+exams: [CKAD]
 summary: Since a security review, a container ends at its start.
 minutes: 6
 start: |
@@ -29,14 +29,14 @@ tasks:
         points: 0
         all:
           - object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [ { securityContext: { readOnlyRootFilesystem: true } } ] } } } }
+            has: { spec: { template: { spec: { containers: [{ securityContext: { readOnlyRootFilesystem: true } }] } } } }
           - object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [ { securityContext: { runAsUser: 1000 } } ] } } } }
+            has: { spec: { template: { spec: { containers: [{ securityContext: { runAsUser: 1000 } }] } } } }
     hints:
       - when:
           not:
             object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [ { securityContext: { readOnlyRootFilesystem: true } } ] } } } }
+            has: { spec: { template: { spec: { containers: [{ securityContext: { readOnlyRootFilesystem: true } }] } } } }
         say: Now an intruder could change every file again. Click **Undo**, and make only one folder writable.
         mistake: |
           kubectl patch deployment thumbs --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/securityContext/readOnlyRootFilesystem","value":false}]'
@@ -46,16 +46,16 @@ tasks:
         say: Even root cannot write to a read-only file system. Click **Undo**.
         mistake: |
           kubectl patch deployment thumbs --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/securityContext/runAsUser","value":0}]'
-      - when: { object: deployment/thumbs, has: { spec: { template: { spec: { volumes: [ { hostPath: {} } ] } } } } }
+      - when: { object: deployment/thumbs, has: { spec: { template: { spec: { volumes: [{ hostPath: {} }] } } } } }
         say: A `hostPath` opens files of the node to the pod. Use an `emptyDir`.
         mistake: |
           kubectl patch deployment thumbs -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","hostPath":{"path":"/tmp"}}],"containers":[{"name":"thumbs","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'
       - when:
           all:
-            - { object: deployment/thumbs, has: { spec: { template: { spec: { volumes: [ { emptyDir: {} } ] } } } } }
+            - { object: deployment/thumbs, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }] } } } } }
             - not:
                 object: deployment/thumbs
-                has: { spec: { template: { spec: { containers: [ { volumeMounts: [ { mountPath: /tmp } ] } ] } } } }
+                has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /tmp }] }] } } } }
         say: The pod has a volume now. The container must also mount it, at the folder that the log names.
         mistake: |
           kubectl patch deployment thumbs -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"thumbs"}]}}}}'

@@ -1,7 +1,7 @@
 kind: drill
 title: Running, but never ready
 chapter: Observability
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Healthy pods get no requests.
 minutes: 5
 start: |
@@ -31,11 +31,11 @@ tasks:
       - title: The pods have an HTTP check
         points: 0
         object: deployment/site
-        has: { spec: { template: { spec: { containers: [ { readinessProbe: { httpGet: {} } } ] } } } }
+        has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: {} } }] } } } }
     hints:
       - when:
           object: deployment/site
-          has: { spec: { template: { spec: { containers: [ { readinessProbe: null } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ readinessProbe: null }] } } } }
         say: Without a probe, a pod gets requests as soon as it starts, even if it is broken. Click **Undo**, and correct the probe.
         mistake: |
           kubectl patch deployment site --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'

@@ -1,7 +1,7 @@
 kind: drill
 title: The old app never comes up
 chapter: Observability
-exams: [ CKAD ]
+exams: [CKAD]
 summary: A slow program is restarted before it is ready.
 minutes: 8
 start: |
@@ -26,7 +26,7 @@ tasks:
     hints:
       - when:
           object: deployment/legacy
-          has: { spec: { template: { spec: { containers: [ { livenessProbe: null } ] } } } }
+          has: { spec: { template: { spec: { containers: [{ livenessProbe: null }] } } } }
         say: It starts now, but a hang would never be noticed. Click **Undo**, and give only the start more time.
         mistake: |
           kubectl patch deployment legacy --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'

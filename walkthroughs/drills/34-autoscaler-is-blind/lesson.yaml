@@ -1,7 +1,7 @@
 kind: drill
 title: The autoscaler does nothing
 chapter: Observability
-exams: [ CKA, CKAD ]
+exams: [CKA, CKAD]
 summary: Its target shows <unknown>.
 minutes: 8
 start: |
@@ -34,7 +34,7 @@ tasks:
             - object: deployment/shop
               has:
                 spec:
-                  template: { spec: { containers: [ { resources: { requests: { cpu: null }, limits: { cpu: null } } } ] } }
+                  template: { spec: { containers: [{ resources: { requests: { cpu: null }, limits: { cpu: null } } }] } }
         say: It finds the Deployment now. But 60 % of what? Read its newest event.
         mistake: kubectl patch hpa shop -p '{"spec":{"scaleTargetRef":{"name":"shop"}}}'
       - when:

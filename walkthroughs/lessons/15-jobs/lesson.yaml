@@ -106,7 +106,7 @@ tasks:
         mistake: |
           sed -i 's/"0 3 /"1 * /' backup.yaml
           kubectl apply -f backup.yaml
-      - when: { object: cronjob/backup, has: { spec: { schedule: '* 3 * * *' } } }
+      - when: { object: cronjob/backup, has: { spec: { schedule: "* 3 * * *" } } }
         say: This schedule runs every minute, but only from 3:00 to 3:59. The hour needs a `*`, too.
         mistake: |
           sed -i 's/"0 3 /"* 3 /' backup.yaml

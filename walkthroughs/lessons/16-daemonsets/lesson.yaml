@@ -78,10 +78,10 @@ tasks:
           - { object: pods, labels: app=gpu-driver, has: { spec: { nodeName: node-2 } }, condition: Ready }
           - { object: pods, labels: app=gpu-driver, count: 1 }
     hints:
-      - when: { object: nodes, labels: 'gpu,gpu!=nvidia' }
+      - when: { object: nodes, labels: "gpu,gpu!=nvidia" }
         say: The value must be exactly `nvidia`. To change a label, add `--overwrite` to the command.
         mistake: kubectl label node node-2 gpu=true
-      - when: { object: nodes, labels: 'gpu=nvidia,kubernetes.io/hostname!=node-2' }
+      - when: { object: nodes, labels: "gpu=nvidia,kubernetes.io/hostname!=node-2" }
         say: Another node has the label, too. `kubectl label node NAME gpu-` removes it.
         mistake: kubectl label nodes --all gpu=nvidia
       - when: { object: daemonset/gpu-driver, labels: gpu }

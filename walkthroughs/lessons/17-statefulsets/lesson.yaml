@@ -41,9 +41,9 @@ tasks:
       ```
     goals:
       - title: db-1 has answered OK
-        printed: '^OK'
+        printed: "^OK"
     hints:
-      - when: { printed: 'Could not connect' }
+      - when: { printed: "Could not connect" }
         say: The name of a pod alone does not resolve. Put the Service after it, as in `db-1.db`.
         mistake: kubectl exec db-0 -- redis-cli -h db-1 set owner one
       - say: Click **Run** beside the command.

@@ -63,7 +63,8 @@ tasks:
         has: { spec: { containers: [{ resources: { requests: { cpu: 200m } } }] } }
         condition: Ready
     hints:
-      - when: { object: deployment/shop, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 200 } } }] } } } } }
+      - when:
+          { object: deployment/shop, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 200 } } }] } } } } }
         say: Without the `m`, the pod asks for 200 whole CPUs, and fits on no node. Write `200m`.
         mistake: kubectl set resources deployment shop --requests=cpu=200
       - say: "`resources` must begin in the same column as `ports`."
@@ -90,7 +91,14 @@ tasks:
           - { object: deployment/shop, where: object.status.readyReplicas >= 2 }
           - { object: deployment/customers, where: object.spec.replicas >= 1 }
     hints:
-      - when: { all: [{ object: deployment/customers, has: { spec: { replicas: 0 } } }, { object: deployment/shop, where: object.spec.replicas > 1 }] }
+      - when:
+          {
+            all:
+              [
+                { object: deployment/customers, has: { spec: { replicas: 0 } } },
+                { object: deployment/shop, where: object.spec.replicas > 1 },
+              ],
+          }
         say: You scaled the shop by hand, and the autoscaler will undo that. Scale `customers`, so that the load grows.
         mistake: kubectl scale deployment shop --replicas=3
       - say: "`kubectl get hpa` shows the measured usage beside the target."

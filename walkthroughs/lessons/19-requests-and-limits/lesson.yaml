@@ -44,12 +44,13 @@ tasks:
           condition: Ready
         for: 2s
     hints:
-      - when: { object: deployment/cache, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: null } } }] } } } } }
+      - when:
+          { object: deployment/cache, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: null } } }] } } } } }
         say: Without a limit, one leak can take all memory of the node. Put the limit back, with `200Mi`.
         mistake: |
           sed -i '/memory: 100Mi/d' cache.yaml
           kubectl apply -f cache.yaml
-      - when: { printed: 'must be less than or equal to memory limit' }
+      - when: { printed: "must be less than or equal to memory limit" }
         say: You raised the request above the limit, which the API server rejects. Change `memory` below `limits`.
         mistake: |
           sed -i 's/50Mi/200Mi/' cache.yaml
@@ -79,7 +80,12 @@ tasks:
         holds: { object: pods, labels: app=cache, has: { status: { qosClass: Guaranteed } }, condition: Ready }
         for: 2s
     hints:
-      - when: { object: pods, labels: app=cache, has: { status: { qosClass: Guaranteed }, spec: { containers: [{ resources: { limits: { memory: 50Mi } } }] } } }
+      - when:
+          {
+            object: pods,
+            labels: app=cache,
+            has: { status: { qosClass: Guaranteed }, spec: { containers: [{ resources: { limits: { memory: 50Mi } } }] } },
+          }
         say: You lowered the limits to the requests, so the cache is killed again. Raise the requests instead.
         mistake: kubectl set resources deployment cache --limits=cpu=100m,memory=50Mi
       - when:

@@ -123,12 +123,12 @@ tasks:
       - title: monitor may list pods everywhere
         can: list
         resource: pods
-        namespace: '*'
+        namespace: "*"
         as: system:serviceaccount:default:monitor
       - title: monitor may not delete them
-        not: { can: delete, resource: pods, as: 'system:serviceaccount:default:monitor' }
+        not: { can: delete, resource: pods, as: "system:serviceaccount:default:monitor" }
     hints:
-      - when: { can: delete, resource: pods, as: 'system:serviceaccount:default:monitor' }
+      - when: { can: delete, resource: pods, as: "system:serviceaccount:default:monitor" }
         say: With this role, a fault in the monitor could destroy the cluster. Delete the binding, and use `view`.
         mistake: kubectl create clusterrolebinding monitor --clusterrole=cluster-admin --serviceaccount=default:monitor
       - when: { object: rolebindings, has: { subjects: [{ name: monitor }] } }

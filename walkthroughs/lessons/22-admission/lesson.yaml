@@ -65,7 +65,7 @@ tasks:
         object: namespace/default
         labels: pod-security.kubernetes.io/enforce in (baseline,restricted)
     hints:
-      - when: { not: { object: namespace/default, labels: 'pod-security.kubernetes.io/enforce in (baseline,restricted)' } }
+      - when: { not: { object: namespace/default, labels: "pod-security.kubernetes.io/enforce in (baseline,restricted)" } }
         say: You removed the rule, which now lets every pod in. Click **Undo**, and change the pod instead.
         mistake: kubectl label namespace default pod-security.kubernetes.io/enforce-
       - when: { requested: create, resource: pods, code: 403 }

@@ -76,7 +76,11 @@ tasks:
         mistake: |
           sed -i 's/app: db/app: api/; s/change-me/db/' allow.yaml
           kubectl apply -f allow.yaml
-      - when: { object: networkpolicy/api-to-db, has: { spec: { ingress: [{ from: [{ podSelector: { matchLabels: { app: change-me } } }] }] } } }
+      - when:
+          {
+            object: networkpolicy/api-to-db,
+            has: { spec: { ingress: [{ from: [{ podSelector: { matchLabels: { app: change-me } } }] }] } },
+          }
         say: The policy still allows pods with the label `app=change-me`, and no pod has it. Write `api`.
         mistake: kubectl apply -f allow.yaml
       - say: The pod has the label `app=api`.
@@ -127,7 +131,11 @@ tasks:
       - when: { not: { object: networkpolicy/api-egress } }
         say: Without the policy, `api` may connect to everything. Apply the file with the rule for DNS.
         mistake: kubectl delete networkpolicy api-egress
-      - when: { object: networkpolicy/api-egress, where: "object.spec.egress.exists(e, has(e.ports)) && !object.spec.egress.exists(e, has(e.ports) && e.ports.exists(p, p.protocol == 'UDP'))" }
+      - when:
+          {
+            object: networkpolicy/api-egress,
+            where: "object.spec.egress.exists(e, has(e.ports)) && !object.spec.egress.exists(e, has(e.ports) && e.ports.exists(p, p.protocol == 'UDP'))",
+          }
         say: A port without `protocol` means TCP, and DNS queries use UDP. Keep the last line, too.
         mistake: |
           sed -i '/protocol/d; s/# //' egress.yaml

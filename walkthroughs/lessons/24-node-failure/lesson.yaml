@@ -17,7 +17,13 @@ tasks:
       ```
     goals:
       - title: node-1 is off
-        all: [{ not: { running: kubelet/node-1 } }, { not: { running: containerd/node-1 } }, { running: kubelet/node-2 }, { running: kubelet/node-3 }]
+        all:
+          [
+            { not: { running: kubelet/node-1 } },
+            { not: { running: containerd/node-1 } },
+            { running: kubelet/node-2 },
+            { running: kubelet/node-3 },
+          ]
     hints:
       - when: { not: { object: node/node-1 } }
         say: You deleted the Node object, but its machine still runs. Click **Undo**, and switch the machine off.
@@ -121,7 +127,14 @@ tasks:
       - when: { printed: cannot delete DaemonSet-managed Pods }
         say: The pod of kube-proxy belongs on every node, and can stay. Add `--ignore-daemonsets`.
         mistake: kubectl drain node-2
-      - when: { all: [{ object: node/node-2, has: { spec: { unschedulable: true } } }, { object: pods, labels: app=web, has: { spec: { nodeName: node-2 } } }] }
+      - when:
+          {
+            all:
+              [
+                { object: node/node-2, has: { spec: { unschedulable: true } } },
+                { object: pods, labels: app=web, has: { spec: { nodeName: node-2 } } },
+              ],
+          }
         say: The node is cordoned, but its pods are still there. `kubectl drain` evicts them.
         mistake: kubectl cordon node-2
       - say: Run `kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data`.

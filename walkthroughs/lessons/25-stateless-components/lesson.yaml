@@ -66,7 +66,7 @@ tasks:
       - title: The controller manager is stopped
         not: { running: kube-controller-manager }
       - title: web has fewer than 4 pods
-        holds: { object: pods, labels: app=web, count: '<4' }
+        holds: { object: pods, labels: app=web, count: "<4" }
         for: 3s
     hints:
       - when: { not: { object: deployment/web } }
@@ -117,7 +117,7 @@ tasks:
         object: pods
         labels: app=web
         condition: Ready
-        count: '>=4'
+        count: ">=4"
     hints:
       - when: { all: [{ running: kube-apiserver }, { not: { running: kube-controller-manager } }] }
         say: kubectl works again, but no controller replaces the pod. Start `kube-controller-manager`, too.

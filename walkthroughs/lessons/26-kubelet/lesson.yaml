@@ -19,7 +19,7 @@ tasks:
       - title: You have seen the container app
         printed: 'Running\s+app\s'
     hints:
-      - when: { printed: 'docker: (command )?not found' }
+      - when: { printed: "docker: (command )?not found" }
         say: This node has no Docker. Since 1.24 the kubelet talks to runtimes only through CRI. Use `crictl`.
         mistake: ssh node-1 sudo docker ps
       - when: { printed: '^CONTAINER\s' }
@@ -44,7 +44,7 @@ tasks:
       - title: You have seen its processes
         printed: '^\s+1 root .*sleep'
       - title: You have seen its limit in bytes
-        printed: '^67108864'
+        printed: "^67108864"
     hints:
       - say: Click **Run** beside the commands.
     solution: |
@@ -118,7 +118,7 @@ tasks:
       - when: { holds: { not: { running: kubelet/node-1 } }, for: 5s }
         say: The kubelet does not run. If its file is damaged, `kubelab machine node-1 reset-kubelet` restores it and starts the kubelet.
         mistake: ssh node-1 sudo systemctl stop kubelet
-      - when: { printed: '^maxPods: 20' }
+      - when: { printed: "^maxPods: 20" }
         say: The file has the line, but the kubelet still runs with its old settings. Run `ssh node-1 sudo systemctl restart kubelet`.
         mistake: "echo 'maxPods: 20' | ssh node-1 sudo tee -a /var/lib/kubelet/config.yaml"
       - say: Put `ssh node-1 sudo` before the command.
