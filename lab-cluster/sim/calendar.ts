@@ -16,6 +16,8 @@ export class Calendar {
   readonly #stretches: Stretch[];
   /** Recent texts by their second since 1970. Thousands of objects get the same one and then share it. */
   readonly #texts = new Map<number, string>();
+  /** The last text up to its seconds, because printing a Date is slow. */
+  #minute = { number: 0, text: '1970-01-01T00:00:' };
 
   /** `startMs`: the date at virtual time 0. It is cut to whole seconds, so that virtual seconds and those of the date begin together. */
   constructor(startMs: number = DEFAULT_START_MS) {
@@ -44,7 +46,9 @@ export class Calendar {
   }
 
   #print(second: number): string {
-    const text = `${new Date(second * 1000).toISOString().slice(0, 19)}Z`;
+    const minute = Math.floor(second / 60);
+    if (minute !== this.#minute.number) this.#minute = { number: minute, text: new Date(minute * 60_000).toISOString().slice(0, 17) };
+    const text = `${this.#minute.text}${String(second - minute * 60).padStart(2, '0')}Z`;
     if (this.#texts.size >= TEXT_LIMIT) this.#texts.clear();
     this.#texts.set(second, text);
     return text;

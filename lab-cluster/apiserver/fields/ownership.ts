@@ -105,6 +105,8 @@ function updatedList(
   const entries = updatedEntries(base, changes, writer);
   const list = entries === base && base instanceof ManagedFieldsList ? base : listOf(capUpdates(entries));
   const result = list !== undefined && isSameList(list, live) ? (live as ManagedFieldsList) : list;
+  // Only updates of the same second can have the same result.
+  if (recentUpdates[0]?.writer.time !== writer.time) recentUpdates.length = 0;
   recentUpdates.unshift({ base, taken, removed, writer, list: result });
   if (recentUpdates.length > RECENT_LIMIT) recentUpdates.pop();
   return result;

@@ -38,6 +38,8 @@ export class NodeAgent {
   readonly #parts: NodeAgentParts;
   #node: KubeNode | undefined;
   #lease: Lease | undefined;
+  /** The last status that was right for a node without problems or pressures. */
+  #wellStatus: NodeStatus | undefined;
   #images: readonly CriImage[] = [];
   #imagesChanged = false;
   #runtimeVersion = '';
@@ -196,8 +198,13 @@ export class NodeAgent {
   #isOutdated(): boolean {
     if (this.#node === undefined) return false;
     const { status } = this.#node;
+    const pressures = this.#parts.pressures();
+    const isWell = pressures.length + this.#problems().length === 0;
+    if (isWell && status === this.#wellStatus) return false;
     if (extendedChanges(status) !== undefined) return true;
-    return isReady(status) !== (this.#problems().length === 0) || !hasPressures(status, this.#parts.pressures());
+    if (isReady(status) !== (this.#problems().length === 0) || !hasPressures(status, pressures)) return true;
+    if (isWell) this.#wellStatus = status;
+    return false;
   }
 
   *#renewLease(ctx: Context): Task<void> {
