@@ -25,9 +25,9 @@ async function search(page, words) {
   await page.locator('.requests li').first().waitFor();
 }
 
-async function pointAt(page, component) {
+async function pointAtComponent(page) {
   await page.mouse.move(0, 0);
-  await page.locator(`[data-component="${component}"]`).hover();
+  await page.locator('[data-component]').first().hover();
   await page.getByRole('tooltip').waitFor();
 }
 
@@ -50,7 +50,7 @@ export const states = [
   { name: 'rollout-glyphs', hash: rolling(24) },
   { name: 'rollout-tiles', hash: `${rolling(300)}&workers=12` },
   { name: 'requests', hash: scaledDown, prepare: (page) => search(page, 'web') },
-  { name: 'data-flow', hash: running, prepare: (page) => pointAt(page, 'kubectl') },
+  { name: 'data-flow', hash: running, prepare: pointAtComponent },
   { name: 'menu', hash: running, prepare: openMenu },
   { name: 'more-menu', hash: 'state=ordinary', prepare: openMore },
 ];
