@@ -41,7 +41,10 @@ describe('a check', () => {
     [{ object: 'deploy/coredns', namespace: '*' }, ''],
     [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods.'],
     [{ object: 'pods', labels: 'app=web', together: 'objects[0].spec.nodeName != objects[1].spec.nodeName' }, ''],
-    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client is not yet as the goal asks.'],
+    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client exists, but with other settings.'],
+    [{ object: 'deploy/web', where: 'object.status.readyReplicas >= 6' }, 'Deployment web asks for 2 pods, and has 2 ready.'],
+    [{ object: 'pod/client', condition: 'Ready=False' }, expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 containers ready/)],
+    [{ object: 'pods', condition: 'Ready', where: "object.metadata.name == 'cache'" }, 'No Pod meets this goal.'],
     [{ not: { object: 'pod/client' } }, 'Pod client exists.'],
     [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
     [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not have the text.'],
@@ -54,6 +57,12 @@ describe('a check', () => {
     const { traceHash } = cluster;
     expect(goalOf(runOf(goal))).toEqual({ isMet: found === '', found, isLost: false });
     expect(cluster.traceHash).toBe(traceHash);
+  });
+
+  test('names the pod that a request did not find', () => {
+    const run = runOf({ requested: 'delete', resource: 'pods' });
+    run.type('kubectl delete pod web-short');
+    expect(goalOf(run)).toMatchObject({ isMet: false, found: expect.stringContaining('web-short was not found') });
   });
 
   test.each([

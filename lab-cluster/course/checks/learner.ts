@@ -17,17 +17,25 @@ export const requested = defineCheck({
     return { verb: reader.choice('requested', VERBS), resource, name: reader.text('name'), code: reader.number('code', 100, 599) };
   },
   test({ verb, resource, name, code }, { deeds }) {
-    const holds = deeds.some(
+    const requests = deeds.filter((deed) => deed.type === 'request');
+    const tries = requests.filter(
       (deed) =>
-        deed.type === 'request' &&
         (verb === 'any' || (verb === 'read' ? READS.has(deed.verb) : deed.verb === verb)) &&
         deed.resource === resource &&
-        (name ?? deed.name) === deed.name &&
-        (code === undefined ? deed.code < 400 : deed.code === code),
+        (name ?? deed.name) === deed.name,
     );
-    return { holds, text: holds ? `You sent such a request for ${resource}.` : 'The API server has not seen this request yet.' };
+    const holds = tries.some((deed) => (code === undefined ? deed.code < 400 : deed.code === code));
+    return { holds, text: holds ? `You sent such a request for ${resource}.` : failureText(tries.at(-1)) };
   },
 });
+
+function failureText(last: { readonly resource: string; readonly name: string; readonly code: number } | undefined): string {
+  if (last === undefined) return 'You have not sent this request yet.';
+  if (last.code < 400) return 'Your last request succeeded, but this goal needs another answer.';
+  if (last.code !== 404 || last.name === '') return `Your last request failed with the code ${last.code}.`;
+  const advice = last.resource.startsWith('pods') ? ' The cluster view shortens names; kubectl get pods shows the full ones.' : '';
+  return `Your last request failed, because ${last.name} was not found.${advice}`;
+}
 
 export const printed = defineCheck({
   key: 'printed',

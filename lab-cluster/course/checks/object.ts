@@ -4,6 +4,8 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compileExpression } from '../../cel/environment.ts';
 import { fromJson } from '../../cel/values.ts';
 import type { FieldReader } from '../../node/images/field-reader.ts';
+import { objectTexts } from '../../view/object-texts.ts';
+import { type CountedWorkload, workloadCounts } from '../../view/workload-counts.ts';
 import { defineCheck, type Verdict } from '../check.ts';
 import { noneText, readSelection, type Selection, selected } from '../selection.ts';
 import { differenceOf } from '../subset.ts';
@@ -21,6 +23,10 @@ interface ObjectCheck {
 
 const SCOPE = { params: false, authorizer: false };
 const COST_LIMIT = 1_000_000;
+const WORKLOADS = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController']);
+
+/** Makes the text only for the one object that the verdict names. */
+type Flaw = () => string;
 
 export const object = defineCheck<ObjectCheck>({
   key: 'object',
@@ -45,33 +51,55 @@ export const object = defineCheck<ObjectCheck>({
     const matching = all.filter((_, index) => flaws[index] === undefined);
     const isCounted = matching.length >= least && matching.length <= most;
     const holds = isCounted && (together === undefined || isTrue(together, matching));
-    const flaw = flaws.find((each) => each !== undefined);
     if (all.length === 0) return { holds, text: noneText(selection) };
     if (most === 0 && matching.length > 0) return { holds, text: `${selection.kind} ${matching[0]?.metadata.name} exists.` };
-    if (isCounted && !holds) return { holds, text: `The ${selection.plural} are not yet as the goal asks.` };
+    if (isCounted && !holds) return { holds, text: `The ${selection.plural} exist, but together they do not meet this goal.` };
+    // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the learner.
+    const picks = selection.name === '' && selection.labels === '' ? check.where : undefined;
+    const flaw = flaws.find((each, index) => each !== undefined && (picks === undefined || isTrue(picks, all[index])))?.();
+    if (flaw === undefined && matching.length === 0) return { holds, text: `No ${selection.kind} meets this goal.` };
     if (all.length === 1 && least <= 1) return { holds, text: flaw ?? `${selection.kind} ${all[0]?.metadata.name} exists.` };
     const count = `${matching.length} of ${all.length} ${selection.plural} ${matching.length === 1 ? 'matches' : 'match'}.`;
     return {
       holds,
       text:
-        flaw === undefined
+        matching.length === all.length
           ? `There ${all.length === 1 ? `is 1 such ${selection.kind}` : `are ${all.length} such ${selection.plural}`}.`
-          : `${count} ${flaw}`,
+          : `${count} ${flaw ?? ''}`.trimEnd(),
     };
   },
 });
 
-function flawOf(candidate: KubeObject, { selection, has, condition, where }: ObjectCheck): string | undefined {
+function flawOf(candidate: KubeObject, { selection, has, condition, where }: ObjectCheck): Flaw | undefined {
   const name = `${selection.kind} ${candidate.metadata.name}`;
   const difference = has === undefined ? undefined : differenceOf(candidate, has);
-  if (difference !== undefined) return `${name} has ${difference}.`;
+  if (difference !== undefined)
+    return () => (difference.startsWith('status.readyReplicas') ? stateText(candidate, name) : undefined) ?? `${name} has ${difference}.`;
   if (condition !== undefined) {
     const [type, wanted = 'True'] = condition.split('=');
     const { status } = candidate as { readonly status?: { readonly conditions?: readonly Condition[] } };
     const actual = status?.conditions?.find((each) => each.type === type)?.status;
-    if (actual !== wanted) return actual === undefined ? `${name} has no condition ${type}.` : `${name} has ${type}=${actual}.`;
+    const text = actual === undefined ? `${name} has no condition ${type}.` : `${name} has ${type}=${actual}.`;
+    if (actual !== wanted) return () => (type === 'Ready' ? stateText(candidate, name) : undefined) ?? text;
   }
-  return where === undefined || isTrue(where, candidate) ? undefined : `${name} is not yet as the goal asks.`;
+  if (where === undefined || isTrue(where, candidate)) return undefined;
+  const readsStatus = where.includes('object.status');
+  const readsSettings = /object\.(?!status|spec\.replicas|metadata\.generation)/.test(where);
+  if (!readsStatus) return () => `${name} exists, but with other settings.`;
+  return () => {
+    const state = stateText(candidate, name);
+    if (state === undefined) return `${name} exists, but has not reached this state.`;
+    return readsSettings ? `${state} The goal also checks its settings.` : state;
+  };
+}
+
+/** Undefined for kinds whose state has no short description. It names no cause, because the learner must find that in a drill. */
+function stateText(candidate: KubeObject, name: string): string | undefined {
+  if (candidate.kind === 'Pod' || candidate.kind === 'Job') return `${name}: ${objectTexts(candidate).state}`;
+  if (!WORKLOADS.has(candidate.kind)) return undefined;
+  const { wanted, ready, total, updated } = workloadCounts(candidate as CountedWorkload);
+  const old = total > updated && updated < wanted ? ` Pods of an older version: ${total - updated}.` : '';
+  return `${name} asks for ${wanted} ${wanted === 1 ? 'pod' : 'pods'}, and has ${ready} ready.${old}`;
 }
 
 function isTrue(expression: string, value: unknown): boolean {
