@@ -32,7 +32,7 @@ tasks:
     text: |
       Time stands still. The pod is stored, but it is only a record: it has no node, and nothing runs.
 
-      Answer, and then watch the numbered steps in the cluster view.
+      Answer, and then watch the pod in the cluster view. This page then lists the steps, and a click shows each one.
     analogy: kubelet
     question:
       ask: What happens next?

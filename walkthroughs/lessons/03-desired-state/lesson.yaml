@@ -8,7 +8,7 @@ tasks:
     text: |
       This Deployment describes a **desired state**: three `replicas`, or copies, of the pod below `template`. Each pod gets the **label** `app: web`, a tag by which the `selector` finds it.
 
-      Click **Apply**. In the cluster view, see which components act before the scheduler.
+      Click **Apply**. The cluster view names each component that acts. Two of them come before the scheduler.
     analogy: Deployment
     goals:
       - title: The Deployment web has 3 ready pods
@@ -31,7 +31,7 @@ tasks:
       kubectl get pods
       ```
 
-      Then type `kubectl delete pod` in the terminal, followed by one of the names. Watch the cluster view.
+      Then type `kubectl delete pod` in the terminal, followed by a name from that list. The cluster view shows shortened names, which kubectl does not know.
     analogy: replicaset-controller
     question:
       ask: You delete one of the three pods. What do you have ten seconds later?
@@ -56,8 +56,8 @@ tasks:
       - when: { object: deployment/web, count: 0 }
         say: You deleted the whole Deployment. Apply `web.yaml` again, and then delete only a pod.
         mistake: kubectl delete deployment web
-      - when: { requested: any, resource: pods, name: web, code: 404 }
-        say: "`web` is the name of the Deployment. Its pods have longer names, which `kubectl get pods` shows."
+      - when: { requested: any, resource: pods, code: 404 }
+        say: "No pod has that name. A full name has three parts, and `kubectl get pods` shows it."
         mistake: kubectl delete pod web
       - say: Type `kubectl delete pod web-` and press Tab to complete a name.
     solution: |
