@@ -62,6 +62,7 @@ export { type PodHealth, podHealth } from './view/pod-health.ts';
 export type * from './view/picture-types.ts';
 export { type Analogy, type Role, roleOf } from './view/roles.ts';
 export { taskState } from './view/task-state.ts';
+export { actorTitle } from './view/titles.ts';
 export type { Why } from './view/why/why.ts';
 export { workloadCounts } from './view/workload-counts.ts';
 export type { ClusterLink, RealForward, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from './kubectl/cluster-link.ts';

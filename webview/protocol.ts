@@ -94,6 +94,8 @@ export type ToView =
   | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
   /** Shows a step of a lesson's explanation in its trace. */
   | { readonly type: 'showStep'; readonly span: SpanId }
+  /** The learner has continued the lesson. */
+  | { readonly type: 'showLive' }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /**

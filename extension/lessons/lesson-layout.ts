@@ -18,6 +18,8 @@ const twoColumnsPx = standardPx.lesson + standardPx['cluster view'];
 const leastGroupPx = 230;
 /** A file needs less than its standard width beside a lesson. */
 const threeColumnsPx = twoColumnsPx + 250;
+/** The side bar closes unless a file gets this much room, because its lines would be cut off. */
+const readableColumnsPx = twoColumnsPx + 350;
 const terminalShare = 0.32;
 const terminalTimeoutMs = 5000;
 
@@ -38,7 +40,7 @@ export class LessonLayout {
     await columns.whileArranging(async () => {
       const isArranged = shape() === lessonShape(file !== undefined);
       if (!isArranged) await this.#joinColumns();
-      const area = await makeRoom(file === undefined ? twoColumnsPx : threeColumnsPx);
+      const area = await makeRoom(file === undefined ? twoColumnsPx : readableColumnsPx);
       const hasFileColumn = file !== undefined && (isArranged || area.widthPx >= threeColumnsPx);
       // Keep the widths that the user has chosen.
       if (!isArranged) await setColumns(area, hasFileColumn);
@@ -123,7 +125,7 @@ async function editorArea(): Promise<Area> {
     across = sum((await read()).groups);
   }
   // A row or column of groups says nothing about the other direction.
-  across ||= threeColumnsPx;
+  across ||= readableColumnsPx;
   return orientation === 0 ? { widthPx: along, heightPx: across } : { widthPx: across, heightPx: along };
 }
 

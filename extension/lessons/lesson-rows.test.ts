@@ -30,7 +30,7 @@ test('lists chapters with their progress, and tasks only for the running lesson'
     tasks: [{ ...task, status: 'done' } as const, { ...task, status: 'current' } as const],
   };
   const records = finished('pods').set('nodes', { isFinished: false, task: 1, doneTasks: [0] });
-  const facts = { entries, records, running: { entry: nodes, state } };
+  const facts = { entries, records, running: { entry: nodes, state, shown: 1 } };
   expect(progressText(facts)).toBe('1 of 3 lessons');
   expect(lines(lessonRows(facts))).toEqual([
     'First | 1/2',
@@ -46,6 +46,7 @@ test('lists chapters with their progress, and tasks only for the running lesson'
     'Workspace | 0/1',
     '  own | 2 problems | broken',
   ]);
+  expect(lines(lessonRows({ ...facts, running: { ...facts.running, shown: 0 } }))).toContain('    two | open');
 });
 
 test('the last lesson leads to one that is still open, and then to the drills', () => {

@@ -23,7 +23,14 @@ type Entry = CourseEntry & { readonly problems?: number };
 export interface RowFacts {
   readonly entries: readonly Entry[];
   readonly records: Records;
-  readonly running: { readonly entry: CourseEntry; readonly state: LessonState } | undefined;
+  readonly running: Running | undefined;
+}
+
+interface Running {
+  readonly entry: CourseEntry;
+  readonly state: LessonState;
+  /** The index of the task on the lesson page. */
+  readonly shown: number;
 }
 
 export function lessonRows(facts: RowFacts): readonly LessonRow[] {
@@ -76,7 +83,7 @@ export function finishedCount(entries: readonly CourseEntry[], records: Records)
 function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFacts): LessonRow {
   const { id, title, summary, exams, problems = 0 } = entry;
   const { isFinished, task, doneTasks, score } = records.get(id) ?? noRecord;
-  const tasks = running?.entry.id === id && entry.kind === 'lesson' ? taskRows(running.entry, running.state) : undefined;
+  const tasks = running?.entry.id === id && entry.kind === 'lesson' ? taskRows(running) : undefined;
   const count = entry.taskTitles.length;
   const skipped = isFinished ? count - doneTasks.length : 0;
   const descriptions = [
@@ -99,14 +106,15 @@ function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFac
   };
 }
 
-function taskRows({ id, taskTitles }: CourseEntry, { current, tasks }: LessonState): readonly LessonRow[] | undefined {
+function taskRows({ entry: { id, taskTitles }, state: { current, tasks }, shown }: Running): readonly LessonRow[] | undefined {
   if (current >= tasks.length) return undefined;
   return tasks.map(({ status }, index) => ({
     id: `${id} task ${index}`,
     label: taskTitles[index] ?? '',
     description: '',
-    mark: status === 'ahead' ? 'open' : status,
+    // For the learner, a task begins with the click on "Next task".
+    mark: status === 'ahead' || (status === 'current' && shown === index - 1) ? 'open' : status,
     opens: [id, index],
-    isCurrent: index === current,
+    isCurrent: index === shown,
   }));
 }

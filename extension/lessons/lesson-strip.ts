@@ -2,16 +2,17 @@
 import { counted, entryName, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import type { LessonStrip } from '../../webview/protocol.ts';
 
-/** The strip has the question only while the lesson page is hidden. */
+/** The strip names the task on the lesson page. While that page is hidden, it has the current task with its question. */
 export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageVisible: boolean }): LessonStrip {
   const { entry, lesson, state, drill } = page;
-  const task = lesson.tasks[state.current];
+  const index = isPageVisible && state.current < lesson.tasks.length ? page.shown : state.current;
+  const task = lesson.tasks[index];
   if (task === undefined || drill?.end !== undefined) return { place: resultText(page), title: entry.title, hidesCauses: false };
   const { question } = task;
   const isAsking = question !== undefined && state.tasks[state.current]?.answer === undefined && !isPageVisible;
   const progress =
     drill === undefined
-      ? `task ${state.current + 1} of ${lesson.tasks.length}`
+      ? `task ${index + 1} of ${lesson.tasks.length}`
       : `${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
   return {
     place: `${entryName(entry)}, ${progress}`,

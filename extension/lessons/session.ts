@@ -1,6 +1,6 @@
 // A lesson that runs in the cluster: which task the page shows, and what the learner's actions on the page do.
 import { vscode } from '../vscode.ts';
-import { type Lesson, type LessonState, roleOf, type WhatIf } from '../../lab-cluster/index.ts';
+import { actorTitle, type Lesson, type LessonState, roleOf, type WhatIf } from '../../lab-cluster/index.ts';
 import type { LessonAction, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import type { CatalogEntry } from './catalog.ts';
@@ -60,6 +60,7 @@ export class Session implements vscode.Disposable {
       services.terminals.onLine(({ line, exitCode, folder }) => {
         this.hasOwnObjects ||= folder?.fsPath !== vscode.Uri.file(files.folder).fsPath;
         this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
+        services.clusterView.showLive();
       }),
       services.sentManifests.event(({ verb, source, uri, isAccepted }) => {
         this.hasOwnObjects ||= verb === 'apply' && (uri?.scheme === 'file' ? !isInside(files.folder, uri.fsPath) : this.isOver);
@@ -110,6 +111,7 @@ export class Session implements vscode.Disposable {
       shown,
       drill: this.drill?.state,
       role: analogy === undefined ? undefined : roleOf(analogy),
+      roleTitle: actorTitle(analogy ?? ''),
       notice: this.#notice,
       replaced: this.#replaced,
       whatIf: this.#whatIf,
@@ -155,12 +157,15 @@ export class Session implements vscode.Disposable {
     const { files, layout } = this.#parts;
     switch (action.type) {
       case 'showTask':
+        clusterView.showLive();
         return this.#show(Math.min(action.task, this.lesson.tasks.length - (this.isOver ? 0 : 1)));
       case 'answer':
         if (this.#shown !== this.#state.current) this.#show(this.#state.current);
+        clusterView.showLive();
         await saveFiles(files.folder);
         return lab.call('answerQuestion', { choice: action.choice, files: await files.read() });
       case 'run':
+        clusterView.showLive();
         await saveFiles(files.folder);
         return layout.run(files.folder, action.script);
       case 'whatIf':

@@ -145,6 +145,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'lesson', strip });
   }
 
+  /** Ends a replay, so that the learner sees the effect of the next action. It does not open the view. */
+  showLive(): void {
+    if (this.#showsPast) this.#post({ type: 'showLive' });
+  }
+
   showStep({ span }: TraceStep): void {
     this.#deliver({ type: 'showStep', span });
   }

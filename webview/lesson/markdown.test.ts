@@ -21,4 +21,5 @@ test('gives only `sh` blocks a button, and only while they can run', () => {
   expect(block('```sh\necho "<a>"\n```')).toContain('aria-label="Run echo &quot;&lt;a&gt;&quot;"');
   expect(block('```yaml\na: 1\n```')).not.toContain('<button');
   expect(blockHtml('```sh\nls\n```', { canRun: false })).not.toContain('<button');
+  expect(blockHtml('```sh\nls\n```', { canRun: false, waitsForAnswer: true })).toContain('Answer first');
 });

@@ -4,13 +4,19 @@ import MarkdownIt from 'markdown-it';
 const parser = new MarkdownIt({ html: false }).disable('image');
 const { escapeHtml } = parser.utils;
 
+interface BlockOptions {
+  readonly canRun: boolean;
+  readonly waitsForAnswer?: boolean;
+}
+
 parser.validateLink = (url) => /^https?:\/\//i.test(url);
 
-parser.renderer.rules['fence'] = (tokens, index, _options, { canRun }: { readonly canRun: boolean }) => {
+parser.renderer.rules['fence'] = (tokens, index, _options, { canRun, waitsForAnswer = false }: BlockOptions) => {
   const { content = '', info = '' } = tokens[index] ?? {};
   const code = escapeHtml(content.trimEnd());
-  const isCommand = canRun && info.trim() === 'sh';
-  const button = isCommand ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>` : '';
+  const isCommand = info.trim() === 'sh';
+  const note = isCommand && waitsForAnswer ? '<span class="small waits">Answer first</span>' : '';
+  const button = isCommand && canRun ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>` : note;
   return `<div class="block"><pre><code>${codeHtml(content)}</code></pre>${button}</div>\n`;
 };
 
@@ -19,8 +25,8 @@ parser.renderer.rules['heading_open'] = () => '<p class="strong">';
 parser.renderer.rules['heading_close'] = () => '</p>\n';
 
 /** With `canRun`, each `sh` block gets a button with the class `run`. */
-export function blockHtml(text: string, { canRun }: { readonly canRun: boolean }): string {
-  return parser.render(text, { canRun });
+export function blockHtml(text: string, options: BlockOptions): string {
+  return parser.render(text, options);
 }
 
 /** Lines break between words, because a browser would also break `--replicas` after its dashes. */

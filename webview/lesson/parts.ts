@@ -19,6 +19,11 @@ export function text(markdown: string, send?: Send): Part {
   return html`<div class="text" @click=${run}>${unsafeHTML(blockHtml(markdown, { canRun: send !== undefined }))}</div>`;
 }
 
+/** Each `sh` block says why it cannot run yet. */
+export function textBeforeAnswer(markdown: string): TemplateResult {
+  return html`<div class="text">${unsafeHTML(blockHtml(markdown, { canRun: false, waitsForAnswer: true }))}</div>`;
+}
+
 export function inline(markdown: string): TemplateResult {
   return html`${unsafeHTML(inlineHtml(markdown))}`;
 }
@@ -53,7 +58,7 @@ export function goalList({ goals }: LessonTask, states: readonly GoalState[], { 
   return html`<ul class="goals" aria-label="Goals">${goals.map(({ title, points }, index) => {
     const { isMet = false, isLost = false, found = '' } = states[index] ?? {};
     const mark = isMet ? icon('check', 'met') : isLost ? icon('close', 'lost') : html`<span class="open"></span>`;
-    const detail = `${showsFound ? found : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
+    const detail = `${showsFound && found !== '' ? `Now: ${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
     const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}

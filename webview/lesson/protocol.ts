@@ -86,6 +86,8 @@ export interface RunningPage {
   readonly next: CourseEntry | undefined;
   /** The texts for the `analogy` of the shown task. */
   readonly role: Role | undefined;
+  /** The name that the cluster view has for that component, such as `API server`. */
+  readonly roleTitle: string;
   readonly analogy: Analogy;
   /** The result of the learner's last action, if the page does not show it otherwise. */
   readonly notice: string;

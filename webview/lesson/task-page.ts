@@ -3,9 +3,24 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
 import { roleText } from '../role-text.ts';
-import { banner, button, code, fold, footer, goalList, heading, inline, nextCard, placeOf, review, text, traceSteps } from './parts.ts';
+import {
+  banner,
+  button,
+  code,
+  fold,
+  footer,
+  goalList,
+  heading,
+  inline,
+  nextCard,
+  placeOf,
+  review,
+  text,
+  textBeforeAnswer,
+  traceSteps,
+} from './parts.ts';
 import type { Part, Send } from './parts.ts';
-import { counted, resultText, type RunningPage } from './protocol.ts';
+import { resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
 import { whatIfPart } from './what-if-part.ts';
 
@@ -46,9 +61,9 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   const isAsking = question !== undefined && progress.answer === undefined;
   const asked = question === undefined ? nothing : isAsking ? openQuestion(question, send) : answeredQuestion(question, progress);
   // A command would show the outcome before the answer.
-  return html`${text(task.text, isAsking ? undefined : send)}${asked}${fileLink(task, send)}
+  return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
     ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
-    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, task, send)}
+    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
 }
 
@@ -68,10 +83,10 @@ function hints(task: LessonTask, progress: TaskState): Part {
   );
 }
 
-function analogy({ role, analogy: chosen }: RunningPage, task: LessonTask, send: Send): Part {
+function analogy({ role, roleTitle, analogy: chosen }: RunningPage, send: Send): Part {
   if (role === undefined) return nothing;
   return fold(
-    `Analogy: ${task.analogy}`,
+    `Analogy: ${roleTitle}`,
     roleText(role, chosen, (picked) => send({ type: 'analogy', analogy: picked })),
   );
 }
@@ -92,7 +107,7 @@ function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, 
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}
     ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}
     ${button(next === undefined ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: shown + 1 }))}
-    ${trace(progress, shown, send)}${analogy(page, task, send)}
+    ${trace(progress, shown, send)}${analogy(page, send)}
     ${fold(
       'The task',
       html`${text(task.text, send)}${isSkipped ? nothing : solution}
@@ -108,7 +123,7 @@ function outcome({ question, goals, explanation }: LessonTask, progress: TaskSta
 }
 
 function trace({ trace: steps }: TaskState, task: number, send: Send): Part {
-  return steps.length === 0 ? nothing : html`<h2>The ${counted(steps.length, 'step')} that led here</h2>${traceSteps(steps, task, send)}`;
+  return steps.length === 0 ? nothing : html`<h2>The steps that led here</h2>${traceSteps(steps, task, send)}`;
 }
 
 function passPage(page: RunningPage, send: Send): TemplateResult {
@@ -119,7 +134,7 @@ function passPage(page: RunningPage, send: Send): TemplateResult {
   const hasTask = task !== undefined && progress !== undefined;
   return html`${banner(resultText(page), skipped === 0 ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
     ${hasTask ? outcome(task, progress) : nothing}${nextCard(page.next, send)}${review(lesson.review)}
-    ${hasTask ? html`${trace(progress, last, send)}${analogy(page, task, send)}` : nothing}${whatIfPart(page, send)}
+    ${hasTask ? html`${trace(progress, last, send)}${analogy(page, send)}` : nothing}${whatIfPart(page, send)}
     ${fold(
       'The tasks',
       html`<ol class="review">${lesson.tasks.map(

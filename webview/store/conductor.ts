@@ -85,6 +85,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'lesson', strip: message.strip });
       case 'showStep':
         return this.showTrace(message.span);
+      case 'showLive':
+        return this.returnToLive();
       case 'packetSeen':
         return this.#store.dispatch({ do: 'packetSeen', walk: message.walk });
       case 'showRequests':

@@ -12,7 +12,7 @@ import { nameOf, plural, shortPodName, span, withShortNames } from './format.ts'
 /** A request that ended longer ago is no news: then the answer describes the whole cluster. */
 const newsUs = 60_000_000;
 
-export function outcomeAnswer({ lab, picture, trace }: ViewData): Answer {
+export function outcomeAnswer({ lab, picture, trace, lesson }: ViewData): Answer {
   const own = picture.loops.filter((loop) => !isSystem(loop));
   const waiting = own.find(({ health }) => health === 'waiting');
   const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) => own.some(({ key }) => key === workload));
@@ -32,7 +32,7 @@ export function outcomeAnswer({ lab, picture, trace }: ViewData): Answer {
   const rest = lab?.idle === true ? 'Desired state reached; controllers are idle.' : 'The cluster is at work.';
   const text =
     loops === 0
-      ? 'The cluster is ready. Apply a file to see what happens.'
+      ? `The cluster is ready.${lesson === undefined ? ' Apply a file to see what happens.' : ''}`
       : `${loops === 1 ? `**${own[0]?.name}** is` : `All **${loops} workloads** are`} ready. ${rest}`;
   return { ...plainAnswer, icon: 'check', tone: 'ok', text, place: 'Now' };
 }
