@@ -68,8 +68,11 @@ export function segments(options: ChoiceOptions): TemplateResult {
 /** One of a few choices, as a menu for little room. */
 export function menu(options: ChoiceOptions): TemplateResult {
   const change = (event: Event) => options.pick((event.target as HTMLElement & { value: string }).value);
+  // The toolkit's own label can stay empty if the value is set before the options exist.
+  const chosen = options.choices.find(({ value }) => value === options.value);
   return html`<vscode-dropdown class="toolkit-menu" aria-label=${options.label} ?disabled=${options.disabled === true}
     .value=${live(options.value)} @change=${change}>
+    <span slot="selected-value">${chosen?.label}</span>
     ${options.choices.map((choice) => html`<vscode-option value=${choice.value}>${choice.label}</vscode-option>`)}
   </vscode-dropdown>`;
 }
