@@ -53,6 +53,13 @@ interface Sent extends Shown {
 async function send(app: App, { text, source, document }: ManifestText, verb: 'apply' | 'delete'): Promise<Sent | undefined> {
   const { objects, errors } = await app.reader.call('objects', { text, source });
   const unread = errors.map(unreadable);
+  const advice = objects.length === 0 && errors.length > 0 && document !== undefined ? underlinedError(document, text) : undefined;
+  if (advice !== undefined) {
+    app.log('', `$ kubectl ${verb} -f ${source}`, ...errors);
+    // A warning disappears by itself, and the error stays underlined.
+    void vscode.window.showWarningMessage(`Nothing was sent. ${source}, ${advice}`.replaceAll('](', '] ('));
+    return undefined;
+  }
   if (objects.length === 0) {
     showOutcomes(app, unread.length > 0 ? unread : [unreadable('error: no objects passed to apply')]);
     return undefined;
@@ -84,6 +91,19 @@ export async function readTarget(app: App, { text, source }: ManifestText): Prom
   if (errors.length === 0 && objects.length > 0) return objects;
   showOutcomes(app, errors.length > 0 ? errors.map(unreadable) : [unreadable('error: no objects passed to apply')]);
   return undefined;
+}
+
+/** The editor's words for the first error in this part of a document. They are plainer than the parser's, and name the right line. */
+function underlinedError(document: vscode.TextDocument, text: string): string | undefined {
+  const start = document.getText().indexOf(text);
+  if (start < 0) return undefined;
+  const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
+  const found = vscode.languages
+    .getDiagnostics(document.uri)
+    .find(
+      ({ source, severity, range }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error && part.contains(range.start),
+    );
+  return found && `line ${found.range.start.line + 1}: ${found.message}`;
 }
 
 function unreadable(line: string): Outcome {
