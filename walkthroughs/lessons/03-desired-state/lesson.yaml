@@ -181,7 +181,7 @@ tasks:
     solution: |
       # Setting replicas to 0 works, too.
       kubectl delete deployment web
-    explanation: "Pods stay away only when the desired state no longer has them. Deleting a Deployment also deletes what it owns: its ReplicaSet and the pods."
+    explanation: "Pods stay away only when the desired state no longer has them. There are two ways: set `replicas` to 0, or delete the Deployment. Deleting it also deletes its ReplicaSet and the pods."
 review:
   - You write the desired state into `spec`. The actual state appears in `status`.
   - Controllers compare the two, and correct the difference.
