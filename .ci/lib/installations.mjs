@@ -65,6 +65,7 @@ async function installAndRun(folder, source, env) {
   await mustRun('npm', ['install', source], { cwd: folder, env });
   const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
   if (!/^trace hash: [0-9a-f]{16}$/m.test(output)) throw new Error(`kubelab run did not print a history:\n${output}`);
+  if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/program.v8'))) throw new Error('kubelab run saved no compiled code');
   const manifest = path.join(folder, 'shell.yaml');
   writeFileSync(manifest, POD_WITH_SHELL);
   const { output: steps } = await mustRun('npx', ['--no', 'kubelab', 'run', manifest, '--until', '30s'], { cwd: folder, env });

@@ -1,6 +1,6 @@
-// The `kubelab` command: runs the program beside it. It uses V8's compiled code from the build, which starts the program a third
-// sooner.
-import { existsSync, readFileSync } from 'node:fs';
+// The `kubelab` command: runs the program beside it. It uses V8's compiled code, which starts the program a third sooner.
+// The build saves that code. It would double the npm package, so an installed command saves it after its first cluster.
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
@@ -13,6 +13,19 @@ const script = new Script(Module.wrap(readFileSync(program, 'utf8')), {
   filename: program,
   ...(existsSync(compiled) && { cachedData: readFileSync(compiled) }),
 });
+if (!existsSync(compiled) && ['run', 'serve'].includes(process.argv[2] ?? '')) process.once('exit', saveCompiled);
 const exported = { exports: {} };
 const load = script.runInThisContext() as (...args: readonly unknown[]) => void;
 load(exported.exports, Module.createRequire(program), exported, program, __dirname);
+
+function saveCompiled(): void {
+  const unfinished = `${compiled}.${process.pid}`;
+  try {
+    // In a read-only folder, this fails before the slow part.
+    writeFileSync(unfinished, '');
+    writeFileSync(unfinished, script.createCachedData());
+    renameSync(unfinished, compiled);
+  } catch {
+    if (existsSync(unfinished)) rmSync(unfinished);
+  }
+}
