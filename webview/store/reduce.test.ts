@@ -87,7 +87,7 @@ describe('a packet', () => {
   });
 
   it('replaces a selected object when the user sends it from a shell', () => {
-    const selected = reduce(running(), { do: 'select', selection: pod });
+    const selected = reduce(running(), { do: 'select', selection: { kind: 'object', object: 'pods/default/web' } });
     expect(reduce(selected, { do: 'packetSeen', walk }).subject).toEqual({ kind: 'packet', walk });
   });
 
