@@ -1,4 +1,5 @@
 // `object`: objects exist, and have certain fields.
+import type { Pod } from '../../api/core/pod/types.ts';
 import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compileExpression } from '../../cel/environment.ts';
@@ -53,7 +54,7 @@ export const object = defineCheck<ObjectCheck>({
     const holds = isCounted && (together === undefined || isTrue(together, matching));
     if (all.length === 0) return { holds, text: noneText(selection) };
     if (most === 0 && matching.length > 0) return { holds, text: `${selection.kind} ${matching[0]?.metadata.name} exists.` };
-    if (isCounted && !holds) return { holds, text: `The ${selection.plural} exist, but together they do not meet this goal.` };
+    if (isCounted && !holds) return { holds, text: groupText(matching, selection, together ?? '') };
     // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the learner.
     const picks = selection.name === '' && selection.labels === '' ? check.where : undefined;
     const flaw = flaws.find((each, index) => each !== undefined && (picks === undefined || isTrue(picks, all[index])))?.();
@@ -85,12 +86,36 @@ function flawOf(candidate: KubeObject, { selection, has, condition, where }: Obj
   if (where === undefined || isTrue(where, candidate)) return undefined;
   const readsStatus = where.includes('object.status');
   const readsSettings = /object\.(?!status|spec\.replicas|metadata\.generation)/.test(where);
-  if (!readsStatus) return () => `${name} exists, but with other settings.`;
+  if (!readsStatus) return () => `${name} ${fieldText(candidate, where) ?? 'exists, but with other settings'}.`;
   return () => {
     const state = stateText(candidate, name);
-    if (state === undefined) return `${name} exists, but has not reached this state.`;
+    if (state === undefined) return `${name} ${fieldText(candidate, where) ?? 'exists, but has not reached this state'}.`;
     return readsSettings ? `${state} The goal also checks its settings.` : state;
   };
+}
+
+/** `has spec.replicas 3`, if the expression reads only one field, and that field has a short value. */
+function fieldText(candidate: KubeObject, expression: string): string | undefined {
+  const [path, ...others] = new Set(expression.match(/(?<=\bobject\.)\w+(?:\.\w+\b(?!\()|\[\d+\])*/g));
+  if (path === undefined || others.length > 0) return undefined;
+  let value: unknown = candidate;
+  for (const key of path.match(/\w+/g) ?? [])
+    value = Array.isArray(value) ? value[Number(key)] : isPlainObject(value) ? value[key] : undefined;
+  const isShort = typeof value === 'number' || typeof value === 'boolean' || (typeof value === 'string' && /^.{1,60}$/.test(value));
+  return isShort ? `has ${path} ${String(value)}` : undefined;
+}
+
+/** For pods, what a learner compares: how many are ready, and which images they run. */
+function groupText(objects: readonly KubeObject[], { kind, plural }: Selection, together: string): string {
+  const general = `The ${plural} exist, but together they do not meet this goal.`;
+  if (kind !== 'Pod') return general;
+  const pods = objects as readonly Pod[];
+  if (together.includes('.image')) {
+    const images = new Set(pods.flatMap(({ spec }) => spec.containers.map(({ image }) => image)));
+    return `Pods: ${pods.length}, with ${[...images].join(' and ')}.`;
+  }
+  const ready = pods.filter(({ status }) => status.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True'));
+  return together.includes('Ready') ? `${ready.length} of ${pods.length} pods are ready.` : general;
 }
 
 /** Undefined for kinds whose state has no short description. It names no cause, because the learner must find that in a drill. */
