@@ -173,6 +173,9 @@ export class Session implements vscode.Disposable {
         return (this.#whatIf = await lab.call('whatIf', { script: action.script, files: await files.read() }));
       case 'openFile':
         return layout.openFile(files.pathOf(action.file), { preserveFocus: false });
+      case 'applyFile':
+        await saveFiles(files.folder);
+        return vscode.commands.executeCommand('kubelab.applyFile', vscode.Uri.file(files.pathOf(action.file)));
       case 'openReplaced':
         return layout.compare(files.copyOf(action.file), files.pathOf(action.file));
       case 'showStep': {
@@ -183,7 +186,7 @@ export class Session implements vscode.Disposable {
         return this.drill === undefined && !this.isOver && this.#skip();
       case 'undo':
         return (this.#notice = (await lab.call('undoInLesson', null))
-          ? 'The cluster is back at the moment before your last change. Your files stay as they are.'
+          ? 'The cluster is back at the moment before your last change. If that change solved a task, the task is open again. Your files stay as they are.'
           : 'There is no change to undo.');
       case 'buyHint':
         return this.drill?.buyHint();

@@ -62,10 +62,15 @@ export function goalList({ goals }: LessonTask, states: readonly GoalState[], { 
     const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}
-        ${isMet || detail === '' ? nothing : html`<span class="found">${detail}</span>`}</span>
+        ${isMet || detail === '' ? nothing : html`<span class="found">${withPathBreaks(detail)}</span>`}</span>
       ${showsPoints ? html`<span class="muted points">${worth}</span>` : nothing}
     </li>`;
   })}</ul>`;
+}
+
+/** Lets a long path of fields break after its dots. */
+function withPathBreaks(sentence: string): readonly TemplateResult[] {
+  return sentence.split(/(?<=\.)(?=[a-z])/).map((part) => html`${part}<wbr>`);
 }
 
 export function numbered(items: readonly unknown[]): Part {

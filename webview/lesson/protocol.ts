@@ -109,7 +109,7 @@ export type LessonAction =
   | { readonly type: 'showTask'; readonly task: number }
   | { readonly type: 'answer'; readonly choice: number }
   | { readonly type: 'run' | 'whatIf'; readonly script: string }
-  | { readonly type: 'openFile' | 'openReplaced'; readonly file: string }
+  | { readonly type: 'openFile' | 'applyFile' | 'openReplaced'; readonly file: string }
   | { readonly type: 'showStep'; readonly task: number; readonly step: number }
   | { readonly type: 'skip' | 'undo' | 'buyHint' | 'giveUp' };
 

@@ -62,6 +62,7 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   const asked = question === undefined ? nothing : isAsking ? openQuestion(question, send) : answeredQuestion(question, progress);
   // A command would show the outcome before the answer.
   return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
+    ${isAsking ? nothing : applyButton(task, send)}
     ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
     ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
@@ -71,6 +72,12 @@ export function fileLink({ open }: LessonTask, send: Send): Part {
   return open === undefined
     ? nothing
     : html`<p class="file">${button(`Open ${open}`, () => send({ type: 'openFile', file: open }), 'link')}</p>`;
+}
+
+/** The CodeLens that the text names scrolls out of sight in a long file. */
+function applyButton({ open, text: instruction }: LessonTask, send: Send): Part {
+  if (open === undefined || !/\.ya?ml$/.test(open) || !instruction.includes('**Apply**')) return nothing;
+  return button(`Apply ${open}`, () => send({ type: 'applyFile', file: open }), 'second');
 }
 
 /** Each hint has the next one folded inside, so the learner reads only as many as needed. */

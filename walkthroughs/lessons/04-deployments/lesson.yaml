@@ -46,7 +46,7 @@ tasks:
     solution: |
       sed -i 's/nginx:1.27/nginx:1.28/' web.yaml
       kubectl apply -f web.yaml
-    explanation: "Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready."
+    explanation: "Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready. The steps below follow only the last new pod, near the end of the rollout."
     trace: { object: pods, labels: app=web }
 
   - title: Find the old version
@@ -67,7 +67,7 @@ tasks:
         mistake: kubectl get pods
       - say: Click **Run**. The option `-o wide` adds columns.
     solution: kubectl get replicasets -o wide
-    explanation: The rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** to which you can return.
+    explanation: The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** to which you can return.
 
   - title: Ship a broken version
     text: |
@@ -110,7 +110,7 @@ tasks:
       kubectl rollout history deployment/web
       ```
 
-      Then return to the revision before the broken one. The command is the same, with `undo` in place of `history`.
+      Then return to the revision before the broken one. Type the same command into the terminal, with `undo` in place of `history`.
     goals:
       - title: The Deployment asks for nginx:1.28 again
         object: deployment/web
