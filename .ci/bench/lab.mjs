@@ -71,7 +71,7 @@ export async function measureContainers({ quick, say, other }) {
   const pods = 1000;
   say(`${pods} pods that run …`);
   const measure = async (checkout) =>
-    measureJson([await bundleForNode('lab-cluster/bench/containers.ts', checkout), String(pods), '20', quick ? '2' : '5']);
+    measureJson(['--expose-gc', await bundleForNode('lab-cluster/bench/containers.ts', checkout), String(pods), '20', quick ? '2' : '5']);
   const ours = await measure();
   const theirs = other && (await measure(other));
   return [

@@ -2,16 +2,18 @@
 // Arguments: pods, nodes, virtual minutes. Prints one line of JSON.
 import { bootedCluster } from '../testing/boot.ts';
 import { deploymentManifest } from '../testing/manifests.ts';
-import { cpuSeconds } from './measure.ts';
+import { collectGarbage, cpuSeconds } from './measure.ts';
 
 const MINUTE_US = 60_000_000;
+/** An idle minute takes only milliseconds, so a few of them would mostly measure the garbage of the start. */
+const IDLE_MINUTES = 100;
 const [pods = 1000, nodes = 20, minutes = 5] = process.argv.slice(2).map(Number);
 
 const loop = { command: ['sh', '-c', 'while true; do date; sleep 5; done'] };
 // The largest part first, so that the others run compiled code.
-const loopsS = cpuPerMinute(deployment('busybox', loop));
-const nginxS = cpuPerMinute(deployment('nginx', {}));
-const emptyS = cpuPerMinute(undefined);
+const loopsS = cpuPerMinute(deployment('busybox', loop), minutes);
+const nginxS = cpuPerMinute(deployment('nginx', {}), IDLE_MINUTES);
+const emptyS = cpuPerMinute(undefined, IDLE_MINUTES);
 console.log(JSON.stringify({ pods, nodes, emptyS, nginxS, loopsS }));
 
 function deployment(image: string, container: object): unknown {
@@ -23,7 +25,7 @@ function deployment(image: string, container: object): unknown {
 }
 
 /** CPU seconds for a virtual minute, after all pods have started. */
-function cpuPerMinute(body: unknown): number {
+function cpuPerMinute(body: unknown, measuredMinutes: number): number {
   const cluster = bootedCluster({ workers: nodes });
   const path = '/apis/apps/v1/namespaces/default/deployments';
   if (body !== undefined) cluster.apply({ type: 'api', request: { method: 'POST', path, body } });
@@ -32,7 +34,8 @@ function cpuPerMinute(body: unknown): number {
     const { status } = cluster.objectAt('deployments/default/web') as { readonly status?: { readonly readyReplicas?: number } };
     if (status?.readyReplicas !== pods) throw new Error(`${status?.readyReplicas ?? 0} of ${pods} pods are Ready`);
   }
+  collectGarbage();
   const before = cpuSeconds();
-  cluster.runUntil(cluster.nowUs + minutes * MINUTE_US);
-  return (cpuSeconds() - before) / minutes;
+  cluster.runUntil(cluster.nowUs + measuredMinutes * MINUTE_US);
+  return (cpuSeconds() - before) / measuredMinutes;
 }

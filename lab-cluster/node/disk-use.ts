@@ -16,10 +16,16 @@ function otherFiles(machine: Machine): OtherFiles {
 }
 
 export function usedDiskBytes(machine: Machine): number {
-  let bytes = otherFiles(machine).bytes + hostFileBytes(machine);
-  for (const { sizeBytes } of imageStore(machine).values()) bytes += sizeBytes;
+  let bytes = nodeDiskBytes(machine);
   for (const system of systemsOf(machine).values()) bytes += system.root.volume.ownBytes;
   for (const volume of podVolumes(machine).values()) if (volume instanceof EmptyDir) bytes += volume.diskBytes;
+  return bytes;
+}
+
+/** The part that belongs to no pod. */
+export function nodeDiskBytes(machine: Machine): number {
+  let bytes = otherFiles(machine).bytes + hostFileBytes(machine);
+  for (const { sizeBytes } of imageStore(machine).values()) bytes += sizeBytes;
   return bytes;
 }
 

@@ -40,6 +40,8 @@ export interface Kubelet {
   readonly hostIp: string;
   /** The newest version of this node, as the watch shows it. */
   node: KubeNode | undefined;
+  /** How many passes over pods were requested. Each start and end of a container causes one. */
+  syncCount: number;
   /** Why the node takes no new pod of this kind, if it is under pressure. */
   refuse(pod: Pod): Refusal | undefined;
   /** Whether the node has an address range for its pods. */

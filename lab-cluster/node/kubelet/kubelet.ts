@@ -106,6 +106,7 @@ export function startKubelet(sim: Sim, options: KubeletOptions): void {
     hostIp: sim.machine.address,
     refuse: (pod) => eviction.refuse(pod),
     node: undefined,
+    syncCount: 0,
     isNetworkReady,
     sync: (worker, ctx) => requestSync(kubelet, worker, ctx),
   };

@@ -7,6 +7,7 @@ import { runPod } from './pod-run.ts';
 
 /** Requests a pass. It follows the pass in progress. A stop interrupts a pass that only waits. */
 export function requestSync(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  kubelet.syncCount += 1;
   if (worker.due === undefined || worker.due.background || !ctx.background) worker.due = ctx;
   if (worker.busy) {
     shortenGrace(kubelet, worker, ctx);

@@ -5,6 +5,8 @@ import { toleratesAny } from '../../../api/core/pod/placement.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context, Micros, Task } from '../../../sim/sim.ts';
 import { sleep } from '../../../sim/task.ts';
+import { nodeDiskBytes } from '../../disk-use.ts';
+import { systemsOf } from '../../runtime/container-systems.ts';
 import type { Refusal } from '../refusals.ts';
 import type { Kubelet, PodWorker } from '../kubelet-state.ts';
 import { durationUs, unreserved } from '../settings.ts';
@@ -32,6 +34,8 @@ export class EvictionManager {
   #sinceUs: ReadonlyMap<Threshold, Micros> = new Map();
   readonly #memory: string;
   #imagesCheckedUs: Micros;
+  /** What the node was like at the last check. */
+  #checked = { syncCount: -1, diskBytes: 0 };
 
   constructor(kubelet: Kubelet, onImagesRemoved: () => void) {
     const { settings } = kubelet;
@@ -55,6 +59,7 @@ export class EvictionManager {
     for (;;) {
       yield* sleep(sim, MONITOR_MS, true);
       if (sim.clock.nowUs - this.#imagesCheckedUs >= IMAGE_COLLECTION_US) yield* this.#collectImages(ctx);
+      if (this.#isUnchanged()) continue;
       for (let victim = yield* this.#check(ctx); victim !== undefined; victim = yield* this.#check(ctx)) {
         for (let second = 0; second < CLEANUP_SECONDS && victim.stage !== 'stopped'; second++) yield* sleep(sim, 1000, true);
       }
@@ -75,6 +80,15 @@ export class EvictionManager {
     this.#imagesCheckedUs = this.#kubelet.sim.clock.nowUs;
     const problem = yield* this.#images.collect(ctx);
     if (problem !== undefined) this.#recordNodeEvent(ctx, 'FreeDiskSpaceFailed', problem);
+  }
+
+  /** Servers without processes use the same all the time. So a node with only those needs no check that visits each pod. */
+  #isUnchanged(): boolean {
+    const { sim, syncCount } = this.#kubelet;
+    const [last, diskBytes] = [this.#checked, nodeDiskBytes(sim.machine)];
+    if (last.syncCount === syncCount && last.diskBytes === diskBytes) return this.#sinceUs.size + systemsOf(sim.machine).size === 0;
+    this.#checked = { syncCount, diskBytes };
+    return false;
   }
 
   #observe(): Observations {
