@@ -64,6 +64,7 @@ test('runs crictl on the chosen node', () => {
 
 test('explains objects and packets with kubelab', () => {
   expect(run('kubelab packet svc/web')).toMatch(/^0 .*answered/);
+  expect(walks.at(-1)?.sent).toEqual({ service: 'default/web' });
   expect(run('kubelab why pod/wbe')).toBe('1 error: pods "wbe" not found. Did you mean web?\n');
   expect(run('kubelab machine node-1')).toMatch(/^1 error: name a node/);
 });

@@ -10,6 +10,7 @@ import { Promised } from '../../sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
+import type { PacketWalk } from '../../view/picture-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
 
@@ -84,10 +85,12 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
       checkMachineName(cluster.parts, question.params.machine);
       return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };
     case 'packet': {
-      const done = new Promised<unknown>();
+      const done = new Promised<PacketWalk | Error>();
       link.act(packetAction(question.params), (walk) => done.settle(walk));
       const walk = yield* done.wait();
       if (walk instanceof Error) throw walk;
+      // The cluster view draws the path, as it does for curl.
+      cluster.parts.packets.listener?.(walk);
       return walk;
     }
   }
