@@ -24,5 +24,5 @@ export function answeredQuestion({ ask, choices }: Question, { answer, outcome }
       : html`<div class="note wrong"><p><b>Not quite:</b> ${inline(chosen.text)}</p>${text(chosen.why)}</div>`;
   return html`<p class="strong">${inline(ask)}</p>${wrong}
     <div class="note right"><p><b>${chosen === right ? 'Right:' : 'The answer:'}</b> ${inline(right?.text ?? '')}</p>${text(right?.why ?? '')}</div>
-    ${outcome.trim() === '' ? nothing : html`<p class="muted">What happened:</p>${code(outcome)}`}`;
+    ${outcome.trim() === '' ? nothing : html`<p class="muted">The lesson tried the question's case for you:</p>${code(outcome)}`}`;
 }

@@ -35,7 +35,7 @@ export const reach = defineCheck({
     let text = '';
     for (let tries = 0; tries < TRIES; tries++) {
       const { outcome, verdict } = walkPacket(clusterNetwork(cluster.parts), planned.request, rng);
-      if (outcome !== 'answered') return { holds: false, text: verdict };
+      if (outcome !== 'answered') return { holds: false, text: `A test request fails. ${verdict}` };
       text = verdict;
     }
     return { holds: true, text };

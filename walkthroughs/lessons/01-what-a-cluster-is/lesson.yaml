@@ -30,7 +30,7 @@ tasks:
         mistake: kubectl get machines
       - say: Click **Run** at the command. You can also type it into the terminal and press Enter.
     solution: kubectl get nodes
-    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes, with the cluster's own helper programs, such as `coredns`. Above them is the **control plane**: the programs that manage the cluster."
+    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes, with the cluster's own helper programs, such as `coredns`. The API server, the scheduler and the other parts outside these boxes are the **control plane**, which manages the cluster. Later lessons explain each of them."
 
   - title: Run a web server
     text: |

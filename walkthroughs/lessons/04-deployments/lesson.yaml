@@ -11,7 +11,7 @@ tasks:
     text: |
       Four pods run nginx 1.27. The part of an image's name after the colon is its **tag**, usually the version.
 
-      Change the image in the last line to `nginx:1.28`, and click **Apply**. Watch the pods in the cluster view.
+      Scroll to the last line of `web.yaml`, change the image to `nginx:1.28`, and click **Apply**. Watch the pods in the cluster view.
     analogy: deployment-controller
     question:
       ask: How do the four pods get the new version?

@@ -7,7 +7,7 @@ tasks:
   - title: Apply report.yaml
     open: report.yaml
     text: |
-      The last lines of `report.yaml` are a **request**: the pod asks its node to reserve 1 CPU for it. Each node has 4 CPUs, and other pods have reserved most of them.
+      Scroll to the end of `report.yaml`. Its last lines are a **request**: the pod asks its node to reserve 1 CPU for it. Each node has 4 CPUs, and other pods have reserved most of them.
 
       Click **Apply**. The cluster stops just before the scheduler decides.
     goals:
@@ -56,7 +56,7 @@ tasks:
     text: |
       The report needs more power. Change its request to `cpu: "3"`, and click **Apply**.
 
-      This Deployment has the strategy `Recreate`, so the old pod stops first. Watch where the new pod ends up.
+      This Deployment has the strategy `Recreate`, so the old pod stops first. When the replay has ended, the cluster view shows what became of the new pod.
     question:
       ask: Together, the nodes will have 3 CPUs free. What happens to a pod that asks for 3?
       choices:
@@ -83,7 +83,7 @@ tasks:
     solution: |
       sed -i 's/cpu: "1"/cpu: "3"/' report.yaml
       kubectl apply -f report.yaml
-    explanation: The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`.
+    explanation: The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`. `3 Insufficient cpu` means that three nodes have too little free CPU.
     trace: { object: pods, labels: app=report }
 
   - title: Find out why it waits

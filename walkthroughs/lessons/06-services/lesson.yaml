@@ -9,10 +9,10 @@ tasks:
   - title: Give the pods one address
     open: service.yaml
     text: |
-      Each pod has its own IP address, and its replacement gets another. See the addresses and labels:
+      Each pod has its own IP address, and its replacement gets another. See the labels of the pods:
 
       ```sh
-      kubectl get pods -o wide --show-labels
+      kubectl get pods --show-labels
       ```
 
       A **Service** gives a group of pods one address that stays. Its `selector` finds them by label. Make it select the three pods of `web`, and click **Apply**.
@@ -36,7 +36,7 @@ tasks:
     solution: |
       sed -i 's/change-me/web/' service.yaml
       kubectl apply -f service.yaml
-    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod.
+    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. A Service runs on no node, so it has no box in the picture. `kubectl get services` shows its address.
     trace: { object: service/web }
 
   - title: Call the Service
@@ -99,7 +99,7 @@ tasks:
       sleep 5
       kubectl get endpointslices
     explanation: You did not change the Service. The EndpointSlice controller watches the pods that match its selector, and keeps the list up to date.
-    trace: { object: service/web }
+    trace: { object: endpointslices, labels: kubernetes.io/service-name=web }
 
   - title: Follow a packet
     text: |
@@ -108,8 +108,6 @@ tasks:
       ```sh
       kubelab packet service/web --from pod/client
       ```
-
-      In the terminal, find the line with `rewrites the destination`.
     analogy: kube-proxy
     question:
       ask: Where does the Service's address become the address of a pod?
@@ -130,7 +128,7 @@ tasks:
         mistake: kubelab packet service/web
       - say: Click **Run**. In the output, `→` marks the way there, and `←` the reply.
     solution: kubelab packet service/web --from pod/client
-    explanation: One rule matched the cluster IP, the next chose a pod at random, and a third rewrote the destination. kube-proxy only writes these rules. The packet never passes through it.
+    explanation: Scroll up in the terminal to the line with `rewrites the destination`. One rule matched the cluster IP, the next chose a pod at random, and a third rewrote the destination. kube-proxy only writes these rules. The packet never passes through it.
 
   - title: Repair a Service
     open: shop.yaml
