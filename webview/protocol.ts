@@ -31,11 +31,14 @@ export interface Source {
   readonly lines: SourceLines;
 }
 
-/** Where the manifest names what its first container runs. Lines are counted from 1. */
+/** Where the manifest has the fields that cause most problems of pods. Lines are counted from 1. */
 export interface SourceLines {
   readonly image: number;
   /** The container's command or arguments. Without them, the line of the image. */
   readonly command: number;
+  /** The requests, and the rules that choose a node. Without them, the first line of the manifest. */
+  readonly requests: number;
+  readonly placement: number;
 }
 
 export type ObjectCommand =

@@ -79,7 +79,7 @@ export class ShellTerminal implements Pseudoterminal {
   loseShell(): void {
     if (this.#state !== 'connected') return;
     this.#state = 'stopped';
-    this.#writes.fire(`\r\n${noticeLines('The cluster has stopped. Press Enter to start a new one.')}`);
+    this.#writes.fire(`\r\n${noticeLines('The cluster has stopped. If no new one is starting, press Enter.')}`);
   }
 
   /** Call this when a cluster has started. */

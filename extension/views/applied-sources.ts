@@ -23,9 +23,12 @@ export class AppliedSources {
         const found = field.exec(text);
         return found === null ? undefined : document.positionAt(start + found.index).line + 1;
       };
-      const image = lineOf(/^[ -]*image:/m) ?? document.positionAt(start).line + 1;
+      const first = document.positionAt(start).line + 1;
+      const image = lineOf(/^[ -]*image:/m) ?? first;
       const command = lineOf(/^[ -]*command:/m) ?? lineOf(/^[ -]*args:/m) ?? image;
-      this.#places.set(object, { uri: document.uri, lines: { image, command } });
+      const requests = lineOf(/^ *requests:/m) ?? lineOf(/^[ -]*resources:/m) ?? first;
+      const placement = lineOf(/^ *(?:nodeSelector|affinity|topologySpreadConstraints|tolerations):/m) ?? first;
+      this.#places.set(object, { uri: document.uri, lines: { image, command, requests, placement } });
     }
   }
 

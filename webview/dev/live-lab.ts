@@ -117,6 +117,8 @@ export function scaleRequest(name: string, replicas: number): ApiRequest {
   };
 }
 
+const typoSource = { object: 'deployments/default/typo', file: 'typo.yaml', lines: { image: 17, command: 17, requests: 1, placement: 1 } };
+
 /** Performs actions in the cluster. `words` is a list such as `deploy,service,idle,packet`. */
 export async function perform(lab: LiveLab, words: readonly string[]): Promise<void> {
   for (const word of words) {
@@ -129,10 +131,7 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         await lab.call('api', deploymentRequest('api', Number(argument || '2'), 'busybox:1.36'));
         break;
       case 'typo':
-        lab.send({
-          type: 'sources',
-          sources: [{ object: 'deployments/default/typo', file: 'typo.yaml', lines: { image: 17, command: 17 } }],
-        });
+        lab.send({ type: 'sources', sources: [typoSource] });
         await lab.call('api', deploymentRequest('typo', Number(argument || '1'), 'ngnix:1.27'));
         break;
       case 'dry':

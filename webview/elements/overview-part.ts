@@ -43,7 +43,7 @@ export function overview(view: ViewData, answerText: string, actions: UserAction
   return html`${section('', html`<p class="sentence">${text}</p>`)}
     ${isPast(view) ? nothing : refusalPart(view, actions)}
     ${attentionPart(needsAttention(picture), actions)}
-    ${isPast(view) || hasWorkloads ? nothing : beginPart(actions)}`;
+    ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(actions)}`;
 }
 
 function attentionPart(items: readonly Attention[], actions: UserActions): TemplateResult | typeof nothing {

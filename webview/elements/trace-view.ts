@@ -72,7 +72,7 @@ export class TraceView extends ViewElement {
   }
 
   #nothing() {
-    const text = 'Nothing has been asked of this cluster yet. What you apply is traced here, component by component.';
+    const text = 'You have not changed this cluster yet. What you apply is traced here, component by component.';
     return html`<div class="quiet muted">${text}</div>`;
   }
 
@@ -111,7 +111,7 @@ export class TraceView extends ViewElement {
 
   #title(x0: number) {
     const { trace } = this;
-    const words = trace === undefined ? 'No request yet' : `${trace.title}${trace.truncated ? ' (in part)' : ''}`;
+    const words = trace === undefined ? 'No change yet' : `${trace.title}${trace.truncated ? ' (in part)' : ''}`;
     const lines = titleLines(words, namesRoom(x0), this.font).map((line) => html`<span>${line}</span>`);
     const style = `width:${x0 - 12}px;height:${traceHead + axisHeight}px`;
     return html`<div class="title" title=${words} .style=${style}>${lines}</div>`;

@@ -144,7 +144,8 @@ function podProblem(pod: PodRow): Problem {
   };
 }
 
-function causeOf({ healthReason }: PodRow): keyof SourceLines {
+function causeOf({ healthReason, node, reason }: PodRow): keyof SourceLines {
+  if (node === '') return reason.includes('Insufficient') ? 'requests' : 'placement';
   return /CrashLoopBackOff|Error|Completed/.test(healthReason) && !pullFailures.test(healthReason) ? 'command' : 'image';
 }
 
