@@ -1,6 +1,6 @@
 // Tests the widths of editor columns: each gets the width that its content needs, and keeps the user's width if there is enough space.
 import { expect, test } from 'vitest';
-import { type Column, widthsWithNewColumn } from './column-widths.ts';
+import { type Column, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
 
 const lesson = (widthPx: number): Column => ({ content: 'lesson', widthPx });
 const files = (widthPx: number): Column => ({ content: 'files', widthPx });
@@ -19,4 +19,10 @@ test('a new lesson page takes its space from files first', () => {
 
 test('a new cluster view keeps the lesson page at the width that the user chose, if files have enough space', () => {
   expect(widthsWithNewColumn([lesson(400), files(1000)], 'cluster view', 2)).toEqual([400, 562, 438]);
+});
+
+test('a file beside a lesson and its terminal gets room for the lines of an object', () => {
+  expect(widthsBesideStack(1565)).toEqual([308, 640, 617]);
+  expect(widthsBesideStack(1232)).toEqual([308, 486, 438]);
+  expect(widthsBesideStack(1000)).toEqual([269, 349, 382]);
 });

@@ -41,3 +41,17 @@ export function widthsWithNewColumn(before: readonly Column[], added: ColumnCont
   }
   return widths;
 }
+
+/** The lines of an object from the cluster are longer than those of a lesson's files. */
+const objectPx = { least: 400, most: 640 };
+
+/** The width that `widthsBesideStack` needs to give each column enough room. */
+export const leastBesideStackPx = standardPx.lesson + objectPx.least + standardPx['cluster view'];
+
+/** The widths of the lesson page, a new column for files, and the cluster view with the terminal below it. */
+export function widthsBesideStack(totalPx: number): readonly number[] {
+  const scale = Math.min(1, totalPx / leastBesideStackPx);
+  const lessonPx = Math.round(standardPx.lesson * scale);
+  const filesPx = Math.round(Math.min(objectPx.most, objectPx.least * scale + Math.max(0, totalPx - leastBesideStackPx)));
+  return [lessonPx, filesPx, totalPx - lessonPx - filesPx];
+}

@@ -1,7 +1,7 @@
 // Keeps the lesson page, files and the cluster view in separate columns, in this order. In a narrow window the files are tabs beside
 // the lesson page.
 import { vscode } from '../vscode.ts';
-import { type ColumnContent, widthsWithNewColumn } from './column-widths.ts';
+import { type ColumnContent, leastBesideStackPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
 import { clusterViewType, lessonPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
@@ -94,6 +94,7 @@ export class EditorColumns implements vscode.Disposable {
     if (this.#windowPx < threeColumnsPx) return lesson.viewColumn;
     await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
     await addColumn('files', () => vscode.commands.executeCommand('workbench.action.newGroupRight'));
+    await widenFileColumn();
     // `activeTabGroup` may still be the column of the lesson.
     return vscode.ViewColumn.Two;
   }
@@ -137,6 +138,22 @@ async function addColumn(added: ColumnContent, create: () => Thenable<unknown>):
   // Setting the layout would create an empty column in place of one that was closed meanwhile.
   if (vscode.window.tabGroups.all.length !== widths.length) return;
   await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: widths.map((px) => ({ size: px / sum })) });
+}
+
+/** A lesson has its terminal below the cluster view, so `addColumn` sets no widths. VS Code then only halves the lesson page. */
+async function widenFileColumn(): Promise<void> {
+  const read = (): Thenable<EditorLayout> => vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
+  const widthOf = ({ groups }: EditorLayout): number => groups.reduce((sum, { size }) => sum + size, 0);
+  let layout = await read();
+  const shape = layout.groups.map(({ groups }) => (groups === undefined ? 'single' : 'stack')).join(' ');
+  if (layout.orientation !== 0 || shape !== 'single single stack') return;
+  if (widthOf(layout) < leastBesideStackPx) {
+    await vscode.commands.executeCommand('workbench.action.closeSidebar');
+    layout = await read();
+  }
+  const widths = widthsBesideStack(widthOf(layout));
+  const groups = layout.groups.map((group, index) => ({ ...group, size: widths[index] }));
+  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups });
 }
 
 /** Returns the widths in pixels, from left to right. Empty if the user has arranged editors in rows. */
