@@ -5,6 +5,7 @@ import type { App } from '../app.ts';
 import { applyManifests, deleteManifests, flattenLists, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
 import { type ObjectRef, refOfManifest } from '../../lab-cluster/kubectl/resources.ts';
 import { stringAt, valueAt } from '../../lab-cluster/kubectl/values.ts';
+import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
 import { readSetting } from '../settings.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
@@ -77,6 +78,8 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
       app.clusterView.noteSources(document, app.manifests.of(document)?.documents ?? [], refs);
     }
     const isUnderlined = await app.refusals.show(document, outcomes);
+    const cause = document && outcomes.some(({ status }) => isUnreadablePatch(status)) ? underlinedError(document, text) : undefined;
+    if (cause !== undefined) void vscode.window.showWarningMessage(`Rejected. ${source}, ${cause}`.replaceAll('](', '] ('));
     return { outcomes, ...(isUnderlined && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
@@ -98,11 +101,7 @@ function underlinedError(document: vscode.TextDocument, text: string): string | 
   const start = document.getText().indexOf(text);
   if (start < 0) return undefined;
   const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
-  const found = vscode.languages
-    .getDiagnostics(document.uri)
-    .find(
-      ({ source, severity, range }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error && part.contains(range.start),
-    );
+  const found = ownErrors(document).find(({ range }) => part.contains(range.start));
   return found && `line ${found.range.start.line + 1}: ${found.message}`;
 }
 

@@ -44,6 +44,8 @@ export interface LensTarget {
 /** Says whether the cluster view shows the past. The CodeLenses always show the present, and then add "now". */
 export interface Picture {
   readonly showsPast: boolean;
+  /** True during a drill, in which the learner must find the causes. */
+  readonly hidesCauses: boolean;
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
 }
 
@@ -122,7 +124,7 @@ class LensProvider implements vscode.CodeLensProvider {
       const below = Math.min(position.line + 1, document.lineCount - 1);
       const noteRange = new vscode.Range(below, 0, below, 0);
       const ref = withState ? this.#refOf(outline) : undefined;
-      const answer = this.#answerFor(ref);
+      const answer = this.#picture.hidesCauses ? undefined : this.#answerFor(ref);
       const slots = slotsOf(outline, { state: ref !== undefined, why: answer !== undefined, open: this.#localAddress(ref) !== undefined });
       return slots
         .slice(0, isLarge ? 1 : slots.length)

@@ -40,7 +40,7 @@ export class Refusals implements vscode.Disposable {
     }
     if (document.version !== version) return false;
     if (found.length > 0) this.#collection.set(document.uri, found);
-    revealFirst(document, found);
+    revealFirst(document, found.length === 0 && outcomes.some(({ status }) => isUnreadablePatch(status)) ? ownErrors(document) : found);
     return isComplete;
   }
 
@@ -71,12 +71,29 @@ export class Refusals implements vscode.Disposable {
     outline: Pick<ManifestOutline, 'start' | 'end'>,
     status: Status,
   ): Promise<readonly vscode.Diagnostic[]> {
+    const isInside = ({ range }: vscode.Diagnostic): boolean => {
+      const offset = document.offsetAt(range.start);
+      return offset >= outline.start && offset <= outline.end;
+    };
+    if (isUnreadablePatch(status) && ownErrors(document).some(isInside)) return [];
     const text = document.getText().slice(outline.start, outline.end);
     const problems = await this.#reader.call('refused', { text, status });
     // Leave out errors that the editor already underlines itself.
     const known = new Set(this.#manifests.of(document)?.problems.map(({ message }) => message));
     return problems.filter(({ message }) => !known.has(message)).map((problem) => diagnosticOf(document, outline.start, problem));
   }
+}
+
+/** Such an error quotes the whole patch and names no field, so the editor's own error says more. */
+export function isUnreadablePatch(status: Status | undefined): boolean {
+  return status?.details?.causes?.some(({ field }) => field === 'patch') === true;
+}
+
+/** The errors that the editor has found without the API server. */
+export function ownErrors({ uri }: vscode.TextDocument): readonly vscode.Diagnostic[] {
+  return vscode.languages
+    .getDiagnostics(uri)
+    .filter(({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error);
 }
 
 /** Scrolls to the first error, unless it is visible. */

@@ -34,12 +34,12 @@ test('lists chapters with their progress, and tasks only for the running lesson'
   expect(progressText(facts)).toBe('1 of 3 lessons');
   expect(lines(lessonRows(facts))).toEqual([
     'First | 1/2',
-    '  pods | done',
-    '  nodes | 1/2 | current',
+    '  1. pods | done',
+    '  2. nodes | 1/2 | current',
     '    one | done',
     '    two | current',
     'Network | 0/1',
-    '  dns | open',
+    '  3. dns | open',
     'Drills | 0/1',
     '  Services | 0/1',
     '    port | open',

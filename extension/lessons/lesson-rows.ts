@@ -96,7 +96,7 @@ function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFac
   ];
   return {
     id,
-    label: title,
+    label: entry.kind === 'lesson' && entry.number > 0 ? `${entry.number}. ${title}` : title,
     description: descriptions.find((text) => text !== false) ?? '',
     mark: problems > 0 ? 'broken' : isFinished && tasks === undefined ? 'done' : isCurrent ? 'current' : 'open',
     tooltip: [title, summary].join('\n').trim(),

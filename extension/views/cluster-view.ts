@@ -110,6 +110,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#panel?.visible === true;
   }
 
+  get hidesCauses(): boolean {
+    return this.#strip?.hidesCauses === true;
+  }
+
   get showsPast(): boolean {
     return this.#showsPast;
   }

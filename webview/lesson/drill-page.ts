@@ -20,7 +20,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
   const hasMoreHints = progress.hints.some((hint) => !drill.hints.includes(hint));
   return html`<p class="small split"><span>${placeOf(entry)}</span><span>${entryName(entry)}</span></p>${clock(page, drill, ageMs, send)}
     ${heading(entry.title)}${notices(page, send)}${text(task.text, send)}${asked}${fileLink(task, send)}
-    <p class="strong score">${points} of ${counted(maxPoints, 'point')}</p><progress max=${maxPoints} value=${points} aria-label="Points"></progress>
+    <p class="strong score">${points} of ${counted(maxPoints, 'point')}${drill.hints.length === 0 ? '' : ` (hints cost ${drill.hints.length})`}</p><progress max=${maxPoints} value=${points} aria-label="Points"></progress>
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: true })}
     ${drill.hints.map((hint) => html`<div class="note">${text(task.hints[hint]?.say ?? '')}</div>`)}
     ${hasMoreHints ? button(`${drill.hints.length === 0 ? 'Hint' : 'Another hint'}, costs 1 point`, () => send({ type: 'buyHint' }), 'second') : nothing}

@@ -37,7 +37,11 @@ export function button(label: string, act: () => void, kind: 'main' | 'second' |
 }
 
 export function fold(title: string, content: unknown): TemplateResult {
-  return html`<details><summary>${icon('next')}${title}</summary><div class="folded">${content}</div></details>`;
+  // A fold at the lower edge would open out of sight.
+  const reveal = ({ target }: Event): void => {
+    if (target instanceof HTMLDetailsElement && target.open) target.scrollIntoView({ block: 'nearest' });
+  };
+  return html`<details @toggle=${reveal}><summary>${icon('next')}${title}</summary><div class="folded">${content}</div></details>`;
 }
 
 export function code(script: string): TemplateResult {

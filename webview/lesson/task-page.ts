@@ -62,7 +62,7 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   const asked = question === undefined ? nothing : isAsking ? openQuestion(question, send) : answeredQuestion(question, progress);
   // A command would show the outcome before the answer.
   return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
-    ${isAsking ? nothing : applyButton(task, send)}
+    ${applyButton(task, isAsking, send)}
     ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
     ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
@@ -75,8 +75,9 @@ export function fileLink({ open }: LessonTask, send: Send): Part {
 }
 
 /** The CodeLens that the text names scrolls out of sight in a long file. */
-function applyButton({ open, text: instruction }: LessonTask, send: Send): Part {
+function applyButton({ open, text: instruction }: LessonTask, isAsking: boolean, send: Send): Part {
   if (open === undefined || !/\.ya?ml$/.test(open) || !instruction.includes('**Apply**')) return nothing;
+  if (isAsking) return html`<p class="muted">Answer first. A button to apply the file then appears here.</p>`;
   return button(`Apply ${open}`, () => send({ type: 'applyFile', file: open }), 'second');
 }
 
