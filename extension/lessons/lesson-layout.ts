@@ -16,6 +16,7 @@ interface Area {
 const twoColumnsPx = standardPx.lesson + standardPx['cluster view'];
 /** VS Code enlarges a group of 220 pixels to the whole window when it gets the focus. */
 const leastGroupPx = 230;
+const leastGroupHeightPx = 100;
 /** A file needs less than its standard width beside a lesson. */
 const threeColumnsPx = twoColumnsPx + 250;
 /** The side bar closes unless a file gets this much room, because its lines would be cut off. */
@@ -42,8 +43,8 @@ export class LessonLayout {
       if (!isArranged) await this.#joinColumns();
       const area = await makeRoom(file === undefined ? twoColumnsPx : readableColumnsPx);
       const hasFileColumn = file !== undefined && (isArranged || area.widthPx >= threeColumnsPx);
-      // Keep the widths that the user has chosen.
-      if (!isArranged) await setColumns(area, hasFileColumn);
+      // Keep the widths that the user has chosen, unless they hide a group.
+      if (!isArranged || (await hasCollapsedGroup())) await setColumns(area, hasFileColumn);
       // An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it.
       const options = { viewColumn: hasFileColumn ? 2 : 1, preview: false, preserveFocus: true };
       if (file !== undefined) await vscode.window.showTextDocument(vscode.Uri.file(file), options);
@@ -127,6 +128,16 @@ async function editorArea(): Promise<Area> {
   // A row or column of groups says nothing about the other direction.
   across ||= readableColumnsPx;
   return orientation === 0 ? { widthPx: along, heightPx: across } : { widthPx: across, heightPx: along };
+}
+
+/** A double click on a tab shrinks all other groups to their least size, and they stay so after the tab is closed. */
+async function hasCollapsedGroup(): Promise<boolean> {
+  const isCollapsed = (groups: readonly unknown[], isRow: boolean): boolean =>
+    (groups as EditorLayout['groups']).some(
+      ({ size, groups: inner = [] }) => size < (isRow ? leastGroupPx : leastGroupHeightPx) || isCollapsed(inner, !isRow),
+    );
+  const { orientation, groups } = await vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
+  return isCollapsed(groups, orientation === 0);
 }
 
 /** The sizes are in pixels, because VS Code does not always scale those of nested groups. */

@@ -57,7 +57,8 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
   const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
     ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}
-    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${code(task.solution)}${text(task.explanation)}
+    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${code(task.solution)}
+    ${isSolved || task.explanation === '' ? nothing : html`<p class="muted">After this repair:</p>`}${text(task.explanation)}
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}
     ${footer(button('Report a problem', () => send({ type: 'report' }), 'link'))}`;

@@ -53,13 +53,18 @@ function nodeProblems({ nodes, podsByNode, components }: Picture): readonly Prob
     .filter((node) => node.ready !== 'True')
     .map((node) => ({
       object: `nodes/${node.name}`,
-      text: `${nodeText(node, isDown(`kubelet/${node.name}`))} It has ${plural(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`,
+      text: `${isOff(node.name, components) ? `You switched off **${node.name}**, so it does not answer.` : nodeText(node, isDown(`kubelet/${node.name}`))} It has ${plural(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`,
       saw: node.state,
       decided: node.ready === 'Unknown' ? 'Delete its pods after 5 minutes, so that others replace them' : '',
       wrote: '',
       manifest: '',
       process: '',
     }));
+}
+
+function isOff(machine: string, components: Picture['components']): boolean {
+  const own = components.filter(({ host }) => host === machine);
+  return own.length > 0 && own.every(({ up }) => !up);
 }
 
 function nodeText({ name, ready }: NodeRow, isKubeletDown: boolean): string {
@@ -69,15 +74,15 @@ function nodeText({ name, ready }: NodeRow, isKubeletDown: boolean): string {
   return `**${name}** ${ready === 'Unknown' ? 'does not answer' : 'is not ready'}.`;
 }
 
-function processProblems({ components }: Picture): readonly Problem[] {
+function processProblems({ components, nodes }: Picture): readonly Problem[] {
   return components
     .filter((row) => !row.up)
     .map((row) => ({
       object: '',
-      text: processText(
-        placeOf(row.name),
-        components.some(({ host, up }) => up && host === row.host),
-      ),
+      text:
+        isOff(row.host, components) && nodes.some(({ name }) => name === row.host)
+          ? `You switched off **${row.host}**. That also stopped ${placeOf(row.name).title}.`
+          : processText(placeOf(row.name), !isOff(row.host, components)),
       saw: 'Its process has ended',
       decided: '',
       wrote: '',

@@ -94,7 +94,7 @@ tasks:
       kubectl get pods
       ```
 
-      That shows only the status. The reason is in the pod's events. Show them with the command from *Your first pod*.
+      That shows only the status. The reason is in the pod's events. Show them with `kubectl describe pod`, followed by the full name from that list.
     goals:
       - title: You have seen the scheduler's reason
         printed: Insufficient cpu
