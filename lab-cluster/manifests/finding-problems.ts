@@ -1,7 +1,7 @@
 // Converts the findings of the API server's rules to problems in the text, with quick fixes. Pure functions.
 import { isScalar } from 'yaml';
 import type { ManifestProblem } from '../index.ts';
-import { firstLine, placeOf, rangeOf, underline } from './field-ranges.ts';
+import { firstLine, placeOf, type Range, rangeOf, underline } from './field-ranges.ts';
 import type { Fix, Problem } from './manifest-types.ts';
 import { quickFixes } from './quick-fixes.ts';
 import { readDocument, type YamlDocument, topMap } from '../kubectl/yaml-documents.ts';
@@ -13,6 +13,8 @@ export function findingProblems(text: string, document: YamlDocument, findings: 
   const read = readDocument(text);
   return findings.map((finding, index) => {
     const place = placeOf(document, finding.path);
+    const spaceless = place.complete && isScalar(place.node) ? missingSpace(text, place.value, finding) : undefined;
+    if (spaceless !== undefined) return spaceless;
     const isUnknown = finding.reason === 'UnknownField';
     const range = (isUnknown && place.complete ? place.key : underline(place, text)) ?? wholeStart(text, document);
     const suggested = place.complete && finding.suggestion !== undefined ? replacement(text, finding.suggestion, isUnknown, place) : [];
@@ -20,6 +22,17 @@ export function findingProblems(text: string, document: YamlDocument, findings: 
     const fixes = [...suggested, ...computed.filter(({ title }) => title !== suggested[0]?.title)];
     return { ...range, severity: severityOf(finding), code: finding.field, message: messageOf(finding, isUnknown), fixes };
   });
+}
+
+/** `cpu:3` as the only field of a map is valid YAML: a text. So the API server reports a wrong type. */
+function missingSpace(text: string, value: Range | undefined, { field, message }: ManifestProblem): Problem | undefined {
+  if (value === undefined || !message.includes('cannot unmarshal string')) return undefined;
+  const key = /^[A-Za-z][\w./-]*:(?=[^\s:/])/.exec(text.slice(value.start, value.end))?.[0];
+  const isFirstInLine = /^ *$/.test(text.slice(text.lastIndexOf('\n', value.start) + 1, value.start));
+  if (key === undefined || !isFirstInLine) return undefined;
+  const end = value.start + key.length;
+  const fixes = [{ title: `Insert a space after \`${key}\``, changes: [{ start: end, end, text: ' ' }] }];
+  return { start: value.start, end, severity: 'error', code: field, message: `A space is missing after \`${key}\`.`, fixes };
 }
 
 /** An unknown kind may be a custom resource, so it is only information. */

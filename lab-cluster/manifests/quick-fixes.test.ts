@@ -32,6 +32,7 @@ test.each([
   ['Encode the value as base64', manifest('Secret', 'a', 'data:\n  password: top-secret'), 'password: dG9wLXNlY3JldA=='],
   ['Change to `my-app`', manifest('ConfigMap', 'My_App'), 'name: my-app'],
   ['Change to `128Mi`', pod('      resources:\n        limits:\n          memory: 128MB\n'), 'memory: 128Mi'],
+  ['Insert a space after `cpu:`', pod('      resources:\n        requests:\n          cpu:"3"\n'), 'cpu: "3"'],
   ['Add an empty volume `data`', pod('      volumeMounts: [{ name: data, mountPath: /d }]\n'), '  volumes:\n    - name: data\n'],
 ])('%s', (title, broken, expected) => {
   for (const text of [broken, broken.replaceAll('\n', '\r\n')]) {
