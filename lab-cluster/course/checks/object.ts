@@ -4,6 +4,7 @@ import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compileExpression } from '../../cel/environment.ts';
 import { fromJson } from '../../cel/values.ts';
+import type { Cluster } from '../../lab/cluster-types.ts';
 import type { FieldReader } from '../../node/images/field-reader.ts';
 import { objectTexts } from '../../view/object-texts.ts';
 import { type CountedWorkload, workloadCounts } from '../../view/workload-counts.ts';
@@ -52,7 +53,7 @@ export const object = defineCheck<ObjectCheck>({
     const matching = all.filter((_, index) => flaws[index] === undefined);
     const isCounted = matching.length >= least && matching.length <= most;
     const holds = isCounted && (together === undefined || isTrue(together, matching));
-    if (all.length === 0) return { holds, text: noneText(selection) };
+    if (all.length === 0) return { holds, text: labelText(cluster, selection) ?? noneText(selection) };
     if (most === 0 && matching.length > 0) return { holds, text: `${selection.kind} ${matching[0]?.metadata.name} exists.` };
     if (isCounted && !holds) return { holds, text: groupText(matching, selection, together ?? '') };
     // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the learner.
@@ -70,6 +71,16 @@ export const object = defineCheck<ObjectCheck>({
     };
   },
 });
+
+/** For a named object that exists, but with other labels. */
+function labelText(cluster: Cluster, selection: Selection): string | undefined {
+  const { kind, name, labels } = selection;
+  const [found] = name === '' || labels === '' ? [] : selected(cluster, { ...selection, labels: '' });
+  if (found === undefined || found.metadata.deletionTimestamp !== undefined) return undefined;
+  const keys = new Set(labels.split(/[\s,=!()]+/));
+  const own = Object.entries(found.metadata.labels ?? {}).flatMap(([key, value]) => (keys.has(key) ? [`${key}=${value}`] : []));
+  return own.length === 0 ? `${kind} ${name} does not have ${labels}.` : `${kind} ${name} has ${own.join(',')}, not ${labels}.`;
+}
 
 function flawOf(candidate: KubeObject, { selection, has, condition, where }: ObjectCheck): Flaw | undefined {
   const name = `${selection.kind} ${candidate.metadata.name}`;

@@ -59,7 +59,7 @@ tasks:
         kubectl wait node/node-1 --for=condition=Ready=Unknown --timeout=60s > /dev/null
         sleep 6
         kubectl get nodes
-    explanation: The controller marked the node and its pods as not ready, and tainted the node as unreachable. The Service now sends requests only to the other two pods. Older texts say 40 s, which was true before 1.32.
+    explanation: For 50 s, the Service still sent some requests to the dead pod. Then the controller marked the node and its pods as not ready, and tainted the node as unreachable. The Service now sends requests only to the other two pods. Before Kubernetes 1.32, the wait was 40 s.
     trace: { object: node/node-1 }
 
   - title: Five more minutes
