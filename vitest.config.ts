@@ -12,6 +12,8 @@ export default defineConfig({
     hookTimeout: 600_000,
     teardownTimeout: 60_000,
     expect: { poll: { timeout: 120_000, interval: 50 } },
+    // By default one processor stays free, which doubles the time on a computer with two.
+    maxWorkers: '100%',
     // Load modules once per worker, not once per file, which would double the time. So tests must not leave state in modules.
     isolate: false,
   },

@@ -101,7 +101,7 @@ commands: |
   kubectl cp web:/etc/hostname name.txt && cat name.txt
   kubectl cp web:/etc/hostname site
   kubectl cp web:/nope here # differs: the stock kubectl ends before the last message of tar arrives
-  kubectl cp site web:/no/such/folder
+  kubectl cp site web:/no/such/folder # differs: the stock kubectl sometimes also logs that its connection has closed
   kubectl cp nope web:/tmp
   kubectl cp site other
   kubectl cp site

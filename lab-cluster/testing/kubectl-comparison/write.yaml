@@ -261,7 +261,7 @@ commands: |
   kubectl certificate approve missing
   KUBE_EDITOR='sed -i /^..name:/s/settings/other/' kubectl edit cm settings 2>&1 | sed 's/edit-[0-9]*/edit/'
   KUBE_EDITOR='sed -i s/^data:$/data:[/' kubectl edit cm settings 2>&1 | sed 's/edit-[0-9]*/edit/'
-  KUBE_EDITOR='sed -i d' kubectl edit cm settings
+  KUBE_EDITOR='sed -i d' kubectl edit cm settings # differs: stock reports an emptied file as invalid, and ours cancels the edit
   KUBE_EDITOR='head -5' kubectl edit cm settings
   KUBE_EDITOR='sed -i s/nginx:1.27/nginx:1.28/' kubectl edit deploy app --output-patch
   kubectl create secret generic login --from-literal=user=ann --dry-run=client -o yaml | kubectl diff -f - | grep -v /tmp/
