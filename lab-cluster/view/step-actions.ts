@@ -89,7 +89,7 @@ function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outco
 /** `applied Deployment web`, or an empty text for a verb that changes nothing. */
 export function phrase(verb: string, object: string): string {
   const { plural, subresource } = parseObject(object);
-  const past = PAST[subresource === 'binding' ? 'bind' : verb];
+  const past = subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
   if (past === undefined) return '';
   return `${past} ${findKind(plural) === undefined ? actorTitle(object) : objectTitle(object)}`;
 }

@@ -73,7 +73,7 @@ function oneService(nodeName: string, key: string, before: ServiceBlock | undefi
   if (count === 0) {
     const ports = (after.service.spec.ports ?? []).map((port) => port.port).join(', ');
     return {
-      did: `rejects connections to Service ${name}, because none of its pods is ready`,
+      did: `rejects connections to Service ${name}, because it selects no ready pod`,
       saw: `Service ${key} has no ready endpoint${whatChanged(before, after)}.`,
       decided: `Reject connections to ${after.service.spec.clusterIP}:${ports} at once.`,
       wrote: `REJECT rules for ${key} in ${nodeName}'s filter table, nothing in the API.`,
