@@ -282,7 +282,7 @@ export class Course implements vscode.Disposable {
     const isPageVisible = this.#panel.isVisible && this.#place.at === 'lesson';
     this.#panel.post(this.page);
     this.#services.clusterView.showLesson(running && stripOf(running, { isPageVisible }));
-    this.tree.update({ entries: this.#catalog.all, records: this.progress.records, running: this.#session });
+    this.tree.update({ entries: this.#catalog.all, records: this.progress.records, running });
   }
 
   #runningPage(): RunningPage | undefined {

@@ -49,6 +49,10 @@ describe('a check', () => {
     [{ object: 'pod/client', where: 'object.spec.containers[0].image.contains("x:")' }, 'Pod client has spec.containers[0].image busybox.'],
     [{ object: 'pods', labels: 'app=web', together: 'objects.all(p, p.spec.containers[0].image == "a")' }, 'Pods: 2, with nginx:1.27.'],
     [{ object: 'pod/client', labels: 'run=Client' }, 'Pod client has run=client, not run=Client.'],
+    [
+      { object: 'endpointslices', labels: 'kubernetes.io/service-name=web', where: 'object.endpoints.size() >= 5' },
+      expect.stringMatching(/has 2 ready endpoints\.$/),
+    ],
     [{ not: { object: 'pod/client' } }, 'Pod client exists.'],
     [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
     [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not have the text.'],

@@ -41,7 +41,12 @@ function refusals(state: ViewData): readonly Problem[] {
   }
   const { by, title, why } = refusal;
   const object = title.slice(title.indexOf(' ') + 1);
-  const reason = sentence(rejection(why));
+  const missing = /pods "([^"]+)" not found/.exec(why)?.[1];
+  const meant =
+    missing === undefined
+      ? undefined
+      : [...state.picture.pods.values()].find((pod) => pod.name !== missing && shortPodName(pod) === missing);
+  const reason = meant === undefined ? sentence(rejection(why)) : `the picture shortens names. Its full name is ${meant.name}.`;
   const text = by === '' ? `Nothing answered the request for **${object}**. ${reason}` : `**${by}** refused **${object}**: ${reason}`;
   const decided = by === '' ? '' : 'Reject it';
   return [{ object: '', text, saw: `A request to ${title}`, decided, wrote: 'Nothing was stored', manifest: '', process: '' }];

@@ -1,5 +1,6 @@
 // `object`: objects exist, and have certain fields.
 import type { Pod } from '../../api/core/pod/types.ts';
+import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compileExpression } from '../../cel/environment.ts';
@@ -97,6 +98,8 @@ function flawOf(candidate: KubeObject, { selection, has, condition, where }: Obj
   if (where === undefined || isTrue(where, candidate)) return undefined;
   const readsStatus = where.includes('object.status');
   const readsSettings = /object\.(?!status|spec\.replicas|metadata\.generation)/.test(where);
+  if (candidate.kind === 'EndpointSlice' && where.includes('object.endpoints'))
+    return () => `${name} has ${endpointsText(candidate as EndpointSlice)}.`;
   if (!readsStatus) return () => `${name} ${fieldText(candidate, where) ?? 'exists, but with other settings'}.`;
   return () => {
     const state = stateText(candidate, name);
@@ -127,6 +130,11 @@ function groupText(objects: readonly KubeObject[], { kind, plural }: Selection, 
   }
   const ready = pods.filter(({ status }) => status.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True'));
   return together.includes('Ready') ? `${ready.length} of ${pods.length} pods are ready.` : general;
+}
+
+function endpointsText({ endpoints }: EndpointSlice): string {
+  const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true).length;
+  return `${ready} ready ${ready === 1 ? 'endpoint' : 'endpoints'}`;
 }
 
 /** Undefined for kinds whose state has no short description. It names no cause, because the learner must find that in a drill. */
