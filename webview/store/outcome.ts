@@ -64,7 +64,12 @@ function workloadOutcome({ loops }: Picture, trace: TraceModel, object: string):
   }
   const { name, desired } = loop;
   const pods = desired === 0 ? 'It has no pods' : desired === 1 ? 'Its pod runs' : `All ${plural(desired, 'pod')} run`;
-  const text = `**${name}** is ready. ${pods}, ${span(trace.endUs - trace.startUs)} after your request.`;
+  const later = `${span(trace.endUs - trace.startUs)} after your request`;
+  const texts: Readonly<Record<string, string>> = {
+    Job: `Job **${name}** is complete, ${later}.`,
+    CronJob: `CronJob **${name}** is stored. It creates Jobs by its schedule.`,
+  };
+  const text = texts[loop.kind] ?? `**${name}** is ready. ${pods}, ${later}.`;
   return { ...plainAnswer, icon: 'check', tone: 'ok', text, place: 'Now' };
 }
 

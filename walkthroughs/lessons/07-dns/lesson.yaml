@@ -101,7 +101,7 @@ tasks:
       kubectl apply -f web-pods.yaml
       sleep 2
       kubectl exec client -- nslookup web-pods.default.svc.cluster.local
-    explanation: CoreDNS answered with three addresses, one for each ready pod. It reads them from the EndpointSlices, and kube-proxy plays no part.
+    explanation: CoreDNS answered with three addresses, one for each ready pod. It reads them from the EndpointSlices, and kube-proxy plays no part. If you used the short name, nslookup also printed `NXDOMAIN` for each ending that does not fit.
     trace: { object: service/web-pods }
 
   - title: Switch DNS off

@@ -125,7 +125,7 @@ tasks:
     solution: |
       echo 'maxPods: 20' | ssh node-1 sudo tee -a /var/lib/kubelet/config.yaml
       ssh node-1 sudo systemctl restart kubelet || true
-    explanation: The containers kept running while the kubelet restarted, because they belong to the runtime. Older texts describe changing these settings through the API, which was removed in 1.24.
+    explanation: The containers kept running while the kubelet restarted, because they belong to the runtime. Older texts describe changing these settings through the API. Kubernetes 1.24 removed that feature.
     trace: { object: node/node-1 }
 review:
   - The kubelet asks a runtime to run containers, and `crictl` shows them.
