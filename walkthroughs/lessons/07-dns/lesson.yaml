@@ -112,7 +112,7 @@ tasks:
       kubectl scale deployment coredns -n kube-system --replicas=0
       ```
 
-      Then call `web` by name and by address:
+      CoreDNS needs about five seconds to stop. Then call `web` by name and by address:
 
       ```sh
       kubectl exec client -- curl -sS web

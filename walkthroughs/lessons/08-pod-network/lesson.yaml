@@ -101,7 +101,7 @@ tasks:
       kubectl apply -f service.yaml
       ```
 
-      Repair the file, and apply it again. You can choose a valid address, or leave the choice to the cluster.
+      Repair the file, and apply it again. You can choose an address from 10.96.0.0/16, or delete the line and leave the choice to the cluster.
     goals:
       - title: The Service server has an address from the right range
         object: service/server
@@ -144,7 +144,7 @@ tasks:
         contains: "Hostname: pair-"
     hints:
       - when: { logs: pods, labels: app=pair, container: caller, contains: "resolve host: whoami" }
-        say: Containers have no names in DNS. Use the name by which every machine calls itself.
+        say: Containers have no names in DNS. Use `localhost`, the name by which every machine calls itself.
         mistake: sed 's/change-me/whoami/' pair.yaml | kubectl apply -f -
       - when: { logs: pods, labels: app=pair, container: caller, contains: "Hostname: server" }
         say: That answer comes from the other pod, `server`. Call the container in the same pod.

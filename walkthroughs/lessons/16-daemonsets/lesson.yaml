@@ -37,7 +37,7 @@ tasks:
     text: |
       A **taint** on a node keeps away all pods that have no matching **toleration**.
 
-      The agent must run on `control-plane`, too. Remove the `# ` before the three lines of `tolerations`, and apply the file.
+      The agent must run on `control-plane`, too. Select the three lines of `tolerations`, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file.
     goals:
       - title: An agent runs on control-plane
         object: pods
@@ -56,7 +56,7 @@ tasks:
         mistake: |
           sed -i 's/# //; s/NoSchedule/NoExecute/' agent.yaml
           kubectl apply -f agent.yaml
-      - say: "`tolerations` must begin in the same column as `containers`."
+      - say: Remove each `#` together with one space after it. `tolerations` must begin in the same column as `containers`.
     solution: |
       sed -i 's/# //' agent.yaml
       kubectl apply -f agent.yaml
@@ -65,7 +65,7 @@ tasks:
 
   - title: Only some nodes
     text: |
-      The DaemonSet `gpu-driver` has no pods. Its `nodeSelector` asks for a label that no node has.
+      The DaemonSet `gpu-driver` has no pods. Its `nodeSelector` asks for the label `gpu=nvidia`, which no node has.
 
       ```sh
       kubectl get daemonset gpu-driver
@@ -87,7 +87,7 @@ tasks:
       - when: { object: daemonset/gpu-driver, labels: gpu }
         say: You labelled the DaemonSet. A `nodeSelector` looks at the labels of nodes.
         mistake: kubectl label daemonset gpu-driver gpu=nvidia
-      - say: The column `NODE SELECTOR` shows the label.
+      - say: Run `kubectl label node node-2 gpu=nvidia`.
     solution: kubectl label node node-2 gpu=nvidia
     explanation: You changed a node, and the DaemonSet stayed as it was. Its controller watches nodes, so a new or changed node gets its pod at once.
     trace: { object: pods, labels: app=gpu-driver }

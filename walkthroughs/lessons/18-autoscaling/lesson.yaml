@@ -55,7 +55,7 @@ tasks:
     text: |
       The percentage is a share of the pod's CPU **request**: the amount that it asks the scheduler for. The shop requests nothing, so the autoscaler cannot compute it.
 
-      Remove the `# ` before the three lines of `resources`, and apply the file.
+      Select the three lines of `resources`, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file.
     goals:
       - title: The shop's pod requests 200m CPU
         object: pods

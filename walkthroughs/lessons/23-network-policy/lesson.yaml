@@ -112,7 +112,7 @@ tasks:
   - title: Allow DNS
     open: egress.yaml
     text: |
-      Remove the `# ` before the last three lines, and apply the file. Then try again:
+      Select the last three lines, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file. Then try again:
 
       ```sh
       kubectl exec api -- redis-cli -h db ping
