@@ -51,8 +51,8 @@ export async function measureClusterView(page: Page, folder: string): Promise<{ 
     () => codeLens(page, 'Apply').count(),
     (count) => count > 0,
   );
-  await runCommand(page, 'Start Cluster');
-  await runCommand(page, 'Open Cluster View');
+  await runCommand(page, 'Kubelab: Start Cluster');
+  await runCommand(page, 'Kubelab: Open Cluster View');
   const frame = await clusterPage(page);
   await frame.locator('kl-stage, kl-tiles').first().waitFor();
   const firstPaintMs = await frame.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN);
