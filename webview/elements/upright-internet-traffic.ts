@@ -17,10 +17,13 @@ export function packetMarks(model: UprightModel): TemplateResult | typeof nothin
     return nothing;
   }
   const entry = entryPlace(input.picture.components);
+  // A request to a node port passes neither.
+  const isDirect =
+    input.walk?.outcome === 'answered' && !input.walk.hops.some(({ place }) => place === 'load balancer' || place === 'router');
   const rules = geometry.nodes.find((node) => node.service !== undefined)?.service;
   const badge = (at: Point | undefined, number: number) => (at === undefined ? nothing : packetBadge(at, number, numbers.current));
   return html`${outsidePlace(route.client, 'globe', 'Internet client', 'internet')}
-    ${outsidePlace(route.balancer, 'balancer', entry.label, entry.component)}
+    ${outsidePlace(route.balancer, 'balancer', isDirect ? 'Direct to a node' : entry.label, entry.component)}
     ${badge(route.outside[0]?.badge, numbers.client)}
     ${badge(route.outside[1]?.badge, numbers.balancer)}
     ${badge(route.inside?.badge, numbers.pod)}

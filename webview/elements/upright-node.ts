@@ -142,14 +142,15 @@ function tileMark({ object, look, label, version }: Tile, x: number, y: number, 
     rx=${size / 6}>${title}</rect>`;
 }
 
-/** The rules that kube-proxy wrote for the Service of a packet. */
+/** The rules that kube-proxy wrote for the Service of a packet. A packet to the address of a pod passes only routes. */
 function rules(box: Box, node: UprightNode, { input }: UprightModel): TemplateResult {
   const name = input.walk?.chain?.service.split('/').at(-1) ?? '';
   const fitting = (whole: string, short: string, taken: number) => (input.font.width(whole, 12) <= box.w - taken ? whole : short);
+  const isDirect = input.walk?.outcome === 'answered' && input.walk.chain === undefined;
   return html`<div class="upright-pod two packet-end" .style=${within(box, node)}>
     ${icon('balancer')}
-    <span class="ellipsis upright-service">${fitting(`Service ${name}`, name, 48)}</span>
-    <span class="upright-words ellipsis">${fitting('rules of kube-proxy', 'kube-proxy', 8)}</span>
+    <span class="ellipsis upright-service">${isDirect ? 'Network' : fitting(`Service ${name}`, name, 48)}</span>
+    <span class="upright-words ellipsis">${isDirect ? fitting('routes of the node', 'routes', 8) : fitting('rules of kube-proxy', 'kube-proxy', 8)}</span>
   </div>`;
 }
 

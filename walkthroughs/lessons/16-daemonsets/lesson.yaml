@@ -2,7 +2,7 @@ title: DaemonSets
 chapter: Kinds of workload
 summary: Run one pod on every node, or on every node of a kind.
 minutes: 6
-cluster: { preset: kubeadm }
+cluster: { preset: kubeadm, workers: 2 }
 start: kubectl apply -f setup/
 tasks:
   - title: One pod for each node
@@ -11,22 +11,22 @@ tasks:
     text: |
       Programs that collect logs or set up the network must run on every node. A **DaemonSet** does that, so it has no `replicas`.
 
-      This cluster has four nodes: three workers and `control-plane`. After your answer, `agent.yaml` is applied.
+      This cluster has three nodes: two workers and `control-plane`. After your answer, `agent.yaml` is applied.
     question:
       ask: How many pods will the DaemonSet get?
       choices:
         - text: One
           why: One is the default of a Deployment. A DaemonSet counts nodes.
-        - text: Four
-          why: Almost. The node `control-plane` has a taint, which keeps pods away.
         - text: Three
+          why: Almost. The node `control-plane` has a taint, which keeps pods away.
+        - text: Two
           right: true
           why: One for each worker. The node `control-plane` has a taint, which keeps pods away.
       outcome: kubectl apply -f agent.yaml
     goals:
-      - title: The DaemonSet agent has 3 ready pods
+      - title: The DaemonSet agent has 2 ready pods
         object: daemonset/agent
-        where: object.status.numberReady >= 3
+        where: object.status.numberReady >= 2
     hints:
       - say: The pods start by themselves. If you have changed the file, undo that and click **Apply**.
     explanation: The DaemonSet controller created a pod for each node that the pod may run on, and tied it to that node.
@@ -60,7 +60,7 @@ tasks:
     solution: |
       sed -i 's/# //' agent.yaml
       kubectl apply -f agent.yaml
-    explanation: The pod may now run on four nodes, so the controller added a fourth. The template has changed, so it also replaces the other three, one node at a time.
+    explanation: The pod may now run on three nodes, so the controller added a third. The template has changed, so it also replaces the other two, one node at a time.
     trace: { object: pods, labels: app=agent }
 
   - title: Only some nodes
