@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { insideContainers } from './inside-containers.ts';
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { deploymentText } from '../manifests.ts';
-import { codeLens, openFile, pick, runCommand, until } from './workbench-actions.ts';
+import { codeLens, openFile, pick, retry, runCommand, until } from './workbench-actions.ts';
 import type { Step, StepContext } from './step.ts';
 
 interface Screen {
@@ -129,8 +129,14 @@ export const screenSizes: readonly Step[] = [
     name: 'the menu of a pod in the picture scales its Deployment, and past requests say who deleted the pod',
     async act({ page }) {
       const frame = await clusterPage(page);
-      await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right' });
-      await frame.getByRole('menuitem', { name: 'Scale crash' }).click();
+      // The window has just changed its size, so the pod may move away under the click.
+      await retry(
+        async (timeout) => {
+          await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right', timeout });
+          await frame.getByRole('menuitem', { name: 'Scale crash' }).click({ timeout });
+        },
+        { afterFailure: () => page.keyboard.press('Escape') },
+      );
       await page.locator('.quick-input-widget:visible input').first().fill('0');
       await page.keyboard.press('Enter');
       await readyPods(frame, 'crash', 0);
