@@ -136,7 +136,7 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
   ],
   NetworkPolicy: [
     'The site rules that say which crews may deliver to each other.',
-    'An entry that lists who may call these jobs, and whom they may call.',
+    'An entry that lists the allowed calls to and from these jobs.',
   ],
   ConfigMap: ['An appendix to the contract, with settings for the crews.', 'A page of settings that each new job reads.'],
   Secret: [
