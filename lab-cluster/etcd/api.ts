@@ -1,5 +1,6 @@
 // The requests and replies of an etcd member. Keys are strings; etcd neither reads nor changes the values.
 import type { Context } from '../sim/sim.ts';
+import type { ClusterError, ClusterRequest, RaftStatus, StatusRequest } from './cluster-api.ts';
 
 /** One version of one key. The version that records a deletion has no value and version number 0. Shared and immutable. */
 export interface KeyValue {
@@ -24,6 +25,8 @@ export interface RangeRequest {
   /** Read at this revision instead of the newest. */
   readonly revision?: number;
   readonly limit?: number;
+  /** Reads this member's state without asking the leader. It may be stale, but needs no quorum. */
+  readonly serializable?: boolean;
 }
 
 export interface Compare {
@@ -62,10 +65,6 @@ export interface CompactRequest {
   readonly revision: number;
 }
 
-export interface StatusRequest {
-  readonly op: 'status';
-}
-
 /** Opens a stream: one reply, then a WatchFrame for every group of events. */
 export interface WatchRequest {
   readonly op: 'watch';
@@ -73,12 +72,18 @@ export interface WatchRequest {
   readonly end?: string;
   /** The first revision whose events are sent. 0 or absent: only future events. */
   readonly startRevision?: number;
+  /** A member without a leader rejects or ends the watch, because it would miss changes. */
+  readonly requireLeader?: boolean;
 }
 
-export type EtcdRequest = RangeRequest | TxnRequest | LeaseGrantRequest | LeaseRequest | CompactRequest | StatusRequest | WatchRequest;
+export type StoreRequest = RangeRequest | TxnRequest | LeaseGrantRequest | LeaseRequest | CompactRequest | StatusRequest | WatchRequest;
+
+/** With `requireLeader`, a member without a leader rejects any request at once, instead of waiting for an election. */
+export type EtcdRequest = (StoreRequest | ClusterRequest) & { readonly requireLeader?: boolean };
 
 /** Why etcd rejected a request; the messages are etcd's own. */
 export type EtcdError =
+  | ClusterError
   | { readonly reason: 'compacted'; readonly message: string; readonly compactRevision: number }
   | { readonly reason: 'future' | 'leaseNotFound' | 'duplicateKey' | 'unknown'; readonly message: string };
 
@@ -106,11 +111,9 @@ export interface LeaseResult {
   readonly ttlSeconds: number;
 }
 
-export interface StatusResult {
+export interface StatusResult extends RaftStatus {
   readonly revision: number;
   readonly compactRevision: number;
-  readonly term: number;
-  readonly index: number;
 }
 
 export interface WatchResult {

@@ -2,9 +2,9 @@
 import { type Machine, slot } from '../sim/machine.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { EtcdReply, KeyValue, RangeResult } from './api.ts';
-import { Lessor } from './lease.ts';
 import type { HardState } from './log.ts';
-import { MvccStore, type Stamp } from './mvcc.ts';
+import type { Stamp } from './mvcc.ts';
+import { StateMachine } from './state-machine.ts';
 
 /** One committed log entry, as the cluster view shows it. */
 export interface LogLine {
@@ -21,16 +21,15 @@ export interface LogLine {
 
 /** Everything that survives a crash. The store already contains every log entry that is on disk, so a restart replays nothing. */
 export interface EtcdData {
-  readonly store: MvccStore;
-  readonly lessor: Lessor;
+  readonly state: StateMachine;
   readonly hard: HardState;
   readonly recentLog: LogLine[];
 }
 
 const SLOT = 'etcd';
 
-export function openData(disk: Machine['disk'], stamp: Stamp): EtcdData {
-  return slot(disk, SLOT, () => ({ store: new MvccStore(stamp), lessor: new Lessor(), hard: { term: 0, index: 0 }, recentLog: [] }));
+export function openData(disk: Machine['disk'], stamp: Stamp, historyLimit?: number): EtcdData {
+  return slot(disk, SLOT, () => ({ state: StateMachine.empty(stamp, historyLimit), hard: { term: 0, index: 0 }, recentLog: [] }));
 }
 
 /** A store that can only be read. */
@@ -49,6 +48,16 @@ export interface StoreReader {
   readonly recentLog: readonly LogLine[];
 }
 
+/** The store as observers see it: that of the member that has applied most. Undefined if no member has ever run. */
+export function storeOf(machines: readonly Machine[]): StoreReader | undefined {
+  let newest: StoreReader | undefined;
+  for (const { disk } of machines) {
+    const store = readStore(disk);
+    if (store !== undefined && (newest === undefined || store.index > newest.index)) newest = store;
+  }
+  return newest;
+}
+
 /** Returns a read-only view of a member's data, for code outside the simulation. Undefined if the member has never run. */
 export function readStore(disk: Machine['disk']): StoreReader | undefined {
   const data = disk.get(SLOT) as EtcdData | undefined;
@@ -64,7 +73,7 @@ export function readStore(disk: Machine['disk']): StoreReader | undefined {
 
 const readers = new WeakMap<EtcdData, StoreReader>();
 
-function readerOf({ store, hard, recentLog }: EtcdData): StoreReader {
+function readerOf({ state: { store }, hard, recentLog }: EtcdData): StoreReader {
   return {
     get revision() {
       return store.revision;

@@ -1,4 +1,4 @@
-// Leases: when a lease expires, etcd deletes all keys that are attached to it. This file stores deadlines; member.ts sets the
+// Leases: when a lease expires, etcd deletes all keys that are attached to it. This file stores deadlines; service.ts sets the
 // timers.
 // Models server/lease: after a restart every lease gets its full time again, because clients could not renew it while etcd was
 // down.
@@ -50,6 +50,13 @@ export class Lessor {
     if (lease === undefined) return [];
     this.#leases.delete(id);
     return [...lease.keys].sort();
+  }
+
+  copy(): Lessor {
+    const copy = new Lessor();
+    copy.#lastId = this.#lastId;
+    for (const [id, lease] of this.#leases) copy.#leases.set(id, { ...lease, keys: new Set(lease.keys) });
+    return copy;
   }
 
   save(): { readonly lastId: number; readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[] } {

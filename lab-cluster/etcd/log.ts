@@ -1,13 +1,6 @@
 // The replicated log: callers propose commands, and the log calls back when they are committed. Simplified: it has a single member.
 import type { Context, Sim, Timer } from '../sim/sim.ts';
-import type { CompactRequest, LeaseGrantRequest, TxnRequest } from './api.ts';
-
-/** A command in the log. Every member applies the same commands in the same order. */
-export type Command =
-  | TxnRequest
-  | (LeaseGrantRequest & { readonly id: number })
-  | { readonly op: 'leaseRevoke'; readonly id: number }
-  | CompactRequest;
+import type { Command } from './state-machine.ts';
 
 export interface LogEntry {
   readonly index: number;

@@ -105,6 +105,18 @@ export class MvccStore {
     this.#timesUs = [nowUs];
   }
 
+  /** An independent store with the same history. The versions are immutable, so both share them. */
+  copy(): MvccStore {
+    const copy = new MvccStore(this.#stamp);
+    for (const [key, versions] of this.#keys.entries()) copy.#keys.set(key, versions.slice());
+    copy.#events = this.#events.slice();
+    copy.#timesUs = this.#timesUs.slice();
+    copy.#firstTimed = this.#firstTimed;
+    copy.#revision = this.#revision;
+    copy.#compactRevision = this.#compactRevision;
+    return copy;
+  }
+
   /** All stored versions of a key, oldest first. */
   history(key: string): readonly KeyValue[] {
     return this.#keys.get(key) ?? [];

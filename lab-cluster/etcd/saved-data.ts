@@ -38,7 +38,10 @@ const PAST: Context = Object.freeze({ span: 0, background: true });
 export function saveData(disk: Machine['disk'], since?: number): SavedData | undefined {
   const data = disk.get('etcd') as EtcdData | undefined;
   if (data === undefined) return undefined;
-  const { store, lessor, hard } = data;
+  const {
+    state: { store, lessor },
+    hard,
+  } = data;
   const changed = since === undefined ? undefined : store.eventsFrom(since + 1);
   const whole = changed === undefined || !changed.ok;
   const newest = new Map<string, KeyValue>();
@@ -49,7 +52,10 @@ export function saveData(disk: Machine['disk'], since?: number): SavedData | und
 
 /** Fills the disk of a member that has not run yet. */
 export function loadData(disk: Machine['disk'], stamp: Stamp, saved: SavedData, nowUs: Micros): void {
-  const { store, lessor, hard } = openData(disk, stamp);
+  const {
+    state: { store, lessor },
+    hard,
+  } = openData(disk, stamp);
   const versions = saved.keys.filter(({ version }) => version > 0).map((key): KeyValue => ({ ...key, value: key.value, commit: PAST }));
   store.load(versions, saved.revision, nowUs);
   lessor.load(saved.leases, versions, nowUs);

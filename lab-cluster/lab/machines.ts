@@ -9,6 +9,8 @@ export interface Machines {
   /** The simulated computer of the user. kubectl runs here. */
   readonly laptop: Machine;
   readonly controlPlane: Machine;
+  /** Those that have or had a member of etcd. Observers look for the store on their disks. */
+  readonly etcd: readonly Machine[];
   readonly workers: readonly Machine[];
   /** Those with a kubelet: the workers, and the control plane if it is a node. */
   readonly nodes: readonly Machine[];
@@ -44,7 +46,7 @@ export function createMachines(kernel: Kernel, count: number, { controlPlane: ow
   for (let number = 1; number <= count; number++) addWorker(`node-${number}`);
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
-  return { laptop, controlPlane, workers, nodes, cloud, internet, router, addWorker, removeWorker };
+  return { laptop, controlPlane, etcd: [controlPlane], workers, nodes, cloud, internet, router, addWorker, removeWorker };
 }
 
 /** Up to 250 nodes share a /24 network: node-1 has 10.0.1.1, node-251 has 10.0.2.1. */

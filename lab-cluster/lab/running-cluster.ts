@@ -7,7 +7,7 @@ import { type StoredChange, StoreObserver } from './observe-store.ts';
 import type { AuditListener, AuditLog } from '../apiserver/audit/audit-record.ts';
 import { answerFrozen, auditRefusal } from '../apiserver/frozen-read.ts';
 import type { Server } from '../apiserver/server-state.ts';
-import { readStore } from '../etcd/data.ts';
+import { storeOf } from '../etcd/data.ts';
 import type { PacketLog } from './cluster-network.ts';
 import { Faults, machineChanges } from './faults.ts';
 import { InputLog } from './input-log.ts';
@@ -82,7 +82,7 @@ export class RunningCluster implements Cluster {
     this.#machines = machines;
     this.#kubectl = kubectl;
     this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
-    const store = (): ReturnType<typeof readStore> => readStore(machines.controlPlane.disk);
+    const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
     this.#pictures = new PictureMaker({ kernel, store, observer: this.#store, controllers });
