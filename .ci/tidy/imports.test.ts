@@ -27,7 +27,8 @@ const rules: Readonly<Record<string, ImportRule>> = {
   // What runs in containers knows nothing of Kubernetes. Only the shell uses the parser.
   'lab-cluster/unix': { ours: ['lab-cluster/sim'], packages: pure },
   'lab-cluster/unix/shell': { ours: ['lab-cluster/sim', 'lab-cluster/unix'], packages: [...pure, 'unbash'] },
-  'lab-cluster/etcd': { ours: ['lab-cluster/sim'], packages: pure },
+  'lab-cluster/raft': { ours: ['lab-cluster/sim/invariant.ts'], packages: pure },
+  'lab-cluster/etcd': { ours: ['lab-cluster/sim', 'lab-cluster/raft'], packages: pure },
   'lab-cluster/apiserver': {
     ours: ['lab-cluster/sim', 'lab-cluster/api', 'lab-cluster/cel', 'lab-cluster/x509', 'lab-cluster/etcd'],
     packages: pure,
