@@ -4,6 +4,13 @@ import type { Micros, Timer } from './sim.ts';
 /** The process run that set an event. When it ends, its events are dropped. */
 export interface Owner {
   readonly alive: boolean;
+  /** While the process is paused: what it will do when it continues, in order. */
+  readonly postponed?: Postponed[] | undefined;
+}
+
+export interface Postponed {
+  readonly background: boolean;
+  readonly act: () => void;
 }
 
 /** An event, which is also the timer that can cancel it. */
@@ -38,6 +45,9 @@ export class EventQueue {
   #sequence = 0;
   #cancelled = 0;
   #foreground = 0;
+  /** Events that have left the heap without running. */
+  readonly #postponed = new WeakSet<SimEvent>();
+  #hasPostponed = false;
 
   /** Number of foreground events: while there are any, the cluster is not idle. */
   get foreground(): number {
@@ -74,6 +84,15 @@ export class EventQueue {
     return top;
   }
 
+  /** For an event that `pop` has returned. Its timer can be cancelled until the result has run. */
+  postpone(event: SimEvent): Postponed {
+    const { act, background } = event;
+    this.#postponed.add(event);
+    this.#hasPostponed = true;
+    event.act = undefined;
+    return { background, act: () => void (this.#postponed.delete(event) && act?.()) };
+  }
+
   /** Cancels all events of `owner`. */
   dropOwner(owner: Owner): void {
     for (const event of this.#heap) if (event.owner === owner) this.cancel(event);
@@ -81,7 +100,7 @@ export class EventQueue {
 
   /** Does nothing when the event has already run or was cancelled before. */
   cancel(event: SimEvent): void {
-    if (event.act === undefined) return;
+    if (event.act === undefined) return void (this.#hasPostponed && this.#postponed.delete(event));
     event.act = undefined;
     this.#cancelled++;
     if (!event.background) this.#foreground--;

@@ -2,14 +2,19 @@
 import { Calendar } from './calendar.ts';
 import { EventQueue } from './event-queue.ts';
 import { invariant } from './invariant.ts';
+import type { Kernel, ProcessState } from './kernel-types.ts';
+import type { LinkDefect, Links } from './links.ts';
 import { BOOTS, bootsOf, type Machine } from './machine.ts';
 import { Network, type OpenExchange } from './network.ts';
-import { type Life, type ProcessSpec, type Runnable, driveTask } from './process.ts';
+import { type Life, type ProcessSpec, type Runnable, createLife, driveTask } from './process.ts';
 import { createRng } from './rng.ts';
-import type { Context, Micros, Now, Sim, StreamHandlers } from './sim.ts';
+import type { Context, Micros, Sim, StreamHandlers, Timer } from './sim.ts';
 import { Lane } from './lane.ts';
 import { ProcessClock } from './process-clock.ts';
+import { ShiftedCalendar } from './shifted-calendar.ts';
 import { TraceStore } from './trace-store.ts';
+
+export type { Kernel, ProcessState };
 
 export interface KernelOptions {
   readonly seed: number;
@@ -17,75 +22,6 @@ export interface KernelOptions {
   readonly calendarMs?: number;
   /** Number of foreground spans that stay readable. The hash covers also the dropped ones. */
   readonly traceLimit?: number;
-}
-
-/** Whether a process runs and how often it was restarted. The cluster view shows it, and fault injection uses it. */
-export interface ProcessState {
-  readonly name: string;
-  readonly machine: Machine;
-  readonly up: boolean;
-  readonly restarts: number;
-  /** Something inside the cluster starts it again. */
-  readonly isSupervised: boolean;
-}
-
-export interface Kernel extends Now {
-  /** Number of events that have run. Together with the time, it gives the exact place of an input in the history. */
-  readonly eventCount: number;
-  /** True when only background work is left. */
-  readonly idle: boolean;
-  readonly trace: TraceStore;
-  readonly machines: readonly Machine[];
-  machine(name: string, address: string): Machine;
-  /** A supervised process may have the name of one that has ended. */
-  start(machine: Machine, spec: ProcessSpec, cause?: Context): void;
-  isRunning(name: string): boolean;
-  /** Removes an ended process, which will not start again. */
-  forget(name: string): void;
-  /** Switches a machine off for ever, and forgets it with its processes. */
-  remove(machine: Machine): void;
-  processes(): readonly ProcessState[];
-  /** Requests and streams under way, in the order they were opened. */
-  exchanges(): Iterable<OpenExchange>;
-  /** Ends a process at once, like SIGKILL. False when it was not running. */
-  kill(name: string, cause?: Context): boolean;
-  /** Asks a process to end, like SIGTERM. False when it was not running. */
-  terminate(name: string, cause?: Context): boolean;
-  /**
-   * Starts an ended process again. Only its machine's disk and kernel state remain. False when it runs, does not exist or is supervised.
-   */
-  restart(name: string, cause?: Context): boolean;
-  /** Cuts or restores the network link between two machines. */
-  setLink(a: string, b: string, connected: boolean): void;
-  /** Makes the link between two machines slower by this time in each direction. 0 restores it. */
-  setLinkDelay(a: string, b: string, delayUs: Micros): void;
-  /** Connects a machine with all others, or with none. */
-  setPlugged(machine: Machine, plugged: boolean): void;
-  /**
-   * Ends everything on a machine at once, as when its power fails. Only its disk remains. False when it is off. `causeOf` returns the
-   * step that ends a running process.
-   */
-  switchOff(machine: Machine, causeOf?: (process: string) => Context): boolean;
-  /** Starts all processes of a machine that is off. False when it is on. */
-  switchOn(machine: Machine, causeOf?: (process: string) => Context): boolean;
-  isOn(machine: Machine): boolean;
-  isPlugged(machine: Machine): boolean;
-  /** The time since the machine was last switched or plugged. Infinite if it never was. */
-  unchangedUs(machine: Machine): Micros;
-  /** Whether packets between two machines arrive. */
-  connects(a: Machine, b: Machine): boolean;
-  /** Runs an action from outside the cluster now, in an input span that is the cause of its effects. */
-  input<T>(verb: string, object: string, act: (ctx: Context) => T): T;
-  /** Continues the tasks that something outside this simulation has resumed. */
-  settle(): void;
-  /** Runs the next event. False when there is none. */
-  step(): boolean;
-  /** Time of the next event, or undefined when there is none. */
-  nextUs(): Micros | undefined;
-  /** Runs all events up to and including `untilUs`, then sets the clock to `untilUs`. */
-  runUntil(untilUs: Micros): void;
-  /** Moves the clock forward with no event in between. */
-  advanceTo(nowUs: Micros): void;
 }
 
 const OUTSIDE: Context = Object.freeze({ span: 0, background: false });
@@ -112,6 +48,8 @@ class KernelState implements Kernel {
   readonly calendar: Calendar;
   readonly trace: TraceStore;
   readonly machines: Machine[] = [];
+  readonly surroundings = new Map<string, unknown>();
+  readonly #calendars = new Map<Machine, ShiftedCalendar>();
   readonly #seed: number;
   readonly #queue = new EventQueue();
   readonly #outside = new Lane('outside', 'outside');
@@ -139,6 +77,10 @@ class KernelState implements Kernel {
 
   get idle(): boolean {
     return this.#queue.foreground === 0;
+  }
+
+  get links(): Links {
+    return this.#network.links;
   }
 
   machine(name: string, address: string): Machine {
@@ -177,6 +119,8 @@ class KernelState implements Kernel {
       name: entry.spec.name,
       machine: entry.machine,
       up: entry.life !== undefined,
+      isPaused: entry.life?.postponed !== undefined,
+      startedUs: entry.life?.startedUs,
       restarts: entry.lives - 1,
       isSupervised: entry.spec.onEnd !== undefined,
     }));
@@ -197,9 +141,11 @@ class KernelState implements Kernel {
   }
 
   terminate(name: string, cause: Context = OUTSIDE): boolean {
-    const handler = this.#processes.get(name)?.life?.terminate;
+    const life = this.#processes.get(name)?.life;
+    const handler = life?.terminate;
     if (handler === undefined) return this.kill(name, cause);
-    handler(cause);
+    if (life?.postponed === undefined) handler(cause);
+    else life.postponed.push({ background: false, act: () => handler(cause) });
     this.settle();
     return true;
   }
@@ -212,13 +158,47 @@ class KernelState implements Kernel {
     return true;
   }
 
+  pause(name: string): boolean {
+    const life = this.#processes.get(name)?.life;
+    if (life === undefined || life.postponed !== undefined) return false;
+    life.postponed = [];
+    this.#network.startTimeouts();
+    return true;
+  }
+
+  resume(name: string): boolean {
+    const life = this.#processes.get(name)?.life;
+    const postponed = life?.postponed;
+    if (life === undefined || postponed === undefined) return false;
+    life.postponed = undefined;
+    for (const { background, act } of postponed) this.#queue.push(this.nowUs, life, background, act);
+    return true;
+  }
+
+  calendarOf(machine: Machine): Calendar {
+    return this.#calendars.size === 0 ? this.calendar : (this.#calendars.get(machine) ?? this.calendar);
+  }
+
+  shiftClock(machine: Machine, seconds: number): void {
+    const calendar = this.#calendars.get(machine) ?? new ShiftedCalendar(this.calendar);
+    this.#calendars.set(machine, calendar);
+    calendar.shift(this.nowUs, seconds);
+  }
+
+  damageLinks(defect: LinkDefect): () => void {
+    return this.#network.damage(defect);
+  }
+
+  after(delayUs: Micros, act: () => void): Timer {
+    return this.#queue.push(this.nowUs + delayUs, undefined, false, act);
+  }
+
   setLink(a: string, b: string, connected: boolean): void {
-    if (connected) this.#network.heal(a, b);
-    else this.#network.cut(a, b);
+    this.#network.setDefect('cut', a, b, connected ? undefined : { cuts: 'both' });
   }
 
   setLinkDelay(a: string, b: string, delayUs: Micros): void {
-    this.#network.delay(a, b, delayUs);
+    this.#network.setDefect('delay', a, b, delayUs === 0 ? undefined : { delayUs });
   }
 
   setPlugged(machine: Machine, plugged: boolean): void {
@@ -295,10 +275,11 @@ class KernelState implements Kernel {
     if (event === undefined) return false;
     this.nowUs = event.atUs;
     this.eventCount++;
-    const { act } = event;
+    const { act, owner } = event;
+    if (owner?.postponed !== undefined) return owner.postponed.push(this.#queue.postpone(event)) > 0;
     // The action may cancel its own timer, which has left the queue already.
     event.act = undefined;
-    if (event.owner === undefined || event.owner.alive) act?.();
+    if (owner === undefined || owner.alive) act?.();
     this.settle();
     return true;
   }
@@ -340,12 +321,13 @@ class KernelState implements Kernel {
 
   #endLife(life: Life, cause: Context): void {
     life.alive = false;
+    life.postponed = undefined;
     life.endedBy = cause;
     this.#queue.dropOwner(life);
   }
 
   #begin(entry: ProcessEntry, startedBy: Context): void {
-    const life: Life = { alive: true, name: entry.spec.name, machine: entry.machine, startedBy, endedBy: undefined, terminate: undefined };
+    const life = createLife(entry.spec.name, entry.machine, startedBy, this.nowUs);
     entry.life = life;
     entry.endedBy = undefined;
     entry.lives++;
@@ -364,7 +346,7 @@ class KernelState implements Kernel {
   #machineLife(machine: Machine): Life {
     let life = this.#machineLives.get(machine);
     if (life === undefined) {
-      life = { alive: true, name: machine.name, machine, startedBy: OUTSIDE, endedBy: undefined, terminate: undefined };
+      life = createLife(machine.name, machine, OUTSIDE, this.nowUs);
       this.#machineLives.set(machine, life);
     }
     return life;
@@ -392,6 +374,7 @@ class KernelState implements Kernel {
         end: (span, fields = {}) => this.trace.end(this.nowUs, span, fields),
         endOf: (process) => this.#processes.get(process)?.endedBy,
       },
+      surroundings: this.surroundings,
       child: (childName) => this.#sim(life, childName, `${streamName}/${childName}`),
       onMachine: (partName) => this.#sim(this.#machineLife(life.machine), partName, `${life.machine.name}/${partName}`),
       spawn: (task) => driveTask(life, task, later),

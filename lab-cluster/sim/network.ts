@@ -1,5 +1,6 @@
 // The simulated network between processes: it delays messages, holds them while a link is cut, and ends the exchanges of dead processes.
 import { type Ends, ExchangeState, type ExchangeNetwork } from './exchange.ts';
+import { type LinkDefect, Links } from './links.ts';
 import type { Machine } from './machine.ts';
 import type { Life } from './process.ts';
 import type { CallResult, Context, Exchange, Micros, NetFault, Rng, StreamHandlers, Task, Timer } from './sim.ts';
@@ -31,17 +32,16 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 const SILENCE_US = 45_000_000;
 
 export class Network implements ExchangeNetwork {
+  readonly links = new Links();
   readonly #kernel: NetKernel;
   readonly #listeners = new Map<string, Listener>();
-  readonly #cutLinks = new Set<string>();
-  /** The extra latency of slow links. */
-  readonly #delaysUs = new Map<string, Micros>();
+  readonly #repairs = new Map<string, () => void>();
   /** Machines that are off, or without a connection to any other machine. */
   readonly #isolated = new Set<Machine>();
   /** Every exchange under way, in the order they were opened. */
   readonly #open = new Set<ExchangeState>();
   /** Messages that wait until their link is restored. */
-  #held: { readonly ends: Ends; readonly send: () => void }[] = [];
+  #held: { readonly ends: Ends; readonly to: Life | undefined; readonly send: () => void }[] = [];
 
   constructor(kernel: NetKernel) {
     this.#kernel = kernel;
@@ -79,27 +79,29 @@ export class Network implements ExchangeNetwork {
     for (const exchange of [...this.#open]) if (isDeadOn(machine, exchange.ends.server)) exchange.serverDied();
   }
 
-  /** Cuts the link between two machines in both directions. Messages wait until it is restored, and calls can time out. */
-  cut(a: string, b: string): void {
-    this.#cutLinks.add(linkName(a, b));
-    this.#startTimeouts();
+  /** Messages on a cut link wait until the returned function removes the defect. Calls can time out meanwhile. */
+  damage(defect: LinkDefect): () => void {
+    this.links.add(defect);
+    this.startTimeouts();
+    return () => {
+      this.links.remove(defect);
+      this.#sendHeld();
+    };
   }
 
-  heal(a: string, b: string): void {
-    this.#cutLinks.delete(linkName(a, b));
-    this.#sendHeld();
-  }
-
-  /** Adds a latency to the link between two machines, in both directions. 0 removes it. */
-  delay(a: string, b: string, delayUs: Micros): void {
-    if (delayUs === 0) this.#delaysUs.delete(linkName(a, b));
-    else this.#delaysUs.set(linkName(a, b), delayUs);
+  /** Replaces the defect of this sort between two machines. Undefined removes it. */
+  setDefect(sort: string, a: string, b: string, defect: Omit<LinkDefect, 'machine' | 'peer'> | undefined): void {
+    const name = [sort, ...[a, b].sort()].join(' ');
+    const removeEarlier = this.#repairs.get(name);
+    if (defect === undefined) this.#repairs.delete(name);
+    else this.#repairs.set(name, this.damage({ machine: a, peer: b, ...defect }));
+    removeEarlier?.();
   }
 
   /** Cuts all links of a machine. */
   isolate(machine: Machine): void {
     this.#isolated.add(machine);
-    this.#startTimeouts();
+    this.startTimeouts();
   }
 
   reconnect(machine: Machine): void {
@@ -107,9 +109,9 @@ export class Network implements ExchangeNetwork {
     this.#sendHeld();
   }
 
-  /** Whether messages between two machines arrive. */
+  /** Whether messages between two machines arrive, in both directions. */
   connects(a: Machine, b: Machine): boolean {
-    return a === b || !(this.#isolated.has(a) || this.#isolated.has(b) || this.#cutLinks.has(linkName(a.name, b.name)));
+    return !this.#blocks(a, b) && !this.#blocks(b, a);
   }
 
   *call<Response>(life: Life, rng: Rng, address: string, request: unknown, ctx: Context, timeoutMs?: number): Task<CallResult<Response>> {
@@ -117,9 +119,9 @@ export class Network implements ExchangeNetwork {
       const call = new UnaryCall(resume, timeoutMs ?? DEFAULT_TIMEOUT_MS);
       const exchange = this.stream(life, rng, address, request, ctx, call);
       call.exchange = exchange;
-      // Most calls need no timer, because a server answers or dies. Start one if the caller asked for it or the link is cut.
-      // `cut` starts the timers of calls that are already under way.
-      if (timeoutMs !== undefined || this.#isCut(exchange.ends)) call.arm(this.#kernel);
+      // Most calls need no timer, because a server answers or dies. Start one if the caller asked for it or no answer may come.
+      // `startTimeouts` starts the timers of calls that are already under way.
+      if (timeoutMs !== undefined || this.#isUnreliable(exchange.ends)) call.arm(this.#kernel);
     };
     return result as CallResult<Response>;
   }
@@ -137,7 +139,7 @@ export class Network implements ExchangeNetwork {
     const exchange = new ExchangeState(this, ends, request, ctx, handlers);
     this.#open.add(exchange);
     exchange.begin();
-    if (!(handlers instanceof UnaryCall) && this.#isCut(ends)) this.#giveUpLater(exchange, DEFAULT_TIMEOUT_MS * 1000);
+    if (!(handlers instanceof UnaryCall) && this.#isSilent(ends)) this.#giveUpLater(exchange, DEFAULT_TIMEOUT_MS * 1000);
     return exchange;
   }
 
@@ -162,39 +164,60 @@ export class Network implements ExchangeNetwork {
   latencyUs({ client, server, rng }: Ends): Micros {
     const base = client.machine === server?.machine ? LOCAL_US : REMOTE_US;
     const latencyUs = base + rng.below(base >> 1);
-    if (this.#delaysUs.size === 0 || server === undefined) return latencyUs;
-    return latencyUs + (this.#delaysUs.get(linkName(client.machine.name, server.machine.name)) ?? 0);
+    if (this.links.areSound || server === undefined) return latencyUs;
+    return latencyUs + this.links.lateUs(client.machine.name, server.machine.name, rng);
   }
 
   send(ends: Ends, to: Life | undefined, atUs: Micros, background: boolean, act: () => void): void {
-    if (!this.#isCut(ends)) {
+    if (!this.#isCut(ends, to)) {
       this.#kernel.at(atUs, to, background, act);
       return;
     }
     // Nobody will receive it.
     if (to?.alive === false) return;
     // On a slow link, earlier messages may still be under way when it is restored.
-    this.#held.push({ ends, send: () => this.#kernel.at(Math.max(atUs, this.#kernel.now() + REMOTE_US), to, background, act) });
+    this.#held.push({ ends, to, send: () => this.#kernel.at(Math.max(atUs, this.#kernel.now() + REMOTE_US), to, background, act) });
   }
 
-  #isCut({ client, server }: Ends): boolean {
-    if (this.#cutLinks.size === 0 && this.#isolated.size === 0) return false;
-    return server === undefined ? this.#isolated.has(client.machine) : !this.connects(client.machine, server.machine);
-  }
-
-  /** For the exchanges whose messages no longer arrive. */
-  #startTimeouts(): void {
+  /** For the exchanges whose messages may no longer arrive, or whose server is paused. */
+  startTimeouts(): void {
     for (const exchange of this.#open) {
-      if (!this.#isCut(exchange.ends)) continue;
-      if (exchange.handlers instanceof UnaryCall) exchange.handlers.arm(this.#kernel);
-      else this.#giveUpLater(exchange, SILENCE_US);
+      const { handlers, ends } = exchange;
+      if (handlers instanceof UnaryCall) {
+        if (this.#isUnreliable(ends)) handlers.arm(this.#kernel);
+      } else if (this.#isSilent(ends)) this.#giveUpLater(exchange, SILENCE_US);
     }
+  }
+
+  #blocks(from: Machine, to: Machine): boolean {
+    return from !== to && (this.#isolated.has(from) || this.#isolated.has(to) || this.links.blocks(from.name, to.name));
+  }
+
+  /**
+   * Whether messages for `to` wait. Simplified: on a link that is cut in one direction, messages in the other one keep arriving. Real
+   * TCP stops sending them after a while, because it gets no acknowledgements.
+   */
+  #isCut({ client, server }: Ends, to: Life | undefined): boolean {
+    if (this.links.areSound && this.#isolated.size === 0) return false;
+    if (server === undefined) return this.#isolated.has(client.machine);
+    return to === client ? this.#blocks(server.machine, client.machine) : this.#blocks(client.machine, server.machine);
+  }
+
+  /** Whether the client gets no answer, not even to a ping. */
+  #isSilent(ends: Ends): boolean {
+    return ends.server?.postponed !== undefined || this.#isCut(ends, ends.server) || this.#isCut(ends, ends.client);
+  }
+
+  #isUnreliable(ends: Ends): boolean {
+    const { client, server } = ends;
+    if (this.#isSilent(ends)) return true;
+    return !this.links.areSound && server !== undefined && this.links.loss(client.machine.name, server.machine.name) > 0;
   }
 
   #giveUpLater(exchange: ExchangeState, afterUs: Micros): void {
     const { ends, ctx } = exchange;
     this.#kernel.at(this.#kernel.now() + afterUs, ends.client, ctx.background, () => {
-      if (this.#isCut(ends)) exchange.giveUp();
+      if (this.#isSilent(ends)) exchange.giveUp();
     });
   }
 
@@ -202,7 +225,7 @@ export class Network implements ExchangeNetwork {
     const held = this.#held;
     this.#held = [];
     for (const message of held) {
-      if (this.#isCut(message.ends)) this.#held.push(message);
+      if (this.#isCut(message.ends, message.to)) this.#held.push(message);
       else message.send();
     }
   }
@@ -254,8 +277,4 @@ function isAllowed(names: readonly string[], caller: string): boolean {
 
 function isDeadOn(machine: Machine, life: Life | undefined): boolean {
   return life !== undefined && !life.alive && life.machine === machine;
-}
-
-function linkName(a: string, b: string): string {
-  return a < b ? `${a} ${b}` : `${b} ${a}`;
 }

@@ -1,18 +1,23 @@
 // The clock of one run of a process. It is a class, because V8 reads getters of object literals slowly, and all code reads the time.
 import type { Calendar } from './calendar.ts';
-import type { EventQueue, Owner } from './event-queue.ts';
-import type { Clock, Micros, Now, Timer } from './sim.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { Machine } from './machine.ts';
+import type { Life } from './process.ts';
+import type { Clock, Micros, Timer } from './sim.ts';
 
 const NEVER: Timer = { cancel: () => {} };
 
-export class ProcessClock implements Clock {
-  readonly calendar: Calendar;
-  readonly #now: Now;
-  readonly #queue: EventQueue;
-  readonly #owner: Owner;
+interface MachineTime {
+  readonly nowUs: Micros;
+  calendarOf(machine: Machine): Calendar;
+}
 
-  constructor(now: Now, queue: EventQueue, owner: Owner) {
-    this.calendar = now.calendar;
+export class ProcessClock implements Clock {
+  readonly #now: MachineTime;
+  readonly #queue: EventQueue;
+  readonly #owner: Life;
+
+  constructor(now: MachineTime, queue: EventQueue, owner: Life) {
     this.#now = now;
     this.#queue = queue;
     this.#owner = owner;
@@ -20,6 +25,10 @@ export class ProcessClock implements Clock {
 
   get nowUs(): Micros {
     return this.#now.nowUs;
+  }
+
+  get calendar(): Calendar {
+    return this.#now.calendarOf(this.#owner.machine);
   }
 
   get timestamp(): string {

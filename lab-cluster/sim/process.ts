@@ -1,7 +1,7 @@
 // A process on a simulated machine, and how its tasks run. When a process ends, its tasks, timers and exchanges end too.
-import type { Owner } from './event-queue.ts';
+import type { Owner, Postponed } from './event-queue.ts';
 import type { Machine } from './machine.ts';
-import type { Context, Sim, Task } from './sim.ts';
+import type { Context, Micros, Sim, Task } from './sim.ts';
 
 /** How to run a process. The kernel calls `run` at the start and at every restart, each time with a new Sim. */
 export interface ProcessSpec {
@@ -18,6 +18,8 @@ export interface ProcessSpec {
 /** One run of a process, from its start or restart to its end. */
 export interface Life extends Owner {
   alive: boolean;
+  postponed: Postponed[] | undefined;
+  readonly startedUs: Micros;
   readonly name: string;
   readonly machine: Machine;
   /** The step that started this run. */
@@ -26,6 +28,10 @@ export interface Life extends Owner {
   endedBy: Context | undefined;
   /** What the process does on SIGTERM. */
   terminate: ((ctx: Context) => void) | undefined;
+}
+
+export function createLife(name: string, machine: Machine, startedBy: Context, startedUs: Micros): Life {
+  return { alive: true, postponed: undefined, name, machine, startedBy, startedUs, endedBy: undefined, terminate: undefined };
 }
 
 /** Work that the kernel still has to do within the current event. */
@@ -53,6 +59,7 @@ class RunningTask implements Runnable {
 
   run(): void {
     if (!this.#life.alive) return;
+    if (this.#life.postponed !== undefined) return void this.#life.postponed.push({ background: true, act: () => this.#later(this) });
     const value = this.#value;
     this.#value = undefined;
     const step = this.#task.next(value);

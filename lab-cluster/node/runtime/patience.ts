@@ -30,7 +30,9 @@ export function simOfContainer(sim: Sim, { background, runsToEnd }: PatienceOpti
     get timestamp() {
       return clock.timestamp;
     },
-    calendar: clock.calendar,
+    get calendar() {
+      return clock.calendar;
+    },
     after: (delayUs, isBackground, act) => clock.after(delayUs, isBackground || !isAwaited(delayUs), act),
   };
   return { ...sim, clock: patient };
