@@ -2,9 +2,13 @@
 import type { Context } from '../sim/sim.ts';
 import type { ClusterError, ClusterRequest, RaftStatus, StatusRequest } from './cluster-api.ts';
 
+/** Clients may choose any 64-bit number. One that is no safe integer is written in decimal digits. */
+export type LeaseId = number | string;
+
 /** One version of one key. The version that records a deletion has no value and version number 0. Shared and immutable. */
 export interface KeyValue {
   readonly key: string;
+  /** An object of the API server, or any bytes as a string. */
   readonly value: unknown;
   /** Revision at which the key was created. A deleted key that is written again counts as new. */
   readonly createRevision: number;
@@ -12,7 +16,7 @@ export interface KeyValue {
   /** 1 at creation, one more with every change, 0 for a deletion. */
   readonly version: number;
   /** Lease that removes the key when it ends; 0 for none. */
-  readonly lease: number;
+  readonly lease: LeaseId;
   /** The trace span of the commit that wrote this version. Readers use it as the cause of what they do. */
   readonly commit: Context;
 }
@@ -31,16 +35,26 @@ export interface RangeRequest {
 
 export interface Compare {
   readonly key: string;
-  readonly target: 'modRevision' | 'createRevision' | 'version';
+  /** The condition must hold for all keys of this range. */
+  readonly end?: string;
+  readonly target: 'modRevision' | 'createRevision' | 'version' | 'lease' | 'value';
   readonly result: '=' | '!=' | '<' | '>';
-  /** An absent key has 0 for each target. */
-  readonly value: number;
+  /** An absent key has 0 for each target, but fails every condition about its value. */
+  readonly value: number | string;
 }
 
 export type TxnOp =
-  | { readonly type: 'put'; readonly key: string; readonly value: unknown; readonly lease?: number }
+  | {
+      readonly type: 'put';
+      readonly key: string;
+      readonly value: unknown;
+      readonly lease?: LeaseId;
+      readonly keepsValue?: boolean;
+      readonly keepsLease?: boolean;
+    }
   | { readonly type: 'delete'; readonly key: string; readonly end?: string }
-  | { readonly type: 'range'; readonly key: string; readonly end?: string };
+  | { readonly type: 'range'; readonly key: string; readonly end?: string; readonly revision?: number }
+  | ({ readonly type: 'txn'; readonly key?: never } & Omit<TxnRequest, 'op'>);
 
 /** If all comparisons are true, `success` runs, otherwise `failure`. All operations of a branch share one revision. */
 export interface TxnRequest {
@@ -48,35 +62,70 @@ export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly TxnOp[];
   readonly failure?: readonly TxnOp[];
+  /** Asks for `results`. Inner transactions, `keepsValue`, `keepsLease` and `revision` need it. */
+  readonly isDetailed?: boolean;
+  /** Only for a transaction that does not write. See `RangeRequest`. */
+  readonly serializable?: boolean;
 }
 
 export interface LeaseGrantRequest {
   readonly op: 'leaseGrant';
+  /** Without it, etcd chooses one. */
+  readonly id?: LeaseId;
   readonly ttlSeconds: number;
 }
 
 export interface LeaseRequest {
-  readonly op: 'leaseKeepAlive' | 'leaseRevoke';
-  readonly id: number;
+  readonly op: 'leaseKeepAlive' | 'leaseRevoke' | 'leaseTimeToLive';
+  readonly id: LeaseId;
 }
+
+/** While an alarm is active, etcd rejects writes: with NOSPACE those that need space, with CORRUPT all. */
+export interface Alarm {
+  readonly memberId: string;
+  readonly type: 'NOSPACE' | 'CORRUPT';
+}
+
+/** The reply has the alarms that changed. */
+export interface AlarmRequest {
+  readonly op: 'alarm';
+  readonly alarm: Alarm;
+  readonly isActive: boolean;
+}
+
+/** A member answers these from its own state. */
+export type MaintenanceRequest =
+  | { readonly op: 'leaseList' | 'space' | 'defragment' | 'snapshot' }
+  | { readonly op: 'hash'; readonly revision: number };
 
 export interface CompactRequest {
   readonly op: 'compact';
   readonly revision: number;
 }
 
-/** Opens a stream: one reply, then a WatchFrame for every group of events. */
+/** Opens a stream: one reply, then a WatchFrame for every group of events. The member answers each frame of the client with one without events. */
 export interface WatchRequest {
   readonly op: 'watch';
   readonly key: string;
   readonly end?: string;
   /** The first revision whose events are sent. 0 or absent: only future events. */
   readonly startRevision?: number;
+  /** Frames also have `previous`, and the watch may begin at the compacted revision itself. */
+  readonly isDetailed?: boolean;
   /** A member without a leader rejects or ends the watch, because it would miss changes. */
   readonly requireLeader?: boolean;
 }
 
-export type StoreRequest = RangeRequest | TxnRequest | LeaseGrantRequest | LeaseRequest | CompactRequest | StatusRequest | WatchRequest;
+export type StoreRequest =
+  | RangeRequest
+  | TxnRequest
+  | LeaseGrantRequest
+  | LeaseRequest
+  | CompactRequest
+  | StatusRequest
+  | WatchRequest
+  | AlarmRequest
+  | MaintenanceRequest;
 
 /** With `requireLeader`, a member without a leader rejects any request at once, instead of waiting for an election. */
 export type EtcdRequest = (StoreRequest | ClusterRequest) & { readonly requireLeader?: boolean };
@@ -85,7 +134,10 @@ export type EtcdRequest = (StoreRequest | ClusterRequest) & { readonly requireLe
 export type EtcdError =
   | ClusterError
   | { readonly reason: 'compacted'; readonly message: string; readonly compactRevision: number }
-  | { readonly reason: 'future' | 'leaseNotFound' | 'duplicateKey' | 'unknown'; readonly message: string };
+  | {
+      readonly reason: 'future' | 'leaseNotFound' | 'leaseExists' | 'keyNotFound' | 'duplicateKey' | 'noSpace' | 'corrupt' | 'unknown';
+      readonly message: string;
+    };
 
 export type EtcdReply<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: EtcdError };
 
@@ -104,11 +156,49 @@ export interface TxnResult {
   readonly written: readonly KeyValue[];
   /** The results of the branch's range operations, joined in order. */
   readonly found: readonly KeyValue[];
+  /** For a detailed request, instead of `found`: one for each operation of the branch. */
+  readonly results?: readonly OpResult[];
+}
+
+export interface OpResult {
+  /** The store's revision after the operation. */
+  readonly revision: number;
+  /** What a range found, or the versions that a put or delete replaced. */
+  readonly items: readonly KeyValue[];
+  /** These two are for an inner transaction. */
+  readonly succeeded?: boolean;
+  readonly results?: readonly OpResult[];
 }
 
 export interface LeaseResult {
-  readonly id: number;
+  readonly id: LeaseId;
   readonly ttlSeconds: number;
+}
+
+export interface LeaseTimeResult extends LeaseResult {
+  readonly remainingSeconds: number;
+  readonly keys: readonly string[];
+}
+
+export interface SpaceResult {
+  readonly fileBytes: number;
+  readonly inUseBytes: number;
+  readonly quotaBytes: number;
+  readonly alarms: readonly Alarm[];
+}
+
+export interface HashResult {
+  readonly revision: number;
+  readonly compactRevision: number;
+  readonly hashRevision: number;
+  readonly hash: number;
+}
+
+export interface SnapshotResult {
+  readonly revision: number;
+  /** The newest version of each key. */
+  readonly keys: readonly KeyValue[];
+  readonly leases: readonly LeaseResult[];
 }
 
 export interface StatusResult extends RaftStatus {
@@ -123,6 +213,12 @@ export interface WatchResult {
 export interface WatchFrame {
   readonly revision: number;
   readonly events: readonly KeyValue[];
+  /** For a detailed watch: the version before each event, unless the key was absent or that version is compacted. */
+  readonly previous?: readonly (KeyValue | undefined)[];
+}
+
+export function isInRange(range: { readonly key: string; readonly end?: string | undefined }, key: string): boolean {
+  return range.end === undefined ? key === range.key : key >= range.key && key < range.end;
 }
 
 /** True when this version records the deletion of its key. */
@@ -135,6 +231,9 @@ export function prefixEnd(prefix: string): string {
   const last = prefix.length - 1;
   return prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1);
 }
+
+/** As the end of a range, it includes all further keys. */
+export const LAST_KEY = '\uffff';
 
 export const COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 export const FUTURE_REVISION = 'etcdserver: mvcc: required revision is a future revision';

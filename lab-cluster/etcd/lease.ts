@@ -3,9 +3,10 @@
 // Models server/lease: after a restart every lease gets its full time again, because clients could not renew it while etcd was
 // down.
 import type { Context } from '../sim/sim.ts';
+import type { LeaseId } from './api.ts';
 
 export interface Lease {
-  readonly id: number;
+  readonly id: LeaseId;
   readonly ttlSeconds: number;
   deadlineUs: number;
   readonly keys: Set<string>;
@@ -14,38 +15,40 @@ export interface Lease {
 }
 
 export class Lessor {
-  readonly #leases = new Map<number, Lease>();
+  readonly #leases = new Map<LeaseId, Lease>();
   #lastId = 0;
 
   nextId(): number {
-    return ++this.#lastId;
+    // Clients may have chosen ids themselves.
+    while (this.#leases.has(++this.#lastId));
+    return this.#lastId;
   }
 
-  grant(id: number, ttlSeconds: number, nowUs: number, grantedBy: Context): Lease {
+  grant(id: LeaseId, ttlSeconds: number, nowUs: number, grantedBy: Context): Lease {
     const lease: Lease = { id, ttlSeconds, deadlineUs: nowUs + ttlSeconds * 1_000_000, keys: new Set(), grantedBy };
     this.#leases.set(id, lease);
     return lease;
   }
 
-  get(id: number): Lease | undefined {
+  get(id: LeaseId): Lease | undefined {
     return this.#leases.get(id);
   }
 
-  keepAlive(id: number, nowUs: number): Lease | undefined {
+  keepAlive(id: LeaseId, nowUs: number): Lease | undefined {
     const lease = this.#leases.get(id);
     if (lease !== undefined) lease.deadlineUs = nowUs + lease.ttlSeconds * 1_000_000;
     return lease;
   }
 
   /** Called after every put and delete: a key belongs to the lease of its last put. `previous` is the one it had before. */
-  attach(key: string, lease: number, previous: number): void {
+  attach(key: string, lease: LeaseId, previous: LeaseId): void {
     if (previous === lease) return;
     if (previous !== 0) this.#leases.get(previous)?.keys.delete(key);
     if (lease !== 0) this.#leases.get(lease)?.keys.add(key);
   }
 
   /** Removes a lease and returns the keys that were attached to it. */
-  revoke(id: number): readonly string[] {
+  revoke(id: LeaseId): readonly string[] {
     const lease = this.#leases.get(id);
     if (lease === undefined) return [];
     this.#leases.delete(id);
@@ -59,11 +62,11 @@ export class Lessor {
     return copy;
   }
 
-  save(): { readonly lastId: number; readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[] } {
+  save(): { readonly lastId: number; readonly leases: readonly { readonly id: LeaseId; readonly ttlSeconds: number }[] } {
     return { lastId: this.#lastId, leases: [...this.#leases.values()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds })) };
   }
 
-  load(saved: ReturnType<Lessor['save']>, keys: readonly { readonly key: string; readonly lease: number }[], nowUs: number): void {
+  load(saved: ReturnType<Lessor['save']>, keys: readonly { readonly key: string; readonly lease: LeaseId }[], nowUs: number): void {
     this.#lastId = saved.lastId;
     for (const { id, ttlSeconds } of saved.leases) this.grant(id, ttlSeconds, nowUs, { span: 0, background: true });
     for (const { key, lease } of keys) if (lease !== 0) this.attach(key, lease, 0);

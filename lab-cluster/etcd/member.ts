@@ -21,6 +21,8 @@ export interface EtcdOptions {
   readonly initialCluster?: readonly string[];
   /** A member without data asks the others of `initialCluster` for its ID, after `memberAdd`. Models `--initial-cluster-state=existing`. */
   readonly joins?: boolean;
+  /** --quota-backend-bytes. Default: 2 GiB. */
+  readonly quotaBytes?: number | undefined;
   /** Gets each line of etcd's log. */
   readonly print?: (line: string) => void;
 }
@@ -48,7 +50,7 @@ class Member implements Replication {
     this.#sim = sim;
     this.#data = openData(sim.machine.disk, options.stamp, options.historyLimit);
     this.#log = new SingleMemberLog(sim, this.#data.hard, (entries) => this.#apply(entries));
-    this.service = new StoreService(sim, this);
+    this.service = new StoreService(sim, this, options.quotaBytes);
   }
 
   get state(): StateMachine {

@@ -1,12 +1,22 @@
 // The multi-version store: it holds every key at every revision since the last compaction. It uses no clock and no network.
 // Models server/storage/mvcc: a tree of keys with their versions, and a list of all events in revision order.
 import type { Context } from '../sim/sim.ts';
-import { type EtcdError, type EtcdReply, type KeyValue, type RangeResult, COMPACTED, FUTURE_REVISION, isDeletion } from './api.ts';
+import {
+  type EtcdError,
+  type EtcdReply,
+  type KeyValue,
+  type LeaseId,
+  type RangeResult,
+  COMPACTED,
+  FUTURE_REVISION,
+  isDeletion,
+  LAST_KEY,
+} from './api.ts';
 import { OrderedMap } from './ordered-map.ts';
 
 /** One change of a transaction. The store assigns the revision. */
 export type Change =
-  | { readonly type: 'put'; readonly key: string; readonly value: unknown; readonly lease: number }
+  | { readonly type: 'put'; readonly key: string; readonly value: unknown; readonly lease: LeaseId }
   | { readonly type: 'delete'; readonly key: string };
 
 export interface RangeOptions {
@@ -120,6 +130,20 @@ export class MvccStore {
   /** All stored versions of a key, oldest first. */
   history(key: string): readonly KeyValue[] {
     return this.#keys.get(key) ?? [];
+  }
+
+  /** The version that a put or deletion replaced. Undefined if the key was absent, or if that version is compacted. */
+  before({ key, version, modRevision }: KeyValue): KeyValue | undefined {
+    return version === 1 ? undefined : versionAt(this.#keys.get(key) ?? [], modRevision - 1);
+  }
+
+  /** All stored versions, in the order of their keys. */
+  versions(): readonly KeyValue[] {
+    const found: KeyValue[] = [];
+    this.#keys.forRange('', LAST_KEY, (history) => {
+      for (const version of history) found.push(version);
+    });
+    return found;
   }
 
   /** Applies the changes of one transaction as one new revision. Changes without effect create no revision. */

@@ -1,7 +1,7 @@
 // Converts an etcd member's data to plain values for saving, and back. Like `etcdctl snapshot`, but without older revisions.
 import { type Machine } from '../sim/machine.ts';
 import type { Context, Micros } from '../sim/sim.ts';
-import { isDeletion, type KeyValue } from './api.ts';
+import { isDeletion, type KeyValue, type LeaseId } from './api.ts';
 import { type EtcdData, openData } from './data.ts';
 import type { Stamp } from './mvcc.ts';
 
@@ -12,12 +12,12 @@ export interface SavedKey {
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
-  readonly lease: number;
+  readonly lease: LeaseId;
 }
 
 export interface SavedLeases {
   readonly lastId: number;
-  readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[];
+  readonly leases: readonly { readonly id: LeaseId; readonly ttlSeconds: number }[];
 }
 
 export interface SavedData {

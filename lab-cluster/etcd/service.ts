@@ -1,8 +1,11 @@
 // Answers the clients of one member: reads, writes, leases and watches. It never reads values, and knows nothing of Raft.
 import type { Context, Exchange, Sim, Timer } from '../sim/sim.ts';
 import type {
+  EtcdReply,
   KeyValue,
+  LeaseId,
   LeaseResult,
+  LeaseTimeResult,
   RangeRequest,
   StatusResult,
   StoreRequest,
@@ -12,23 +15,31 @@ import type {
   WatchRequest,
 } from './api.ts';
 import { clusterFailure } from './cluster-api.ts';
+import { planDetailedTxn } from './detailed-txn.ts';
 import type { Lease } from './lease.ts';
+import { Maintenance } from './maintenance.ts';
 import type { Replication, Service } from './replication.ts';
 import { type Applied, type Command, leaseNotFound } from './state-machine.ts';
 import { duplicateKey, isReadOnly, planTxn } from './txn.ts';
 import { WatchHub } from './watch.ts';
 
+/** A client may choose a key of a megabyte. The trace keeps only its start. */
+const TRACED_KEY_LENGTH = 400;
+
 export class StoreService implements Service {
   readonly #sim: Sim;
   readonly #replication: Replication;
+  readonly #maintenance: Maintenance;
   readonly #hub = new WatchHub();
   readonly #watches = new Set<Exchange>();
   /** Only the leader has these timers. */
-  readonly #leaseTimers = new Map<number, Timer>();
+  readonly #leaseTimers = new Map<LeaseId, Timer>();
   /** Written by the current group of commands. */
   #events: KeyValue[] = [];
 
-  constructor(sim: Sim, replication: Replication) {
+  /** `quotaBytes` is --quota-backend-bytes. */
+  constructor(sim: Sim, replication: Replication, quotaBytes?: number) {
+    this.#maintenance = new Maintenance(replication, quotaBytes);
     this.#sim = sim;
     this.#replication = replication;
   }
@@ -49,6 +60,21 @@ export class StoreService implements Service {
         return replication.propose({ op: 'leaseRevoke', id: request.id }, ctx, { verb: 'revoke', object: `lease/${request.id}` }, exchange);
       case 'leaseKeepAlive':
         return replication.isLeader ? this.#keepAlive(request.id, exchange) : replication.forwardToLeader(exchange);
+      case 'leaseTimeToLive':
+        return replication.isLeader ? exchange.reply(this.#timeToLive(request.id), ctx) : replication.forwardToLeader(exchange);
+      case 'alarm':
+        return replication.propose(
+          request,
+          ctx,
+          { verb: request.isActive ? 'raise' : 'disarm', object: `alarm/${request.alarm.type}` },
+          exchange,
+        );
+      case 'leaseList':
+      case 'space':
+      case 'defragment':
+      case 'snapshot':
+      case 'hash':
+        return exchange.reply(this.#maintenance.answer(request), ctx);
       case 'compact':
         return replication.propose(request, ctx, { verb: 'compact', object: `revision/${request.revision}` }, exchange);
       case 'status': {
@@ -109,18 +135,31 @@ export class StoreService implements Service {
       return exchange.reply({ ok: false, error }, exchange.ctx);
     }
     if (isReadOnly(request)) {
-      return this.#replication.linearize(exchange.ctx, exchange, () => {
-        const { store } = this.#replication.state;
-        const { succeeded, found } = planTxn(store, request);
-        const value: TxnResult = { succeeded, revision: store.revision, written: [], found };
-        exchange.reply({ ok: true, value }, exchange.ctx);
-      });
+      const read = (): void => exchange.reply(this.#read(request), exchange.ctx);
+      return request.serializable === true ? read() : this.#replication.linearize(exchange.ctx, exchange, read);
     }
+    if (this.#maintenance.rejects(request, exchange)) return;
     const first = request.success[0];
-    this.#replication.propose(request, exchange.ctx, { verb: first?.type ?? 'txn', object: first?.key ?? '' }, exchange);
+    const object = first?.key?.slice(0, TRACED_KEY_LENGTH) ?? '';
+    this.#replication.propose(request, exchange.ctx, { verb: first?.type ?? 'txn', object }, exchange);
   }
 
-  #keepAlive(id: number, exchange: Exchange): void {
+  #read(request: TxnRequest): EtcdReply<TxnResult> {
+    const { store } = this.#replication.state;
+    const plan = request.isDetailed === true ? planDetailedTxn(store, request) : ({ ok: true, value: planTxn(store, request) } as const);
+    if (!plan.ok) return plan;
+    const { changes: _, ...outcome } = plan.value;
+    return { ok: true, value: { ...outcome, revision: store.revision, written: [] } };
+  }
+
+  #timeToLive(id: LeaseId): EtcdReply<LeaseTimeResult> {
+    const lease = this.#replication.state.lessor.get(id);
+    if (lease === undefined) return leaseNotFound();
+    const remainingSeconds = Math.max(0, Math.floor((lease.deadlineUs - this.#sim.clock.nowUs) / 1_000_000));
+    return { ok: true, value: { id, ttlSeconds: lease.ttlSeconds, remainingSeconds, keys: [...lease.keys] } };
+  }
+
+  #keepAlive(id: LeaseId, exchange: Exchange): void {
     const lease = this.#replication.state.lessor.keepAlive(id, this.#sim.clock.nowUs);
     if (lease === undefined) return exchange.reply(leaseNotFound(), exchange.ctx);
     this.#armLease(lease);
@@ -142,7 +181,7 @@ export class StoreService implements Service {
     const { store } = this.#replication.state;
     const { key, end } = request;
     const since = request.startRevision ?? 0;
-    const missed = since > 0 ? store.eventsFrom(since) : ({ ok: true, value: [] } as const);
+    const missed = this.#missedEvents(request);
     if (!missed.ok || (request.requireLeader === true && !this.#replication.hasLeader)) {
       exchange.reply(missed.ok ? clusterFailure('noLeader') : missed, exchange.ctx);
       return exchange.end(exchange.ctx);
@@ -151,7 +190,10 @@ export class StoreService implements Service {
       // A follower may not have applied yet what the client has already seen on another member.
       const isEarly = (frame.events[0] as KeyValue).modRevision < since;
       const events = isEarly ? frame.events.filter(({ modRevision }) => modRevision >= since) : frame.events;
-      if (events.length > 0) exchange.send(isEarly ? { ...frame, events } : frame, causeOf(events));
+      if (events.length === 0) return;
+      if (request.isDetailed !== true) return exchange.send(isEarly ? { ...frame, events } : frame, causeOf(events));
+      const previous = events.map((event) => this.#replication.state.store.before(event));
+      exchange.send({ ...frame, events, previous } satisfies WatchFrame, causeOf(events));
     };
     const watcher = { key, end, send };
     exchange.reply({ ok: true, value: { revision: store.revision } }, exchange.ctx);
@@ -160,10 +202,24 @@ export class StoreService implements Service {
     catchUp.publish(missed.value, store.revision);
     this.#hub.add(watcher);
     this.#watches.add(exchange);
+    exchange.onFrame((_, ctx) => exchange.send({ revision: this.#replication.state.store.revision, events: [] } satisfies WatchFrame, ctx));
     exchange.onClose(() => {
       this.#hub.remove(watcher);
       this.#watches.delete(exchange);
     });
+  }
+
+  #missedEvents({ startRevision = 0, isDetailed }: WatchRequest): EtcdReply<readonly KeyValue[]> {
+    const { store } = this.#replication.state;
+    if (startRevision <= 0) return { ok: true, value: [] };
+    if (isDetailed !== true || startRevision !== store.compactRevision) return store.eventsFrom(startRevision);
+    return {
+      ok: true,
+      value: store
+        .versions()
+        .filter(({ modRevision }) => modRevision >= startRevision)
+        .sort((a, b) => a.modRevision - b.modRevision),
+    };
   }
 }
 

@@ -1,21 +1,26 @@
-// What the members replicate: the store and its leases. Equal commands in equal order give equal states, so it has no clock and no chance.
+// What the members replicate: the store, its leases and the alarms. Equal commands in equal order give equal states, so it has no clock and no chance.
 import type { Context, Micros } from '../sim/sim.ts';
 import {
+  type Alarm,
+  type AlarmRequest,
   type CompactRequest,
   type EtcdReply,
   type KeyValue,
   LEASE_NOT_FOUND,
   type LeaseGrantRequest,
+  type LeaseId,
   type LeaseResult,
   type TxnRequest,
   type TxnResult,
 } from './api.ts';
+import { planDetailedTxn } from './detailed-txn.ts';
 import { Lessor } from './lease.ts';
 import { MvccStore, type Stamp } from './mvcc.ts';
-import { planTxn } from './txn.ts';
+import { Space } from './space.ts';
+import { allOps, planTxn } from './txn.ts';
 
 /** A command in the log. All members share the object, so none may change it. */
-export type Command = TxnRequest | LeaseGrantRequest | { readonly op: 'leaseRevoke'; readonly id: number } | CompactRequest;
+export type Command = TxnRequest | LeaseGrantRequest | { readonly op: 'leaseRevoke'; readonly id: LeaseId } | CompactRequest | AlarmRequest;
 
 export interface Applied {
   readonly reply: EtcdReply<unknown>;
@@ -27,14 +32,22 @@ const DEFAULT_HISTORY_LIMIT = 200_000;
 /** Compaction runs only when the history is this much longer than the limit. So it runs less often. */
 const COMPACTION_SLACK = 1.1;
 const NO_EVENTS: readonly KeyValue[] = [];
+const LEASE_EXISTS = { ok: false, error: { reason: 'leaseExists', message: 'etcdserver: lease already exists' } } as const;
+const CORRUPT = { ok: false, error: { reason: 'corrupt', message: 'etcdserver: corrupt cluster' } } as const;
+export const NO_SPACE = { ok: false, error: { reason: 'noSpace', message: 'etcdserver: mvcc: database space exceeded' } } as const;
 
 export class StateMachine {
   readonly store: MvccStore;
   readonly lessor: Lessor;
+  /** Not replicated: each member defragments its own file. */
+  readonly space: Space;
+  #alarms: readonly Alarm[];
   /** Number of revisions to keep. Older ones are compacted away. */
   readonly #historyLimit: number;
 
-  private constructor(store: MvccStore, lessor: Lessor, historyLimit: number) {
+  private constructor(store: MvccStore, lessor: Lessor, historyLimit: number, copied?: StateMachine) {
+    this.space = new Space(store, copied?.space);
+    this.#alarms = copied?.alarms ?? [];
     this.store = store;
     this.lessor = lessor;
     this.#historyLimit = historyLimit;
@@ -44,18 +57,44 @@ export class StateMachine {
     return new StateMachine(new MvccStore(stamp), new Lessor(), historyLimit);
   }
 
+  get alarms(): readonly Alarm[] {
+    return this.#alarms;
+  }
+
   /** A snapshot with all history. Later commands change only the state machine that applies them. */
   copy(): StateMachine {
-    return new StateMachine(this.store.copy(), this.lessor.copy(), this.#historyLimit);
+    return new StateMachine(this.store.copy(), this.lessor.copy(), this.#historyLimit, this);
   }
 
   /** `committedUs` and `commit` are the same on all members. They are recorded for observers, and decide nothing. */
   apply(command: Command, committedUs: Micros, commit: Context): Applied {
+    const refusal = this.#alarms.length === 0 ? undefined : this.#refusal(command);
+    if (refusal !== undefined) return { reply: refusal, events: NO_EVENTS };
     const applied = this.#run(command, committedUs, commit);
     const { store } = this;
     const revisions = store.revision - store.compactRevision;
-    if (revisions > this.#historyLimit * COMPACTION_SLACK) store.compact(store.revision - this.#historyLimit);
+    if (revisions > this.#historyLimit * COMPACTION_SLACK) this.#compact(store.revision - this.#historyLimit);
     return applied;
+  }
+
+  /** Models applierV3Capped and applierV3Corrupt. */
+  #refusal(command: Command): EtcdReply<never> | undefined {
+    if (command.op === 'alarm') return undefined;
+    if (this.#alarms.some(({ type }) => type === 'CORRUPT')) return CORRUPT;
+    const needsSpace = command.op === 'leaseGrant' || (command.op === 'txn' && allOps(command).some(({ type }) => type === 'put'));
+    return needsSpace ? NO_SPACE : undefined;
+  }
+
+  #compact(revision: number): EtcdReply<number> {
+    this.space.beforeCompaction();
+    return this.store.compact(revision);
+  }
+
+  #changeAlarm({ alarm, isActive }: AlarmRequest): readonly Alarm[] {
+    const others = this.#alarms.filter(({ memberId, type }) => memberId !== alarm.memberId || type !== alarm.type);
+    const wasActive = others.length < this.#alarms.length;
+    this.#alarms = isActive ? [...others, alarm] : others;
+    return isActive || wasActive ? [alarm] : [];
   }
 
   #run(command: Command, nowUs: Micros, ctx: Context): Applied {
@@ -64,7 +103,8 @@ export class StateMachine {
       case 'txn':
         return this.#txn(command, nowUs, ctx);
       case 'leaseGrant': {
-        const { id, ttlSeconds } = lessor.grant(lessor.nextId(), command.ttlSeconds, nowUs, ctx);
+        if (command.id !== undefined && lessor.get(command.id) !== undefined) return { reply: LEASE_EXISTS, events: NO_EVENTS };
+        const { id, ttlSeconds } = lessor.grant(command.id ?? lessor.nextId(), command.ttlSeconds, nowUs, ctx);
         return { reply: { ok: true, value: { id, ttlSeconds } satisfies LeaseResult }, events: NO_EVENTS };
       }
       case 'leaseRevoke': {
@@ -74,23 +114,23 @@ export class StateMachine {
         return { reply: { ok: true, value }, events: store.commit(changes, nowUs, ctx) };
       }
       case 'compact':
-        return { reply: store.compact(command.revision), events: NO_EVENTS };
+        return { reply: this.#compact(command.revision), events: NO_EVENTS };
+      case 'alarm':
+        return { reply: { ok: true, value: this.#changeAlarm(command) }, events: NO_EVENTS };
     }
   }
 
   #txn(command: TxnRequest, nowUs: Micros, ctx: Context): Applied {
     const { store, lessor } = this;
-    const plan = planTxn(store, command);
+    const detailed = command.isDetailed === true ? planDetailedTxn(store, command) : undefined;
+    if (detailed?.ok === false) return { reply: detailed, events: NO_EVENTS };
+    const plan = detailed?.value ?? planTxn(store, command);
     if (plan.changes.some((change) => change.type === 'put' && change.lease !== 0 && lessor.get(change.lease) === undefined))
       return { reply: leaseNotFound(), events: NO_EVENTS };
     const written = store.commit(plan.changes, nowUs, ctx);
-    for (const version of written) {
-      const previous =
-        version.version === 1 ? undefined : store.history(version.key).findLast(({ modRevision }) => modRevision < version.modRevision);
-      lessor.attach(version.key, version.lease, previous?.lease ?? 0);
-    }
+    for (const version of written) lessor.attach(version.key, version.lease, store.before(version)?.lease ?? 0);
     const value: TxnResult = { succeeded: plan.succeeded, revision: store.revision, written, found: plan.found };
-    return { reply: { ok: true, value }, events: written };
+    return { reply: { ok: true, value: plan.results === undefined ? value : { ...value, results: plan.results } }, events: written };
   }
 }
 
@@ -101,10 +141,12 @@ const WITHOUT_KEYS: Readonly<Record<Command['op'], string>> = {
   leaseGrant: 'A lease. Keys that are attached to it are deleted when it ends.',
   leaseRevoke: 'The end of a lease that had no keys.',
   compact: 'Old revisions were removed. All current values stay.',
+  alarm: 'An alarm began or ended. While one is active, etcd rejects writes.',
 };
 
 /** The `wrote` text of the command's span. */
-export function describeApplied(command: Command, { events }: Applied): string {
+export function describeApplied(command: Command, { events, reply }: Applied): string {
+  if (!reply.ok) return `Nothing: ${reply.error.message}.`;
   return events.length > 0 ? WRITTEN : WITHOUT_KEYS[command.op];
 }
 

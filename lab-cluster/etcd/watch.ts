@@ -1,5 +1,5 @@
 // Distributes events to the watchers of their keys. Each watcher gets one frame for each group of commits, in revision order.
-import type { KeyValue, WatchFrame } from './api.ts';
+import { isInRange, type KeyValue, type WatchFrame } from './api.ts';
 
 export interface Watcher {
   readonly key: string;
@@ -26,14 +26,10 @@ export class WatchHub {
   /** Sends each watcher those of the `events` that are in its range. */
   publish(events: readonly KeyValue[], revision: number): void {
     for (const watcher of this.#watchers) {
-      const matching = events.every((event) => isWatched(watcher, event.key))
+      const matching = events.every((event) => isInRange(watcher, event.key))
         ? events
-        : events.filter((event) => isWatched(watcher, event.key));
+        : events.filter((event) => isInRange(watcher, event.key));
       if (matching.length > 0) watcher.send({ revision, events: matching });
     }
   }
-}
-
-function isWatched(watcher: Pick<Watcher, 'key' | 'end'>, key: string): boolean {
-  return watcher.end === undefined ? key === watcher.key : key >= watcher.key && key < watcher.end;
 }

@@ -36,7 +36,7 @@ export class ObjectLeases {
     const ttlSeconds = (kind.ttlSeconds ?? 0) + REUSE_SECONDS;
     const granted = yield* this.#etcd.leaseGrant(ctx, { op: 'leaseGrant', ttlSeconds });
     if (!granted.ok) return granted.status;
-    this.#current = granted.value.id;
+    this.#current = Number(granted.value.id);
     this.#expiresUs = this.#sim.clock.nowUs + ttlSeconds * 1_000_000;
     this.#attached = 1;
     return this.#current;
