@@ -1,7 +1,6 @@
 // Composition root: decides which processes a cluster has and on which machine each runs. Only this file imports every component.
 import type { AuditLog } from './apiserver/audit/audit-record.ts';
 import { type Addon, imagesOf } from './addons/addon.ts';
-import type { Server } from './apiserver/server-state.ts';
 import { createNetTransport } from './client/net-transport.ts';
 import { startAutoscaler } from './autoscaler/autoscaler.ts';
 import { startCloud } from './cloud/cloud.ts';
@@ -13,6 +12,7 @@ import type { Cluster, ClusterOptions } from './lab/cluster-types.ts';
 import { startControllerManager } from './controllers/manager.ts';
 import { controllers } from './controllers/registry.ts';
 import { createMachines, type Machines } from './lab/machines.ts';
+import { LOAD_BALANCER } from './network/api-load-balancer.ts';
 import { createCni } from './network/cni.ts';
 import { startInternet } from './network/internet/internet.ts';
 import { startRouter } from './network/router.ts';
@@ -27,10 +27,11 @@ import type { NetworkSources, PacketLog } from './lab/cluster-network.ts';
 import { componentHost } from './lab/component-host.ts';
 import { containerPrograms, staticPodPrograms } from './lab/container-programs.ts';
 import {
-  API_SERVER,
-  type ApiServerHolder,
+  answeringServer,
+  type ApiServers,
   type ControlPlanePrograms,
   controlPlanePrograms,
+  runLoadBalancer,
   type Signing,
 } from './lab/control-plane-programs.ts';
 import { closeConnections } from './lab/faults.ts';
@@ -40,6 +41,7 @@ import { RunningCluster } from './lab/running-cluster.ts';
 import { markNode, writeFiles } from './lab/presets/join-control-plane.ts';
 import type { Preset } from './lab/presets/preset.ts';
 import { presetNamed } from './lab/presets/registry.ts';
+import { createSharedFiles } from './lab/presets/shared-files.ts';
 import { loadState, seedOfStart } from './lab/saved-state.ts';
 import { schedulerConfiguration } from './lab/scheduler-configuration.ts';
 import { startScheduler } from './scheduler/scheduler.ts';
@@ -66,24 +68,26 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     ...(traceLimit === undefined ? {} : { traceLimit }),
     ...(calendarMs === undefined ? {} : { calendarMs }),
   });
-  const preset = presetNamed(options.preset);
-  invariant(preset !== undefined, () => `no preset has the name ${options.preset}`);
+  const preset = presetOf(options);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   if (options.resume !== undefined) loadState(kernel, machines, options.resume);
   const kubectl = new KubectlProcess();
-  const api: ApiServerHolder = { latest: undefined };
+  const servers: ApiServers = new Map();
   const audit: AuditLog = { listener: undefined };
   const compactionIntervalUs = (options.compactionIntervalMs ?? 0) * 1000;
   const signing = { signerSeed, ...(options.rootCertificate === undefined ? {} : { rootCertificate: options.rootCertificate }) };
-  const hasRivals = options.standby === true;
+  const hasPeers = machines.loadBalancer !== undefined;
+  const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons;
   const { hasCloud } = preset;
-  const programs = controlPlanePrograms(kernel, { addons, api, audit, signing, compactionIntervalUs, hasRivals, hasCloud });
-  startControlPlane(kernel, machines, programs, preset);
-  if (hasRivals) startStandby(kernel, signing);
-  const catalogue = new ImageCatalogue(options.images);
   const packets: PacketLog = { listener: undefined };
   const sources: NetworkSources = { kernel, machines, packets };
+  const programs: Software['programs'] = (machine) =>
+    controlPlanePrograms(sources, machine, { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud });
+  if (hasPeers) createSharedFiles(machines, signerSeed);
+  startControlPlane(kernel, machines, programs, preset);
+  if (options.standby === true && !hasPeers) startStandby(kernel, signing);
+  const catalogue = new ImageCatalogue(options.images);
   const software: Software = { catalogue, addons, processes: options.processes, nodeCpus: options.nodeCpus, preset, programs };
   for (const machine of machines.nodes) installRuntime(machine, options.runtime ?? DEFAULT_RUNTIME);
   for (const machine of machines.nodes) startNode(sources, machine, software);
@@ -95,20 +99,24 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     name: controller.name,
     watches: controller.watches.map((watch) => watch.kind.plural),
   }));
-  const apiServer = (): Server | 'starting' | undefined =>
-    kernel.processes().some(({ name, up }) => name === API_SERVER && up) ? (api.latest ?? 'starting') : undefined;
   return new RunningCluster({
     kernel,
     machines,
     kubectl,
     controllers: { 'kube-controller-manager': watched },
-    apiServer,
+    apiServer: () => answeringServer(sources, servers),
     audit,
     packets,
     starts,
     signerSeed,
     ...(options.inputLimit === undefined ? {} : { inputLimit: options.inputLimit }),
   });
+}
+
+function presetOf({ preset: name, etcdMembers }: ClusterOptions): Preset {
+  const preset = presetNamed(name);
+  invariant(preset !== undefined, () => `no preset has the name ${name}`);
+  return etcdMembers === undefined ? preset : { ...preset, etcdMembers };
 }
 
 /** How long each program starts before it does any work, in ms: it reads its files and connects. A real cluster takes about 4 s in all. */
@@ -133,23 +141,22 @@ function program(name: keyof typeof STARTUP_MS, start: (sim: Sim) => void): (sim
   return (sim) => void sim.clock.after(STARTUP_MS[name] * 1000, false, () => start(sim));
 }
 
-/** Starts the control plane, unless it runs in static pods. */
-function startControlPlane(
-  kernel: Kernel,
-  { controlPlane }: Machines,
-  programs: ControlPlanePrograms,
-  { hasCloud, ...preset }: Preset,
-): void {
-  const start = (name: string, run: (sim: Sim) => void): void => kernel.start(controlPlane, { name, run });
-  if (preset.controlPlane === undefined) {
-    for (const [name, { process, begin, run }] of Object.entries(programs)) {
+/** Starts those parts of the control plane that do not run in static pods. */
+function startControlPlane(kernel: Kernel, machines: Machines, programs: Software['programs'], { hasCloud }: Preset): void {
+  for (const machine of new Set([...machines.etcd, ...machines.controlPlanes])) {
+    if (machines.nodes.includes(machine)) continue;
+    for (const [name, { process, begin, run }] of Object.entries(programs(machine))) {
       const comeUp = program(name as keyof ControlPlanePrograms, run);
-      start(process, (sim) => {
+      const runProcess = (sim: Sim): void => {
         begin?.();
         comeUp(sim);
-      });
+      };
+      kernel.start(machine, { name: process, run: runProcess });
     }
   }
+  const { loadBalancer } = machines;
+  if (loadBalancer !== undefined) kernel.start(loadBalancer, { name: LOAD_BALANCER, run: (sim) => runLoadBalancer(sim, machines) });
+  const start = (name: string, run: (sim: Sim) => void): void => kernel.start(machines.controlPlane, { name, run });
   if (!hasCloud) return;
   start(
     'cloud-controller-manager',
@@ -173,15 +180,15 @@ const STANDBY_START_US = 10_000_000;
 /** A second instance of each component that needs a leader. It has its machine's name, because the names of processes are unique. */
 function startStandby(kernel: Kernel, signing: Signing): void {
   const machine = kernel.machine('control-plane-2', '10.0.0.11');
-  const hasRivals = true;
+  const contest = 'rivals';
   const start = (name: string, run: (sim: Sim) => void): void =>
     kernel.start(machine, {
       name: `${name}/${machine.name}`,
       run: (sim) => void sim.clock.after(STANDBY_START_US, true, () => run(sim)),
     });
-  start('kube-controller-manager', (sim) => startControllerManager(sim, { ...signing, hasRivals }));
+  start('kube-controller-manager', (sim) => startControllerManager(sim, { ...signing, contest }));
   start('kube-scheduler', (sim) =>
-    startScheduler(sim, { transport: createNetTransport(sim), hasRivals, configuration: () => schedulerConfiguration(sim) }),
+    startScheduler(sim, { transport: createNetTransport(sim), contest, configuration: () => schedulerConfiguration(sim) }),
   );
 }
 
@@ -192,7 +199,7 @@ interface Software {
   readonly processes: ClusterOptions['processes'];
   readonly nodeCpus: number | undefined;
   readonly preset: Preset;
-  readonly programs: ControlPlanePrograms;
+  readonly programs: (machine: Machine) => ControlPlanePrograms;
 }
 
 /** The cloud provider, and the autoscaler that orders machines from it. */
@@ -210,7 +217,7 @@ function startProvider(sources: NetworkSources, software: Software, { workers, m
       const machine = machines.workers.find((worker) => worker.name === name);
       if (machine === undefined) return;
       closeConnections(machine);
-      machines.removeWorker(machine);
+      machines.remove(machine);
     },
   };
   kernel.start(machines.cloud, { name: 'cloud', run: (sim) => startCloud(sim, fleet) });
@@ -227,8 +234,8 @@ function startNode(
   cause?: Context,
 ): void {
   const nodeName = machine.name;
-  const controlPlane = machine === sources.machines.controlPlane ? preset.controlPlane : undefined;
-  if (controlPlane !== undefined) writeFiles(machine, controlPlane);
+  const controlPlane = sources.machines.controlPlanes.includes(machine) ? preset.controlPlane : undefined;
+  if (controlPlane !== undefined) writeFiles(machine, controlPlane, sources.machines.etcd);
   const start = (name: keyof typeof STARTUP_MS, run: (sim: Sim) => void): void =>
     sources.kernel.start(machine, { name: `${name}/${nodeName}`, run: program(name, run) }, cause);
   start(runtimeOf(machine).process, (sim) =>
@@ -238,7 +245,7 @@ function startNode(
       catalogue,
       components: componentHost(sources.kernel, machine, {
         ...containerPrograms(sources),
-        ...(controlPlane && staticPodPrograms(programs)),
+        ...(controlPlane && staticPodPrograms(programs(machine))),
       }),
       network: (sandbox, own, client) => podNetwork(sources, sandbox, own, client),
       preloadedImages: [...imagesOf(addons), ...(controlPlane?.images ?? [])],

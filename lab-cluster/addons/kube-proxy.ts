@@ -22,12 +22,12 @@ kind: KubeProxyConfiguration
 mode: ""
 `;
 
-const KUBECONFIG = `apiVersion: v1
+const kubeconfig = (server: string): string => `apiVersion: v1
 kind: Config
 clusters:
 - cluster:
     certificate-authority: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
-    server: https://${API_SERVER}:6443
+    server: https://${server}:6443
   name: default
 contexts:
 - context:
@@ -70,7 +70,8 @@ const podSpec = {
   nodeSelector: { 'kubernetes.io/os': 'linux' },
 };
 
-export const kubeProxy: Addon = {
+/** `server`: the address of the API server, or of the load balancer in front of several. */
+export const kubeProxyFor = (server: string): Addon => ({
   name,
   objects: [
     serviceAccount(name),
@@ -78,7 +79,7 @@ export const kubeProxy: Addon = {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name, namespace: NAMESPACE, labels: { app: name } },
-      data: { 'config.conf': CONFIGURATION, 'kubeconfig.conf': KUBECONFIG },
+      data: { 'config.conf': CONFIGURATION, 'kubeconfig.conf': kubeconfig(server) },
     },
     {
       apiVersion: 'apps/v1',
@@ -91,4 +92,6 @@ export const kubeProxy: Addon = {
       },
     },
   ],
-};
+});
+
+export const kubeProxy = kubeProxyFor(API_SERVER);

@@ -14,7 +14,8 @@ import { discover, isRouted } from './discovery/discover.ts';
 import { MAX_BYTES } from './encoding/body-text.ts';
 import { encodeAnswer } from './encoding/encode-answer.ts';
 import { etcdFailure } from './storage/etcd-client.ts';
-import { answerHealth } from './monitoring/health.ts';
+import { RACED } from './storage/storage.ts';
+import { answerHealth, type EtcdHealth, isHealthPath } from './monitoring/health.ts';
 import { metricsAnswer } from './monitoring/metrics.ts';
 import type { Operation } from './operation.ts';
 import type { Call, ResourceCall } from './call.ts';
@@ -49,6 +50,8 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
 /** Upstream waits as long for its watch cache. */
 const ROLE_POLL_MS = 5;
 const ROLE_POLLS = 600;
+/** How often a write starts when other API servers allocate the same values. */
+const RACE_ATTEMPTS = 8;
 
 /** Handles a request whose `serve` span is `ctx`. Without `arrival`, the request comes from the server itself. */
 export function* handle(
@@ -167,7 +170,10 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   const refused = passRequestStages(call, server);
   if (refused !== undefined) return finished(stageRefusal(call, refused));
   const { route: target } = call;
-  if (target.type === 'nonResource') return finished(answerNonResource(call, server, target.path));
+  if (target.type === 'nonResource') {
+    if (server.etcd.isReplicated && isHealthPath(target.path)) return afterHealthCheck(call, server, target.path);
+    return finished(answerNonResource(call, server, target.path, server.cache.connected ? 'healthy' : 'unhealthy'));
+  }
   if (target.type === 'refused') return finished(notServed(call, target.status));
   const operation = operationOf(target);
   if (operation === undefined) return finished(refusal(call, methodNotAllowed(undefined)));
@@ -177,7 +183,8 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   if (target.kind.deprecated !== undefined) for (const text of deprecationOf(target.kind)) warn(call, text);
   if (call.request.isTooLarge === true && readsBody(target)) return finished(refusal(call, requestTooLarge(MAX_BYTES)));
   // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is up to date.
-  return readsBody(target) && !server.cache.isFresh
+  // Simplified: upstream's write does not wait for those of other servers, so its admission plugins may see older objects.
+  return readsBody(target) && (server.hasPeers || !server.cache.isFresh)
     ? whenCacheIsFresh(call as ResourceCall, server, operation)
     : operation(call as ResourceCall, server);
 }
@@ -212,14 +219,23 @@ function operationOf({ kind, verb, subresource }: ResourceRequest): Operation | 
 }
 
 function* whenCacheIsFresh(call: ResourceCall, server: Server, operation: Operation): Task<Answer> {
-  if (!(yield* server.cache.waitUntilFresh(call.ctx))) return refusal(call, etcdFailure('etcdserver: request timed out'));
-  return yield* operation(call, server);
+  for (let attempt = 1; ; attempt++) {
+    const late = yield* server.cache.catchUp(call.ctx);
+    if (late !== undefined) return refusal(call, late);
+    const answer = yield* operation(call, server);
+    if (answer.response.body !== RACED || attempt === RACE_ATTEMPTS) return answer;
+  }
+}
+
+/** An open watch does not show that the member has a quorum. */
+function* afterHealthCheck(call: Call, server: Server, path: string): Task<Answer> {
+  return answerNonResource(call, server, path, (yield* server.etcd.isHealthy(call.ctx)) ? 'healthy' : 'unhealthy');
 }
 
 /** Answers health checks, metrics, version and discovery. */
-function answerNonResource(call: Call, server: Server, path: string): Answer {
+function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdHealth): Answer {
   // Health checks accept every HTTP method.
-  const health = answerHealth(server, path, call.request.query);
+  const health = answerHealth(server, path, call.request.query, etcd);
   if (health !== undefined) return { response: health, end: { code: health.code, saw: health.raw?.text ?? '', detail: call.detail } };
   if (path === 'metrics')
     return { response: metricsAnswer(server.metrics, (kind) => server.cache.of(kind).size), end: { code: 200, detail: call.detail } };

@@ -8,6 +8,7 @@ import type { Metrics } from './monitoring/metrics.ts';
 import type { ServiceAllocator } from './services/allocator.ts';
 import type { InitialObject } from './bootstrap/initial-fairness.ts';
 import type { Outbound } from './subresources/outbound.ts';
+import type { EtcdClient } from './storage/etcd-client.ts';
 import type { Storage } from './storage/storage.ts';
 import type { TokenAuthority } from './authn/tokens.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
@@ -15,6 +16,9 @@ import type { Siblings } from './write/siblings.ts';
 
 export interface Server {
   readonly sim: Sim;
+  /** Whether other API servers use the same etcd. */
+  readonly hasPeers: boolean;
+  readonly etcd: EtcdClient;
   readonly storage: Storage;
   readonly cache: WatchCache;
   readonly siblings: Siblings;

@@ -14,9 +14,11 @@ import type { AuditLog } from './audit/audit-record.ts';
 import { Authorizers } from './authz/authorize.ts';
 import { keepAvailability } from './aggregation/availability.ts';
 import { bootstrap, SELF } from './bootstrap/bootstrap.ts';
+import { keepIdentityLease } from './bootstrap/identity-lease.ts';
+import { keepOwnEndpoint } from './bootstrap/own-endpoint.ts';
 import { installAddons, type InstalledAddon } from './bootstrap/install-addons.ts';
 import { runCompactor } from './storage/compactor.ts';
-import { EtcdClient } from './storage/etcd-client.ts';
+import { EtcdClient, type EtcdEndpoints } from './storage/etcd-client.ts';
 import { handle } from './handler.ts';
 import type { FrameSink } from './storage/resource-cache.ts';
 import { Metrics } from './monitoring/metrics.ts';
@@ -32,7 +34,9 @@ import { WatchCache } from './storage/watch-cache.ts';
 import { Siblings } from './write/siblings.ts';
 
 export interface ApiServerOptions {
-  readonly etcdAddress: string;
+  readonly etcd: EtcdEndpoints;
+  /** Whether other API servers use the same etcd. */
+  readonly hasPeers?: boolean;
   /** The address to listen on. `kube-apiserver:6443` by default. */
   readonly address?: string;
   /** Gets an event for every request, as long as it has a listener. */
@@ -58,11 +62,13 @@ const WRITE_JITTER_US = 800;
 
 export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
   const metrics = new Metrics(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
-  const etcd = new EtcdClient(sim, options.etcdAddress, metrics);
+  const etcd = new EtcdClient(sim, options.etcd, metrics);
   const cache = new WatchCache(sim, etcd, kinds.filter(isStored));
   const { audit = { listener: undefined } } = options;
   const server: Server = {
     sim,
+    hasPeers: options.hasPeers === true,
+    etcd,
     cache,
     storage: new Storage(sim, etcd, cache),
     siblings: new Siblings(),
@@ -96,6 +102,10 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
 function* open(server: Server, addons: readonly InstalledAddon[], life: Context): Task<void> {
   yield* bootstrap(server, life);
   keepAvailability(server);
+  if (server.hasPeers) {
+    keepOwnEndpoint(server, life);
+    server.sim.spawn(keepIdentityLease(server, { span: life.span, background: true }));
+  }
   const decided = 'Ready: the watch cache follows etcd and the initial objects exist.';
   server.sim.trace.end(life, { decided, revision: server.cache.revision });
   yield* installAddons(server, addons, { span: life.span, background: true });

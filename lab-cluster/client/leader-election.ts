@@ -2,7 +2,7 @@
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
 import { type Lease, leases } from '../api/coordination/lease/kind.ts';
 import type { Context, Micros, Sim, Task } from '../sim/sim.ts';
-import { sleep } from '../sim/task.ts';
+import { Promised, sleep } from '../sim/task.ts';
 import type { Client } from './client.ts';
 import type { EventRecorder } from './event-recorder.ts';
 
@@ -13,9 +13,14 @@ export interface Election {
   readonly recorder: EventRecorder;
   /** Gives the Lease back when the process is asked to end, so that the next leader need not wait for its expiry. */
   readonly releases: boolean;
-  /** Whether other instances stand by. */
-  readonly hasRivals: boolean;
+  readonly contest: Contest;
 }
+
+/**
+ * `none`: the cluster has one instance and one member of etcd. `outages`: one instance, whose etcd can lose its quorum. `rivals`: other
+ * instances stand by.
+ */
+export type Contest = 'none' | 'outages' | 'rivals';
 
 const NAMESPACE = 'kube-system';
 const LEASE_SECONDS = 15;
@@ -26,12 +31,19 @@ const LONE_RENEWAL_MS = 10_000;
 const RETRY_JITTER = 1.2;
 /** How often a process tries to reach an API server that is just starting. */
 const UNREACHABLE_MS = 250;
+/** After so many attempts, an instance with rivals waits like one that stands by. */
+const URGENT_ATTEMPTS = 40;
+/** A leader that could not renew its Lease for so long ends, before another one may begin (--leader-elect-renew-deadline). */
+const RENEW_DEADLINE_US = 10_000_000;
+/** The timeout of the client that renews. It leaves time for a second attempt. */
+const ATTEMPT_US = RENEW_DEADLINE_US / 2;
 
 /** Waits until this process leads. From then on, it renews the Lease in the background. */
 export function* waitForLeadership(sim: Sim, election: Election): Task<void> {
   const candidate = new Candidate(sim, election);
   yield* candidate.acquire(sim.startedBy);
-  sim.spawn(candidate.renew({ span: sim.startedBy.span, background: true }));
+  const ctx = { span: sim.startedBy.span, background: true };
+  sim.spawn(election.contest === 'none' ? candidate.renew(ctx) : candidate.renewInTime(ctx));
 }
 
 /** `unreachable`: the API server does not answer. */
@@ -52,13 +64,15 @@ class Candidate {
   }
 
   *acquire(ctx: Context): Task<void> {
-    const { recorder, releases } = this.#election;
+    const { recorder, releases, contest } = this.#election;
     let cause = ctx;
+    let failures = 0;
     for (let attempt = yield* this.#try(cause); attempt !== 'leads'; attempt = yield* this.#try(cause)) {
-      const waitMs = attempt === 'unreachable' ? UNREACHABLE_MS : RETRY_MS * (1 + RETRY_JITTER * this.#sim.rng.unit());
+      const isUrgent = attempt === 'unreachable' && (contest === 'none' || ++failures < URGENT_ATTEMPTS);
+      const waitMs = isUrgent ? UNREACHABLE_MS : RETRY_MS * (1 + RETRY_JITTER * this.#sim.rng.unit());
       // An instance that stands by does not keep the cluster from being idle.
       cause = { span: ctx.span, background: true };
-      yield* sleep(this.#sim, waitMs, attempt === 'waits');
+      yield* sleep(this.#sim, waitMs, !isUrgent);
     }
     const metadata = { namespace: NAMESPACE, name: this.#election.name, uid: this.#seen?.metadata.uid ?? '' };
     const lease = { apiVersion: leases.apiVersion, kind: leases.kind, metadata };
@@ -66,17 +80,42 @@ class Candidate {
     if (releases) this.#sim.onTerminate((end) => this.#sim.spawn(this.#release(end)));
   }
 
-  /**
-   * Simplified: upstream's process also ends when it could not renew the Lease for 10 s. This one ends only when another instance leads,
-   * because most clusters have a single instance.
-   */
+  /** Simplified: upstream's process also ends when it could not renew the Lease for 10 s. This one ends only when another instance leads. */
   *renew(ctx: Context): Task<void> {
-    const waitMs = this.#election.hasRivals ? RETRY_MS : LONE_RENEWAL_MS;
     do {
       yield* this.#try(ctx);
-      yield* sleep(this.#sim, waitMs, true);
+      yield* sleep(this.#sim, LONE_RENEWAL_MS, true);
     } while (this.#seen === undefined || !this.#isTaken(this.#seen));
     this.#sim.exit(ctx, 'restart');
+  }
+
+  /** Ends the process when it misses the deadline. Its supervisor starts it again, and it then stands by. */
+  *renewInTime(ctx: Context): Task<void> {
+    const sim = this.#sim;
+    const waitMs = this.#election.contest === 'rivals' ? RETRY_MS : LONE_RENEWAL_MS;
+    while (yield* this.#renewBefore(sim.clock.nowUs + RENEW_DEADLINE_US, ctx)) yield* sleep(sim, waitMs, true);
+    const lost = sim.trace.start('life', { span: ctx.span, background: false }, { verb: 'end', object: sim.name });
+    sim.trace.end(lost, { saw: 'its Lease could not be renewed for 10 s', decided: 'end with "leaderelection lost"' });
+    sim.exit(lost, 'restart');
+  }
+
+  *#renewBefore(deadlineUs: Micros, ctx: Context): Task<boolean> {
+    const { clock } = this.#sim;
+    while (clock.nowUs < deadlineUs) {
+      const outcome = new Promised<Attempt>();
+      const timer = clock.after(Math.min(ATTEMPT_US, deadlineUs - clock.nowUs), true, () => outcome.settle('unreachable'));
+      this.#sim.spawn(this.#tryFor(outcome, ctx));
+      const attempt = yield* outcome.wait();
+      timer.cancel();
+      if (attempt === 'leads') return true;
+      if (this.#seen !== undefined && this.#isTaken(this.#seen)) return false;
+      yield* sleep(this.#sim, Math.min(RETRY_MS, Math.max(0, deadlineUs - clock.nowUs) / 1000), true);
+    }
+    return false;
+  }
+
+  *#tryFor(outcome: Promised<Attempt>, ctx: Context): Task<void> {
+    outcome.settle(yield* this.#try(ctx));
   }
 
   *#try(ctx: Context): Task<Attempt> {

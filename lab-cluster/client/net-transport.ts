@@ -3,7 +3,10 @@ import type { ApiResponse, WatchEvent } from '../api/shared/requests/request.ts'
 import type { Sim } from '../sim/sim.ts';
 import type { Transport } from './client.ts';
 
-export function createNetTransport(sim: Sim, address = 'kube-apiserver:6443'): Transport {
+/** The address of the API server, or of the load balancer in front of several. */
+export const API_ADDRESS = 'kube-apiserver:6443';
+
+export function createNetTransport(sim: Sim, address = API_ADDRESS): Transport {
   return {
     send: (request, ctx) => sim.net.call<ApiResponse>(address, request, ctx),
     watch: (request, ctx, handlers) =>

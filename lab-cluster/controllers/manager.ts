@@ -12,7 +12,7 @@ import { serveHealth } from '../api/core/component-status/health-port.ts';
 import { createInformerFactory, type InformerFactory } from '../client/informer-factory.ts';
 import { createNetTransport } from '../client/net-transport.ts';
 import { startReconcileLoop } from '../client/reconcile-loop.ts';
-import { waitForLeadership } from '../client/leader-election.ts';
+import { type Contest, waitForLeadership } from '../client/leader-election.ts';
 import { createClient } from '../client/rest-client.ts';
 import { createWorkQueue } from '../client/work-queue.ts';
 import type { Sim, Task } from '../sim/sim.ts';
@@ -26,8 +26,8 @@ export interface ControllerManagerOptions {
   readonly controllers?: readonly Controller[];
   /** The seed for the key that signs certificates. Upstream has --cluster-signing-key-file. */
   readonly signerSeed?: number;
-  /** Whether another instance can take over. The default is false. */
-  readonly hasRivals?: boolean;
+  /** The default is `none`. */
+  readonly contest?: Contest;
   /** The PEM certificate of the authority for the API server, if it is a different one. Upstream has --root-ca-file. */
   readonly rootCertificate?: string;
 }
@@ -49,18 +49,18 @@ export function startControllerManager(sim: Sim, options: ControllerManagerOptio
   serveHealth(sim, MANAGER);
   sim.spawn(
     (function* (): Task<void> {
-      yield* leadership(sim, transport, options.hasRivals ?? false);
+      yield* leadership(sim, transport, options.contest ?? 'none');
       startControllers(sim, transport, options);
     })(),
   );
 }
 
 /** Only one manager runs controllers. The others wait until it no longer renews its Lease. */
-function leadership(sim: Sim, transport: Transport, hasRivals: boolean): Task<void> {
+function leadership(sim: Sim, transport: Transport, contest: Contest): Task<void> {
   const identity = { name: MANAGER, user: managerUser, userAgent: userAgentOf(MANAGER, 'leader-election') };
   const client = createClient(sim, transport, identity);
   const recorder = createEventRecorder(sim, client, { component: MANAGER });
-  return waitForLeadership(sim, { name: MANAGER, client, recorder, releases: false, hasRivals });
+  return waitForLeadership(sim, { name: MANAGER, client, recorder, releases: false, contest });
 }
 
 function startControllers(sim: Sim, transport: Transport, options: ControllerManagerOptions): void {

@@ -1,10 +1,12 @@
 // Provides the data that a packet walk needs of a running cluster: its machines, and the ports that answer.
+import { LOAD_BALANCER } from '../network/api-load-balancer.ts';
 import type { ClusterNetwork } from '../network/walk-types.ts';
 import { answerOf } from '../node/runtime/port-answer.ts';
 import type { Kernel } from '../sim/kernel.ts';
+import type { Machine } from '../sim/machine.ts';
 import { isListeningAt, isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
 import type { PacketWalk } from '../view/picture-types.ts';
-import type { Machines } from './machines.ts';
+import { instanceName, type Machines } from './machines.ts';
 
 export interface NetworkSources {
   readonly kernel: Kernel;
@@ -28,7 +30,10 @@ const API_SERVER_PORT = 6443;
 
 export function clusterNetwork({ kernel, machines }: NetworkSources): ClusterNetwork {
   const isUp = (process: string): boolean => kernel.processes().some(({ name, up }) => name === process && up);
-  const { controlPlane } = machines;
+  const serverOn = (machine: Machine): string | undefined => {
+    if (machine === machines.loadBalancer) return LOAD_BALANCER;
+    return machines.controlPlanes.includes(machine) ? instanceName(machines, 'kube-apiserver', machine) : undefined;
+  };
   return {
     machines: kernel.machines,
     internet: machines.internet,
@@ -37,8 +42,8 @@ export function clusterNetwork({ kernel, machines }: NetworkSources): ClusterNet
     isUp: (machine) => kernel.isOn(machine) && kernel.isPlugged(machine),
     unchangedUs: (machine) => kernel.unchangedUs(machine),
     answers: (machine, question) => {
-      const isServer = machine === controlPlane && question.ip === machine.address && question.port === API_SERVER_PORT;
-      if (isServer) return { kind: isUp('kube-apiserver') ? 'open' : 'closed' };
+      const server = question.ip === machine.address && question.port === API_SERVER_PORT ? serverOn(machine) : undefined;
+      if (server !== undefined) return { kind: isUp(server) ? 'open' : 'closed' };
       if (isLoopbackOnlyAt(machine, question.ip, question.port, question.protocol)) return { kind: 'closed' };
       if (isListeningAt(machine, question.ip, question.port, question.protocol)) return { kind: 'open' };
       return answerOf(machine, question, kernel.nowUs);

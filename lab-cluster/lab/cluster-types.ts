@@ -28,6 +28,8 @@ export interface ClusterOptions {
   readonly nodeCpus?: number;
   /** The name of a preset in `lab/presets/`. Default: `managed`. */
   readonly preset?: string;
+  /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */
+  readonly etcdMembers?: number;
   /** The container runtime of the workers. Default: containerd. */
   readonly runtime?: RuntimeName;
   /**

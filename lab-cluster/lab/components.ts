@@ -38,9 +38,10 @@ export function setComponent(
   return { isChanged: up !== isRunning && apply({ type: isRunning ? 'restart' : 'kill', process }), isSupervised };
 }
 
-/** Throws an error unless the name is that of a worker or of the control plane. */
+/** Throws an error unless the name is that of a worker, or of a machine of the control plane, of etcd or of their load balancer. */
 export function checkMachineName({ machines }: ClusterParts, machine: string): void {
-  if (![machines.controlPlane, ...machines.workers].some(({ name }) => name === machine))
+  const { controlPlanes, etcd, loadBalancer, workers } = machines;
+  if (![...controlPlanes, ...etcd, loadBalancer, ...workers].some((each) => each?.name === machine))
     throw new Error(`no machine is named "${machine}"`);
 }
 

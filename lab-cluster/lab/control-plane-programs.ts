@@ -5,25 +5,30 @@ import type { AuditLog } from '../apiserver/audit/audit-record.ts';
 import { startApiServer } from '../apiserver/server.ts';
 import type { Server } from '../apiserver/server-state.ts';
 import { stampResourceVersion } from '../apiserver/storage/storage.ts';
-import { createNetTransport } from '../client/net-transport.ts';
+import type { Contest } from '../client/leader-election.ts';
+import { API_ADDRESS, createNetTransport } from '../client/net-transport.ts';
 import { storageObjects } from '../cloud/csi/disk-driver.ts';
 import { startControllerManager } from '../controllers/manager.ts';
 import { startEtcdMember } from '../etcd/member.ts';
+import { backendAddress, LOAD_BALANCER, startLoadBalancer } from '../network/api-load-balancer.ts';
 import { serveApiPort } from '../network/api-port.ts';
 import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
-import type { Kernel } from '../sim/kernel.ts';
+import type { Machine } from '../sim/machine.ts';
 import type { Sim } from '../sim/sim.ts';
 import { outboundOf } from './api-outbound.ts';
+import type { NetworkSources } from './cluster-network.ts';
+import { instanceName, type Machines, memberName } from './machines.ts';
 import { schedulerConfiguration } from './scheduler-configuration.ts';
 
 export const API_SERVER = 'kube-apiserver';
-const ETCD_ADDRESS = 'etcd-0:2379';
+/** The process that adds and removes control-plane nodes. */
+export const INSTALLER = 'kubeadm';
+/** On the disk of a machine whose member joins a running etcd. */
+export const JOINS_ETCD = 'etcd/joins';
 
-/** The API server, for reads while the cluster is paused. Undefined until its program has started. */
-export interface ApiServerHolder {
-  latest: Server | undefined;
-}
+/** Process → the API server whose program has started in it, for reads while the cluster is paused. */
+export type ApiServers = Map<string, Server>;
 
 export interface Signing {
   readonly signerSeed: number;
@@ -32,12 +37,11 @@ export interface Signing {
 
 export interface ControlPlaneOptions {
   readonly addons: readonly Addon[];
-  readonly api: ApiServerHolder;
+  readonly servers: ApiServers;
   readonly audit: AuditLog;
   readonly signing: Signing;
   readonly compactionIntervalUs: number;
-  /** Whether a second controller manager and scheduler stand by. */
-  readonly hasRivals: boolean;
+  readonly contest: Contest;
   readonly hasCloud: boolean;
 }
 
@@ -49,8 +53,9 @@ export interface ControlPlaneProgram {
   readonly run: (sim: Sim, container?: ComponentContainer) => void;
 }
 
+/** The programs of one machine. */
 export type ControlPlanePrograms = Readonly<
-  Record<'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler', ControlPlaneProgram>
+  Partial<Record<'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler', ControlPlaneProgram>>
 >;
 
 /** Simplified: with a mistake in its file, a real API server does not start. This one goes on, so that kubectl can still mend the file. */
@@ -62,37 +67,94 @@ function podSecurityOf(container: ComponentContainer): PodSecuritySettings {
   return NO_SETTINGS;
 }
 
-export function controlPlanePrograms(kernel: Kernel, options: ControlPlaneOptions): ControlPlanePrograms {
-  const { addons, api, audit, signing, compactionIntervalUs, hasRivals, hasCloud } = options;
+export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+  const { machines } = sources;
   return {
-    etcd: {
-      process: 'etcd-0',
-      run: (sim) => startEtcdMember(sim, { address: ETCD_ADDRESS, onlyFrom: [API_SERVER], stamp: stampResourceVersion }),
-    },
+    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine) }),
+    ...(machines.controlPlanes.includes(machine) && kubernetesPrograms(sources, machine, options)),
+  };
+}
+
+function etcdProgram(machines: Machines, machine: Machine): ControlPlaneProgram {
+  return {
+    process: memberName(machine),
+    run: (sim, container) =>
+      startEtcdMember(sim, {
+        address: memberAddress(machine),
+        onlyFrom: [API_SERVER, INSTALLER],
+        stamp: stampResourceVersion,
+        initialCluster: machines.etcd.map(memberName),
+        joins: machine.disk.has(JOINS_ETCD),
+        ...(container && { print: (line) => container.print(line) }),
+      }),
+  };
+}
+
+export function memberAddress(machine: Machine): string {
+  return `${memberName(machine)}:2379`;
+}
+
+/** As with kubeadm, the controller manager and the scheduler use the API server of their own machine. */
+function kubernetesPrograms({ kernel, machines }: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+  const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud } = options;
+  const process = instanceName(machines, API_SERVER, machine);
+  const hasPeers = machines.loadBalancer !== undefined;
+  const address = hasPeers ? backendAddress(process) : API_ADDRESS;
+  return {
     'kube-apiserver': {
-      process: API_SERVER,
-      begin: () => void (api.latest = undefined),
+      process,
+      begin: () => void servers.delete(process),
       run: (sim, container) => {
-        api.latest = startApiServer(sim, {
-          etcdAddress: ETCD_ADDRESS,
+        const server = startApiServer(sim, {
+          address,
+          etcd: { addresses: etcdServersOf(machines, machine), isReplicated: hasPeers || machines.etcd.length > 1 },
+          hasPeers,
           audit,
           compactionIntervalUs,
           outbound: outboundOf(kernel, sim),
           providerObjects: hasCloud ? storageObjects : [],
-          addons,
+          addons: machine === machines.controlPlane ? addons : [],
           podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),
         });
-        serveApiPort(sim, createNetTransport(sim));
+        servers.set(process, server);
+        serveApiPort(sim, createNetTransport(sim, address));
       },
     },
     'kube-controller-manager': {
-      process: 'kube-controller-manager',
-      run: (sim) => startControllerManager(sim, { ...signing, hasRivals }),
+      process: instanceName(machines, 'kube-controller-manager', machine),
+      run: (sim) => startControllerManager(sim, { ...signing, transport: createNetTransport(sim, address), contest }),
     },
     'kube-scheduler': {
-      process: 'kube-scheduler',
+      process: instanceName(machines, 'kube-scheduler', machine),
       run: (sim) =>
-        startScheduler(sim, { transport: createNetTransport(sim), hasRivals, configuration: () => schedulerConfiguration(sim) }),
+        startScheduler(sim, { transport: createNetTransport(sim, address), contest, configuration: () => schedulerConfiguration(sim) }),
     },
   };
+}
+
+/** An API server beside a member uses only that one. The others each begin with another member. */
+function etcdServersOf({ etcd, controlPlanes }: Machines, machine: Machine): readonly string[] {
+  if (etcd.includes(machine)) return [memberAddress(machine)];
+  const first = controlPlanes.indexOf(machine) % etcd.length;
+  return [...etcd.slice(first), ...etcd.slice(0, first)].map(memberAddress);
+}
+
+/** The program of `Machines.loadBalancer`. It takes the address at which clients expect the API server. */
+export function runLoadBalancer(sim: Sim, machines: Machines): void {
+  const servers = (): readonly string[] => machines.controlPlanes.map((machine) => instanceName(machines, API_SERVER, machine));
+  startLoadBalancer(sim, { address: API_ADDRESS, servers });
+  serveApiPort(sim, createNetTransport(sim));
+}
+
+/** The API server that answers for the cluster. `starting`: the port is open or will be, but no server answers yet. */
+export function answeringServer({ kernel, machines }: NetworkSources, servers: ApiServers): Server | 'starting' | undefined {
+  if (!kernel.isRunning(portOwner(machines))) return undefined;
+  const running = [...servers].filter(([process]) => kernel.isRunning(process)).map(([, server]) => server);
+  // A stale cache could allow what a newer one forbids.
+  return running.toSorted((a, b) => b.cache.revision - a.cache.revision)[0] ?? 'starting';
+}
+
+/** The process at the address that clients call. */
+export function portOwner({ loadBalancer }: Machines): string {
+  return loadBalancer === undefined ? API_SERVER : LOAD_BALANCER;
 }

@@ -38,7 +38,7 @@ export function openLogin(
 function findServer(sources: NetworkSources, host: string): { readonly address: string } | { readonly problem: string } {
   const { kernel, machines } = sources;
   const isHost = ({ name, address }: Machine): boolean => host === name || host === address;
-  const machine = [machines.controlPlane, ...machines.workers].find(isHost);
+  const machine = [...machines.controlPlanes, ...machines.workers].find(isHost);
   if (machine === undefined) return { problem: `Could not resolve hostname ${host}: Name or service not known` };
   const failed = (why: string): { readonly problem: string } => ({ problem: `connect to host ${host} port 22: ${why}` });
   if (!machines.nodes.includes(machine)) return failed('Connection refused (the cloud provider runs this control plane)');

@@ -1,4 +1,5 @@
 // Creates the machines of a cluster and assigns their network addresses.
+import { LOAD_BALANCER } from '../network/api-load-balancer.ts';
 import { MACHINE_DNS } from '../network/internet/sites.ts';
 import { ROUTER_ADDRESS } from '../network/router.ts';
 import type { Kernel } from '../sim/kernel.ts';
@@ -8,11 +9,16 @@ import type { Preset } from './presets/preset.ts';
 export interface Machines {
   /** The simulated computer of the user. kubectl runs here. */
   readonly laptop: Machine;
+  /** The oldest of `controlPlanes`. */
   readonly controlPlane: Machine;
-  /** Those that have or had a member of etcd. Observers look for the store on their disks. */
+  /** Those with an API server. */
+  readonly controlPlanes: readonly Machine[];
+  /** In front of the API servers, in clusters that can have several. */
+  readonly loadBalancer: Machine | undefined;
+  /** Those that have a member of etcd. Observers look for the store on their disks. */
   readonly etcd: readonly Machine[];
   readonly workers: readonly Machine[];
-  /** Those with a kubelet: the workers, and the control plane if it is a node. */
+  /** Those with a kubelet: the workers, and those of the control plane if they are nodes. */
   readonly nodes: readonly Machine[];
   /** The cloud provider, whose API the cloud controller manager calls. */
   readonly cloud: Machine;
@@ -22,31 +28,82 @@ export interface Machines {
   readonly internet: Machine;
   /** Adds a worker while the cluster runs. `name` is `node-` and a number. */
   readonly addWorker: (name: string) => Machine;
-  readonly removeWorker: (machine: Machine) => void;
+  /** Adds a control-plane node while the cluster runs. `name` comes from `controlPlaneName`. */
+  readonly addControlPlane: (name: string) => Machine;
+  /** Removes a worker or a control-plane node. */
+  readonly remove: (machine: Machine) => void;
 }
 
 const CONTROL_PLANE = 'control-plane';
+export const LOAD_BALANCER_ADDRESS = '10.0.0.9';
 
-export function createMachines(kernel: Kernel, count: number, { controlPlane: ownNode, hasCloud }: Preset): Machines {
+export function createMachines(kernel: Kernel, count: number, preset: Preset): Machines {
+  const { controlPlaneNodes, etcdMembers, hasCloud } = preset;
   const laptop = kernel.machine('laptop', '203.0.113.50');
-  const controlPlane = kernel.machine(CONTROL_PLANE, '10.0.0.10');
-  const cloud = kernel.machine('cloud', '192.0.2.10');
-  const internet = kernel.machine('internet', MACHINE_DNS);
+  const controlPlanes: Machine[] = [];
+  const etcd: Machine[] = [];
   const workers: Machine[] = [];
-  const nodes: Machine[] = ownNode === undefined ? [] : [controlPlane];
+  const nodes: Machine[] = [];
+  const addControlPlane = (name: string): Machine => {
+    const machine = kernel.machine(name, `10.0.0.${9 + controlPlaneNumber(name)}`);
+    controlPlanes.push(machine);
+    if (etcdMembers === undefined) etcd.push(machine);
+    if (preset.controlPlane !== undefined) nodes.push(machine);
+    return machine;
+  };
   const addWorker = (name: string): Machine => {
     const machine = kernel.machine(name, addressOf(name));
     for (const list of [workers, nodes]) list.push(machine);
     return machine;
   };
-  const removeWorker = (machine: Machine): void => {
-    for (const list of [workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
+  const remove = (machine: Machine): void => {
+    for (const list of [controlPlanes, etcd, workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
     kernel.remove(machine);
   };
+  for (let number = 1; number <= (controlPlaneNodes ?? 1); number++) addControlPlane(controlPlaneName(number));
+  const cloud = kernel.machine('cloud', '192.0.2.10');
+  const internet = kernel.machine('internet', MACHINE_DNS);
   for (let number = 1; number <= count; number++) addWorker(`node-${number}`);
+  for (let index = 0; index < (etcdMembers ?? 0); index++) etcd.push(kernel.machine(`etcd-${index}`, `10.0.0.${20 + index}`));
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
-  return { laptop, controlPlane, etcd: [controlPlane], workers, nodes, cloud, internet, router, addWorker, removeWorker };
+  const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine(LOAD_BALANCER, LOAD_BALANCER_ADDRESS);
+  return {
+    get controlPlane() {
+      return controlPlanes[0] as Machine;
+    },
+    laptop,
+    controlPlanes,
+    loadBalancer,
+    etcd,
+    workers,
+    nodes,
+    cloud,
+    internet,
+    router,
+    addWorker,
+    addControlPlane,
+    remove,
+  };
+}
+
+/** `control-plane`, `control-plane-2` and so on. */
+export function controlPlaneName(number: number): string {
+  return number === 1 ? CONTROL_PLANE : `${CONTROL_PLANE}-${number}`;
+}
+
+function controlPlaneNumber(name: string): number {
+  return name === CONTROL_PLANE ? 1 : Number(name.slice(CONTROL_PLANE.length + 1));
+}
+
+/** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
+export function memberName({ name }: Machine): string {
+  return name.startsWith(CONTROL_PLANE) ? `etcd-${controlPlaneNumber(name) - 1}` : name;
+}
+
+/** The process of a component on a machine of the control plane. It has the machine's name if the cluster can have several. */
+export function instanceName({ loadBalancer }: Machines, component: string, machine: Machine): string {
+  return loadBalancer === undefined ? component : `${component}/${machine.name}`;
 }
 
 /** Up to 250 nodes share a /24 network: node-1 has 10.0.1.1, node-251 has 10.0.2.1. */

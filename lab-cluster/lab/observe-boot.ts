@@ -1,8 +1,10 @@
 // Reports the progress of a starting cluster, part by part. A part is done when it does its work, not when its process runs.
 import type { KubeNode } from '../api/core/node/types.ts';
+import { backendsOf } from '../network/api-load-balancer.ts';
 import type { Kernel } from '../sim/kernel.ts';
+import type { Machine } from '../sim/machine.ts';
 import type { BootStep } from './cluster-types.ts';
-import type { Machines } from './machines.ts';
+import { instanceName, type Machines } from './machines.ts';
 import { openWatches } from './collect-picture.ts';
 import type { StoreObserver } from './observe-store.ts';
 
@@ -12,9 +14,12 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   const watches = openWatches(kernel);
   const isWatching = (process: string, plural: string): boolean => watches.get(process)?.includes(plural) ?? false;
   const serving = store.objectAt('namespaces/default') !== undefined;
+  const isAnyWatching = (component: string, plural: string): boolean =>
+    machines.controlPlanes.some((machine) => isWatching(instanceName(machines, component, machine), plural));
   const accounts = store.objectAt('serviceaccounts/default/default') !== undefined;
-  const scheduler = isWatching('kube-scheduler', 'pods') && isWatching('kube-scheduler', 'nodes');
-  const controllers = isWatching('kube-controller-manager', 'deployments') && isWatching('kube-controller-manager', 'pods') && accounts;
+  const scheduler = isAnyWatching('kube-scheduler', 'pods') && isAnyWatching('kube-scheduler', 'nodes');
+  const controllers =
+    isAnyWatching('kube-controller-manager', 'deployments') && isAnyWatching('kube-controller-manager', 'pods') && accounts;
   // kube-proxy in a pod starts later, like all pods.
   const processes = kernel.processes();
   const ownProcesses = new Set(processes.filter(({ isSupervised }) => !isSupervised).map(({ name }) => name));
@@ -23,6 +28,7 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   return [
     step('etcd', store.revision > 0, `serving, rev ${store.revision}`, 'opening its data'),
     step('API server', serving, 'serving', 'waiting for etcd'),
+    ...(machines.loadBalancer === undefined ? [] : [loadBalancerStep(machines.loadBalancer)]),
     step('Scheduler', scheduler, 'watching', 'waiting for the API server'),
     step('Controllers', controllers, 'watching', 'waiting for the API server'),
     ...(processes.some(({ name }) => name === CLOUD_CONTROLLER)
@@ -30,6 +36,11 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
       : []),
     ...machines.nodes.map(({ name }) => nodeStep(name, nodes.get(name), isWatching(`kubelet/${name}`, 'pods'), hasProxy(name))),
   ];
+}
+
+function loadBalancerStep(machine: Machine): BootStep {
+  const healthy = backendsOf(machine).filter(({ isHealthy }) => isHealthy).length;
+  return step('Load balancer', healthy > 0, `${healthy} of ${backendsOf(machine).length} API servers ready`, 'checking the API servers');
 }
 
 function nodeStep(name: string, node: KubeNode | undefined, kubelet: boolean, proxy: boolean): BootStep {

@@ -20,7 +20,7 @@ export function saveMachines({ cloud, workers }: Machines): Readonly<Record<stri
 export function loadMachines(machines: Machines, text: string | undefined): void {
   if (text === undefined) return;
   const { workers, orders } = JSON.parse(text) as SavedMachines;
-  for (const machine of [...machines.workers]) if (!workers.includes(machine.name)) machines.removeWorker(machine);
+  for (const machine of [...machines.workers]) if (!workers.includes(machine.name)) machines.remove(machine);
   for (const name of workers) if (!machines.workers.some((machine) => machine.name === name)) machines.addWorker(name);
   loadOrders(machines.cloud, orders);
 }

@@ -5,7 +5,7 @@ import { serveHealth } from '../api/core/component-status/health-port.ts';
 import { userAgentOf } from '../api/shared/requests/release.ts';
 import type { Transport } from '../client/client.ts';
 import { createEventRecorder } from '../client/event-recorder.ts';
-import { waitForLeadership } from '../client/leader-election.ts';
+import { type Contest, waitForLeadership } from '../client/leader-election.ts';
 import { createClient } from '../client/rest-client.ts';
 import { createSeriesRecorder, type SeriesRecorder } from '../client/series-recorder.ts';
 import type { Sim, Task } from '../sim/sim.ts';
@@ -27,8 +27,8 @@ export interface SchedulerOptions {
    * for `default-scheduler`. It ignores pods whose schedulerName has no profile.
    */
   readonly configuration?: () => Task<string | undefined>;
-  /** Whether another instance can take over. The default is false. */
-  readonly hasRivals?: boolean;
+  /** The default is `none`. */
+  readonly contest?: Contest;
   /** The limit of requests per second, without events. */
   readonly qps?: number;
   readonly burst?: number;
@@ -108,7 +108,7 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
       yield* state.claims.waitForSync();
       // A scheduler that stands by also knows the cluster, so that it can continue at once.
       const election = { name: LEASE, client, recorder: createEventRecorder(sim, client, { component: DEFAULT_NAME }), releases: true };
-      yield* waitForLeadership(sim, { ...election, hasRivals: options.hasRivals ?? false });
+      yield* waitForLeadership(sim, { ...election, contest: options.contest ?? 'none' });
       synced = true;
       if (state.queue.size > 0) work();
     })(),

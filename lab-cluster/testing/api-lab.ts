@@ -65,7 +65,11 @@ export function createApiLab(options: ApiLabOptions = {}): ApiLab {
     stamp: stampResourceVersion,
     ...(historyLimit === undefined ? {} : { historyLimit }),
   };
-  const api = { etcdAddress: ETCD, compactionIntervalUs: compactionIntervalMs * 1000, audit: { listener: onAudit } };
+  const api = {
+    etcd: { addresses: [ETCD], isReplicated: false },
+    compactionIntervalUs: compactionIntervalMs * 1000,
+    audit: { listener: onAudit },
+  };
   kernel.start(controlPlane, { name: 'etcd-0', run: (sim) => startEtcdMember(sim, etcd) });
   kernel.start(controlPlane, { name: 'kube-apiserver', run: (sim) => (server = startApiServer(sim, api)) });
   kernel.start(laptop, { name: 'kubectl', run: (sim) => (caller = sim) });

@@ -20,7 +20,7 @@ export interface InstalledAddon {
 }
 
 /** The names of the installed add-ons, on the disk of the control plane. It is saved with the cluster. */
-const RECORD = '/etc/kubernetes/addons/installed';
+export const ADDON_RECORD = '/etc/kubernetes/addons/installed';
 const RETRY_MS = 500;
 const MOST_TRIES = 40;
 const HEADERS = { 'user-agent': userAgentOf('kubeadm') };
@@ -28,15 +28,15 @@ const HEADERS = { 'user-agent': userAgentOf('kubeadm') };
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
   const { disk } = server.sim.machine;
   // A cluster that was saved before add-ons existed has no storage classes either.
-  if (addons.length > 0 && !disk.has(RECORD))
+  if (addons.length > 0 && !disk.has(ADDON_RECORD))
     for (const object of server.providerObjects) if (!exists(server, object)) yield* create(server, object, ctx);
   for (const { name, objects } of addons) {
-    const record = disk.get(RECORD);
+    const record = disk.get(ADDON_RECORD);
     const installed = typeof record === 'string' ? record.split(' ') : [];
     if (installed.includes(name)) continue;
     yield* waitForNodes(server);
     for (const object of objects) yield* create(server, object, ctx);
-    disk.set(RECORD, [...installed, name].join(' '));
+    disk.set(ADDON_RECORD, [...installed, name].join(' '));
   }
 }
 

@@ -13,7 +13,6 @@ import type { Server } from '../server-state.ts';
 import { negotiate, representList, representObject } from '../rest/tables.ts';
 import { defineComputed } from './computed.ts';
 
-const ETCD = 'etcd-0';
 const ETCD_PORT = 2379;
 const COMPONENTS = [
   ['scheduler', 'kube-scheduler'],
@@ -45,13 +44,15 @@ function* list(call: ResourceCall, server: Server): Task<Answer> {
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, code: 200, detail: call.detail } };
 }
 
-function* allOf({ sim, cache }: Server, ctx: Context): Task<readonly KubeObject[]> {
+function* allOf({ sim, cache, etcd }: Server, ctx: Context): Task<readonly KubeObject[]> {
   const found: KubeObject[] = [];
   for (const [name, component] of COMPONENTS) {
-    const answer = yield* sim.net.call(healthAddress(component), { method: 'GET', path: '/healthz' }, ctx);
+    const answer = yield* sim.net.call(healthAddress(component, sim.name), { method: 'GET', path: '/healthz' }, ctx);
     found.push(statusOf(name, HEALTH_PORTS[component], answer.ok));
   }
-  return [...found, statusOf(ETCD, ETCD_PORT, cache.connected)];
+  for (const [index, address] of etcd.addresses.toSorted().entries())
+    found.push(statusOf(`etcd-${index}`, ETCD_PORT, etcd.isReplicated ? yield* etcd.isHealthy(ctx, address) : cache.connected));
+  return found;
 }
 
 function statusOf(name: string, port: number, isHealthy: boolean): KubeObject {

@@ -6,10 +6,12 @@ import type { Server } from '../server-state.ts';
 
 type Query = ApiRequest['query'];
 
+export type EtcdHealth = 'healthy' | 'unhealthy';
+
 interface Check {
   readonly name: string;
   /** Undefined if the check passes as soon as the server answers at all. */
-  holds?(server: Server): boolean;
+  holds?(server: Server, etcd: EtcdHealth): boolean;
 }
 
 const PLAIN_TEXT = 'text/plain; charset=utf-8';
@@ -57,7 +59,7 @@ const HOOKS: readonly Check[] = [
 ];
 
 const ALIVE: readonly Check[] = [{ name: 'ping' }, { name: 'log' }];
-const ETCD: Check = { name: 'etcd', holds: isConnected };
+const ETCD: Check = { name: 'etcd', holds: (_, etcd) => etcd === 'healthy' };
 
 const CHECKS: Readonly<Record<string, readonly Check[]>> = {
   healthz: [...ALIVE, ETCD, ...HOOKS],
@@ -65,25 +67,43 @@ const CHECKS: Readonly<Record<string, readonly Check[]>> = {
   readyz: [...ALIVE, { name: 'informer-sync', holds: isConnected }, ...HOOKS, { name: 'shutdown' }],
 };
 
-/** The answer at `readyz` or `readyz/ping`. Undefined if there is no such check. */
-export function answerHealth(server: Server, path: string, query: Query): ApiResponse | undefined {
-  const at = path.indexOf('/');
-  const root = at < 0 ? path : path.slice(0, at);
-  const checks = Object.hasOwn(CHECKS, root) ? CHECKS[root] : undefined;
-  if (checks === undefined) return undefined;
-  if (at < 0) return allTogether(server, root, checks, query);
-  const single = checks.find(({ name }) => name === path.slice(at + 1));
-  if (single === undefined) return undefined;
-  return passes(single, server) ? text(200, 'ok', {}) : text(500, 'internal server error: the check failed\n', NO_SNIFFING);
+/** The recorded server has no checks of etcd in /readyz. A server that can lose its quorum needs them, and the cache stays filled. */
+const REPLICATED_CHECKS: typeof CHECKS = {
+  ...CHECKS,
+  readyz: [
+    ...ALIVE,
+    ETCD,
+    { ...ETCD, name: 'etcd-readiness' },
+    { name: 'informer-sync', holds: (server) => server.cache.revision > 0 },
+    ...HOOKS,
+    { name: 'shutdown' },
+  ],
+};
+
+export function isHealthPath(path: string): boolean {
+  return Object.hasOwn(CHECKS, path.split('/', 1)[0] ?? '');
 }
 
-function allTogether(server: Server, root: string, checks: readonly Check[], query: Query): ApiResponse {
+/** The answer at `readyz` or `readyz/ping`. Undefined if there is no such check. */
+export function answerHealth(server: Server, path: string, query: Query, etcd: EtcdHealth): ApiResponse | undefined {
+  const at = path.indexOf('/');
+  const root = at < 0 ? path : path.slice(0, at);
+  const checks = Object.hasOwn(CHECKS, root) ? (server.etcd.isReplicated ? REPLICATED_CHECKS : CHECKS)[root] : undefined;
+  if (checks === undefined) return undefined;
+  const passes = ({ holds }: Check): boolean => holds === undefined || holds(server, etcd);
+  if (at < 0) return allTogether(passes, root, checks, query);
+  const single = checks.find(({ name }) => name === path.slice(at + 1));
+  if (single === undefined) return undefined;
+  return passes(single) ? text(200, 'ok', {}) : text(500, 'internal server error: the check failed\n', NO_SNIFFING);
+}
+
+function allTogether(passes: (check: Check) => boolean, root: string, checks: readonly Check[], query: Query): ApiResponse {
   const excluded = new Set(queryTexts(query, 'exclude'));
   const lines: string[] = [];
   let failed = false;
   for (const check of checks) {
     if (excluded.delete(check.name)) lines.push(`[+]${check.name} excluded: ok`);
-    else if (passes(check, server)) lines.push(`[+]${check.name} ok`);
+    else if (passes(check)) lines.push(`[+]${check.name} ok`);
     else {
       failed = true;
       lines.push(`[-]${check.name} failed: reason withheld`);
@@ -97,10 +117,6 @@ function allTogether(server: Server, root: string, checks: readonly Check[], que
   // Only the presence of the parameter counts, so `?verbose=false` is verbose too.
   const verbose = hasQuery(query, 'verbose');
   return text(200, verbose ? `${[...lines, `${root} check passed`].join('\n')}\n` : 'ok', NO_SNIFFING);
-}
-
-function passes({ holds }: Check, server: Server): boolean {
-  return holds === undefined || holds(server);
 }
 
 function text(code: number, words: string, headers: Readonly<Record<string, string>>): ApiResponse {

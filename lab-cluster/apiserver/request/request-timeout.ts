@@ -40,7 +40,7 @@ export function timeoutUs({ query }: ApiRequest, route: Route): Micros | undefin
   return 'us' in duration && duration.us > 0 && duration.us < LONGEST_US ? Math.ceil(duration.us) : undefined;
 }
 
-export function timedOut({ verb }: Route): Status {
+export function timedOut({ verb }: { readonly verb: string }): Status {
   const reads = verb === 'get' || verb === 'list';
   const why = reads ? 'within the allotted timeout' : 'within requested timeout - context deadline exceeded';
   const message = `Timeout: request did not complete ${why}`;

@@ -9,7 +9,6 @@ import type { ClientMessage, ServerMessage } from '../../api/shared/requests/ses
 import type { Context, SpanEnd, Task } from '../../sim/sim.ts';
 import { type PagePlace, readContinueToken, restartedToken, writeContinueToken } from './continue-token.ts';
 import { bucketOf, createMatcher, exactValue, indexedValue, indexValueOf, type Selection } from '../storage/matcher.ts';
-import { etcdFailure } from '../storage/etcd-client.ts';
 import { isSet, type ListQuery, parseGetVersion, parseListQuery } from './options.ts';
 import type { Call, ResourceCall } from '../call.ts';
 import { registryKey, registryPrefix } from '../storage/registry-key.ts';
@@ -56,10 +55,7 @@ export function refusal(call: Call, status: Status): Answer {
 /** Waits until the cache is as new as the request needs. Without a resource version, it must contain all earlier writes. */
 export function* caughtUp(call: ResourceCall, server: Server, version: number | undefined): Task<Status | undefined> {
   if (version === 0) return undefined;
-  if (version === undefined)
-    return server.cache.isFresh || (yield* server.cache.waitUntilFresh(call.ctx))
-      ? undefined
-      : etcdFailure('etcdserver: request timed out');
+  if (version === undefined) return server.cache.isFresh && !server.cache.mayBeStale ? undefined : yield* server.cache.catchUp(call.ctx);
   return (yield* server.cache.waitForRevision(version, call.ctx)) ? undefined : tooLargeVersion(version, server.cache.revision);
 }
 
@@ -68,11 +64,20 @@ export function* find(call: ResourceCall, server: Server): Task<Result<KubeObjec
   const { kind, namespace, name = '' } = call.route;
   const version = parseGetVersion(call.request.query);
   if (!version.ok) return version;
+  if (version.value === undefined && server.cache.mayBeStale) return yield* findInEtcd(call, server);
   const late = yield* caughtUp(call, server, version.value);
   if (late !== undefined) return { ok: false, status: late };
   const object = server.cache.get(kind, registryKey(kind, namespace, name));
   call.detail.pass('watch cache', object === undefined ? 'no such object' : 'found');
   return object === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: object };
+}
+
+function* findInEtcd(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
+  const { kind, namespace, name = '' } = call.route;
+  const read = yield* server.storage.read(call.ctx, registryKey(kind, namespace, name));
+  if (!read.ok) return read;
+  call.detail.pass('storage', read.value === undefined ? 'no such object' : 'found');
+  return read.value === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: read.value };
 }
 
 export function* get(call: ResourceCall, server: Server): Task<Answer> {

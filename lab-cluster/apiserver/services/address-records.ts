@@ -6,14 +6,26 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Result } from '../../api/shared/errors/status.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { registryKey } from '../storage/registry-key.ts';
+import { RACED } from '../storage/storage.ts';
 import type { Server } from '../server-state.ts';
 
-export function* recordAddresses(server: Server, ctx: Context, { metadata }: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
+/** Creates the records that the addresses lack. */
+export function recordAddresses(server: Server, ctx: Context, object: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
   const missing = ips.filter((ip) => server.cache.get(ipAddresses, registryKey(ipAddresses, undefined, ip)) === undefined);
-  if (missing.length === 0) return { ok: true, value: undefined };
+  return createRecords(server, ctx, object, missing);
+}
+
+/** Of several API servers that allocate the same address, only the one that creates its record gets it. */
+export function* claimAddresses(server: Server, ctx: Context, object: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
+  const created = yield* createRecords(server, ctx, object, ips);
+  return !created.ok && created.status.reason === 'Conflict' ? { ok: false, status: RACED } : created;
+}
+
+function* createRecords(server: Server, ctx: Context, { metadata }: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
+  if (ips.length === 0) return { ok: true, value: undefined };
   const { namespace, name } = metadata;
   const parentRef = { resource: 'services', ...(namespace === undefined ? {} : { namespace }), name };
-  const records = missing.map(
+  const records = ips.map(
     (ip): IPAddress => ({
       apiVersion: 'networking.k8s.io/v1',
       kind: 'IPAddress',

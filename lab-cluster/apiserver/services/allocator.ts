@@ -1,6 +1,6 @@
 // Allocates cluster IPs and node ports. It reads those in use from the stored Services and IPAddresses, so a restart loses
 // nothing. Models pkg/registry/core/service/{ipallocator,portallocator}.
-// Simplified: there is one API server, so allocations in progress are kept in its memory.
+// Allocations in progress are kept in memory. Between several API servers, etcd decides (hooks.ts).
 import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { parseIp, printIp } from '../../api/shared/addresses/ip.ts';

@@ -8,9 +8,12 @@ import type { Context, Task } from '../../sim/sim.ts';
 import type { Claim, StorageHooks } from '../write/storage-hooks.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
-import { addressesLost, recordAddresses, releaseAddresses } from './address-records.ts';
+import { addressesLost, claimAddresses, recordAddresses, releaseAddresses } from './address-records.ts';
 import { takeClusterIps } from './cluster-ips.ts';
 import { takeNodePorts } from './node-ports.ts';
+
+/** Simplified: upstream keeps all node ports in one bitmap at this key. Here each port that was ever allocated has a key below it. */
+const NODE_PORT_KEYS = '/registry/ranges/servicenodeports/';
 
 export const serviceHooks: StorageHooks = {
   begin(server: Server, next: Service, previous: Service | undefined, dryRun: boolean): Result<Claim> {
@@ -20,9 +23,11 @@ export const serviceHooks: StorageHooks = {
       taken.settle();
       return { ok: false, status };
     }
+    const isShared = server.hasPeers && !dryRun && !taken.isEmpty;
     const claim: Claim = {
       isEmpty: taken.isEmpty,
-      record: (ctx, object) => recordAddresses(server, ctx, object, dryRun ? [] : taken.ips),
+      guard: isShared ? { keys: taken.ports.map((port) => `${NODE_PORT_KEYS}${port}`), revision: server.cache.revision } : undefined,
+      record: (ctx, object) => (isShared ? claimAddresses : recordAddresses)(server, ctx, object, dryRun ? [] : taken.ips),
       withdraw: (ctx) => releaseAddresses(server, ctx, dryRun ? [] : taken.ips),
       settle: () => taken.settle(),
     };

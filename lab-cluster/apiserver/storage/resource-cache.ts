@@ -142,7 +142,8 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
   bookmark(revision: number, ctx: Context): number {
     let count = 0;
     for (const watcher of this.#all()) {
-      if (!watcher.bookmarks) continue;
+      // A client that comes from another server may be ahead of this cache.
+      if (!watcher.bookmarks || revision < (watcher.after ?? 0)) continue;
       watcher.sink.send({ type: 'BOOKMARK', object: this.#bookmarkAt(revision) }, ctx);
       count++;
     }

@@ -8,7 +8,7 @@ import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { kindOf } from '../../api/registry.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
-import { type KeyValue, type TxnResult, COMPACTED, FUTURE_REVISION, prefixEnd } from '../../etcd/api.ts';
+import { type KeyValue, type TxnRequest, type TxnResult, COMPACTED, FUTURE_REVISION, prefixEnd } from '../../etcd/api.ts';
 import { invariant } from '../../sim/invariant.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
@@ -57,7 +57,17 @@ export interface WriteOptions {
   readonly dryRun: boolean;
   /** The state to begin with, if the caller has just written it. Otherwise the update begins with the state in the watch cache. */
   readonly from?: KubeObject;
+  readonly guard?: Guard | undefined;
 }
+
+/** Keys that a write also sets. It fails with `RACED` if another server has set one of them after `revision`. */
+export interface Guard {
+  readonly keys: readonly string[];
+  readonly revision: number;
+}
+
+/** Another API server has allocated the same value at the same time. The handler runs the request again. */
+export const RACED = plainFailure('another API server has allocated the same address or port; please try again');
 
 export interface Page {
   readonly items: readonly KubeObject[];
@@ -89,13 +99,16 @@ export class Storage {
     }
     const lease = this.#leases.take(kind) ?? (yield* this.#leases.grant(ctx, kind));
     if (typeof lease !== 'number') return { ok: false, status: lease };
-    const answer = yield* this.#etcd.txn(ctx, {
+    const request: TxnRequest = {
       op: 'txn',
       compare: [{ key, target: 'modRevision', result: '=', value: 0 }],
       success: [{ type: 'put', key, value: draft, lease }],
-    });
+    };
+    const { guard } = options;
+    const answer = yield* this.#etcd.txn(ctx, guard === undefined ? request : guarded(request, key, guard));
     if (!answer.ok) return answer;
-    if (!answer.value.succeeded) return { ok: false, status: alreadyExists(kind, name) };
+    const { succeeded, found } = answer.value;
+    if (!succeeded) return { ok: false, status: guard !== undefined && found.length === 0 ? RACED : alreadyExists(kind, name) };
     return { ok: true, value: this.#written(answer.value) };
   }
 
@@ -138,7 +151,7 @@ export class Storage {
         existing = stored.by;
       } else {
         if (isFresh) return { ok: false, status: stored.status };
-        const read = yield* this.#read(ctx, key);
+        const read = yield* this.read(ctx, key);
         if (!read.ok) return read;
         if (read.value === existing) return { ok: false, status: stored.status };
         existing = read.value;
@@ -149,7 +162,7 @@ export class Storage {
   }
 
   /** Stores the next state of an object unless another request has written it since `existing`. */
-  *replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, { dryRun }: WriteOptions): Task<Stored> {
+  *replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, { dryRun, guard }: WriteOptions): Task<Stored> {
     const { object } = next;
     const isDeleted = next.type === 'delete';
     const isUnchanged = !isDeleted && sameButVersion(object, existing);
@@ -160,14 +173,17 @@ export class Storage {
     const lease = isDeleted ? NO_LEASE : (this.#leases.take(kind) ?? (yield* this.#leases.grant(ctx, kind)));
     if (typeof lease !== 'number') return { type: 'settled', result: { ok: false, status: lease } };
     const key = registryKey(kind, existing.metadata.namespace, existing.metadata.name);
-    const answer = yield* this.#etcd.txn(ctx, {
+    const request: TxnRequest = {
       op: 'txn',
       compare: [{ key, target: 'modRevision', result: '=', value: revisionOf(existing) }],
       success: [isDeleted ? { type: 'delete', key } : put(key, object, lease)],
       failure: [{ type: 'range', key }],
-    });
+    };
+    const answer = yield* this.#etcd.txn(ctx, guard === undefined ? request : guarded(request, key, guard));
     if (!answer.ok) return { type: 'settled', result: answer };
     const { succeeded, written, found, revision } = answer.value;
+    if (!succeeded && guard !== undefined && found[0]?.modRevision === revisionOf(existing))
+      return { type: 'settled', result: { ok: false, status: RACED } };
     if (!succeeded) return { type: 'overtaken', by: objectOf(found[0]) };
     if (!isDeleted) return { type: 'settled', result: { ok: true, value: this.#written(answer.value) } };
     this.#cache.noteWritten(revision);
@@ -212,7 +228,8 @@ export class Storage {
     };
   }
 
-  *#read(ctx: Context, key: string): Task<EtcdAnswer<KubeObject | undefined>> {
+  /** Reads an object from etcd instead of the cache. */
+  *read(ctx: Context, key: string): Task<EtcdAnswer<KubeObject | undefined>> {
     const answer = yield* this.#etcd.range(ctx, { op: 'range', key });
     return answer.ok ? { ok: true, value: objectOf(answer.value.items[0]) } : answer;
   }
@@ -231,6 +248,16 @@ export interface PageStart {
   readonly limit: number;
   /** 0 for the newest revision. */
   readonly revision: number;
+}
+
+/** `key` is that of the object. It is also the value of the guard's keys, which so name their last holder. */
+function guarded({ compare, success }: TxnRequest, key: string, { keys, revision }: Guard): TxnRequest {
+  return {
+    op: 'txn',
+    compare: [...compare, ...keys.map((each) => ({ key: each, target: 'modRevision', result: '<', value: revision + 1 }) as const)],
+    success: [...success, ...keys.map((each) => ({ type: 'put', key: each, value: key }) as const)],
+    failure: [{ type: 'range', key }],
+  };
 }
 
 function revisionOf(object: KubeObject): number {

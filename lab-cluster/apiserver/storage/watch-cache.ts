@@ -1,10 +1,11 @@
 // The caches of all resources, updated by one watch on etcd. After a restart they are filled only from etcd.
 import type { Kind } from '../../api/kind.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type KeyValue, prefixEnd } from '../../etcd/api.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { Signal, sleep } from '../../sim/task.ts';
-import type { EtcdClient } from './etcd-client.ts';
+import { type EtcdClient, etcdFailure } from './etcd-client.ts';
 import { REGISTRY, registryPrefix } from './registry-key.ts';
 import { ResourceCache } from './resource-cache.ts';
 
@@ -16,7 +17,12 @@ const RECONNECT_MS = 250;
 const URGENT_RECONNECTS = 120;
 /** How often and how long a read waits until the cache contains earlier writes. */
 const FRESH_POLL_MS = 1;
-const FRESH_POLLS = 3_000;
+const QUICK_POLLS = 20;
+const SLOW_POLL_MS = 20;
+const FRESH_POLLS = QUICK_POLLS + 149;
+/** With these, the cache sees every revision. Simplified: upstream watches only its own keys, and asks etcd for the progress. */
+const ALL_KEYS = { key: '\0', end: '\uffff' } as const;
+const OWN_KEYS = { key: REGISTRY, end: prefixEnd(REGISTRY) } as const;
 const BOOKMARK_PERIOD_US = 60_000_000;
 
 export class WatchCache {
@@ -30,6 +36,8 @@ export class WatchCache {
   /** The newest revision that a write of this server has returned. */
   #written = 0;
   #connected = false;
+  /** Whether etcd went back to an older revision. As upstream, the cache keeps the newer objects until the server restarts. */
+  #isAhead = false;
 
   constructor(sim: Sim, etcd: EtcdClient, kinds: readonly Kind[]) {
     this.#sim = sim;
@@ -45,6 +53,11 @@ export class WatchCache {
   /** Whether the watch on etcd is open. */
   get connected(): boolean {
     return this.#connected;
+  }
+
+  /** Whether only etcd knows the present state of an object, even if the cache contains all writes of this server. */
+  get mayBeStale(): boolean {
+    return this.#etcd.isReplicated || this.#isAhead;
   }
 
   of<T extends KubeObject>(kind: Kind<T>): ResourceCache<T> {
@@ -67,10 +80,14 @@ export class WatchCache {
     return this.#connected && this.#revision >= this.#written;
   }
 
-  /**
-   * Waits until the cache contains all earlier writes of this server. Returns false if etcd does not answer.
-   * Simplified: with several API servers, the newest revision would have to come from etcd, as for upstream's consistent reads.
-   */
+  /** Waits until the cache contains all earlier writes of every server. Models the consistent reads of the cacher. Returns an error. */
+  *catchUp(ctx: Context): Task<Status | undefined> {
+    const newest = this.#etcd.isReplicated ? yield* this.#etcd.revision(ctx) : ({ ok: true, value: this.#written } as const);
+    if (!newest.ok) return newest.status;
+    return (yield* this.waitForRevision(newest.value, ctx)) ? undefined : etcdFailure('etcdserver: request timed out');
+  }
+
+  /** Waits until the cache contains all earlier writes of this server. Returns false if etcd does not answer. */
   *waitUntilFresh(ctx: Context): Task<boolean> {
     const goal = this.#written;
     return yield* this.waitForRevision(goal, ctx);
@@ -80,7 +97,7 @@ export class WatchCache {
   *waitForRevision(goal: number, ctx: Context): Task<boolean> {
     for (let polls = 0; polls < FRESH_POLLS; polls++) {
       if (this.#connected && this.#revision >= goal) return true;
-      yield* sleep(this.#sim, FRESH_POLL_MS, ctx.background);
+      yield* sleep(this.#sim, polls < QUICK_POLLS ? FRESH_POLL_MS : SLOW_POLL_MS, ctx.background);
     }
     return false;
   }
@@ -93,7 +110,9 @@ export class WatchCache {
       const synced = this.#revision === 0 ? yield* this.#list(cause) : true;
       if (synced && (yield* this.#follow(cause))) failures = 0;
       else failures++;
-      yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS);
+      // Another member may answer at once.
+      const hasOthers = this.#etcd.addresses.length > failures + 1;
+      if (!hasOthers) yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS);
     }
   }
 
@@ -118,6 +137,8 @@ export class WatchCache {
     }
     for (const [cache, versions] of perCache) cache.replace(versions, revision, ctx);
     this.#revision = revision;
+    this.#written = Math.min(this.#written, revision);
+    this.#isAhead = false;
     return true;
   }
 
@@ -125,25 +146,33 @@ export class WatchCache {
   *#follow(ctx: Context): Task<boolean> {
     let wasOpen = false;
     let over = false;
-    this.#etcd.watch(
+    const closed = (): void => {
+      over = true;
+      this.#connected = false;
+      this.#changed.wake();
+    };
+    const stream = this.#etcd.watch(
       ctx,
-      { op: 'watch', key: REGISTRY, end: prefixEnd(REGISTRY), startRevision: this.#revision + 1 },
+      { op: 'watch', ...(this.#etcd.isReplicated ? ALL_KEYS : OWN_KEYS), startRevision: this.#revision + 1 },
       {
         opened: (reply) => {
           wasOpen = reply.ok;
           this.#connected = reply.ok;
           // The missed changes were compacted, so the next round lists all objects again.
-          if (!reply.ok) this.#revision = 0;
+          if (!reply.ok && reply.error.reason === 'compacted') this.#revision = 0;
+          if (reply.ok && reply.value.revision < this.#revision) this.#isAhead = true;
           this.#changed.wake();
         },
         frame: (frame) => this.#feed(frame.events, frame.revision),
-        closed: () => {
-          over = true;
-          this.#connected = false;
-          this.#changed.wake();
-        },
+        closed,
       },
     );
+    // The member that failed a request may also miss changes.
+    this.#etcd.onFailover = () => {
+      if (over) return;
+      stream.cancel();
+      closed();
+    };
     while (!over) yield* this.#changed.wait();
     return wasOpen;
   }

@@ -4,11 +4,14 @@ import type { Result } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import type { Server } from '../server-state.ts';
+import type { Guard } from '../storage/storage.ts';
 
 /** Everything that one write has allocated. */
 export interface Claim {
   readonly isEmpty: boolean;
-  /** Records the allocations of a new object before it is stored. */
+  /** Present if other API servers allocate at the same time. */
+  readonly guard?: Guard | undefined;
+  /** Records the allocations of an object before it is stored. */
   record(ctx: Context, object: KubeObject): Task<Result<undefined>>;
   /** Deletes these records, because the object was not stored. */
   withdraw(ctx: Context): Task<void>;

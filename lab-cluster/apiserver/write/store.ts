@@ -19,7 +19,7 @@ export function* storeNew(write: Write): Task<Status | undefined> {
     return undefined;
   }
   server.siblings.shareParts(object);
-  const result = yield* server.storage.create(call.ctx, kind, object, write);
+  const result = yield* server.storage.create(call.ctx, kind, object, claim.isEmpty ? write : { dryRun: write.dryRun, guard: claim.guard });
   write.stored = { type: 'settled', result };
   noteStorage(call, registryKey(kind, object.metadata.namespace, object.metadata.name), result);
   if (claim.isEmpty) return undefined;
@@ -32,8 +32,19 @@ export function* storeNew(write: Write): Task<Status | undefined> {
 export function* storeChange(write: Change): Task<undefined> {
   const { call, server, storedKind: kind, object, oldObject, claim, dryRun } = write;
   const type = isFinished(kind, object) ? 'delete' : 'write';
-  write.stored = yield* server.storage.replace(call.ctx, kind, oldObject, { type, object }, { dryRun });
-  if (write.stored.type !== 'settled' || !write.stored.result.ok) return;
+  const { guard } = claim;
+  const recorded = guard === undefined ? undefined : yield* claim.record(call.ctx, object);
+  if (recorded?.ok === false) {
+    write.stored = { type: 'settled', result: recorded };
+    return;
+  }
+  write.stored = yield* server.storage.replace(call.ctx, kind, oldObject, { type, object }, { dryRun, guard });
+  if (write.stored.type !== 'settled' || !write.stored.result.ok) {
+    if (guard === undefined) return;
+    yield* claim.withdraw(call.ctx);
+    yield* server.cache.waitUntilFresh(call.ctx);
+    return;
+  }
   const { object: now, changed, deleted } = write.stored.result.value;
   const hooks = changed ? hooksOf(kind) : undefined;
   if (hooks !== undefined)

@@ -1,6 +1,6 @@
 // Stops or starts a component. It is for callers outside the editor, which reach the cluster through the port of its API server.
 import * as components from '../../lab/components.ts';
-import { API_SERVER } from '../../lab/control-plane-programs.ts';
+import { portOwner } from '../../lab/control-plane-programs.ts';
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -8,8 +8,8 @@ export const setComponent = defineMethod({
   name: 'setComponent',
   params: { process: text, isRunning: check<boolean>('true or false', (value) => typeof value === 'boolean') },
   run(lab, params) {
-    if (params.process === API_SERVER && !params.isRunning)
-      throw new Error(`${API_SERVER} keeps running: without its port, this command could not start it again`);
+    if (params.process === portOwner(lab.cluster.parts.machines) && !params.isRunning)
+      throw new Error(`${params.process} keeps running: without its port, this command could not start it again`);
     return components.setComponent(lab.cluster.parts, params, (fault) => lab.applyFault(fault));
   },
 });

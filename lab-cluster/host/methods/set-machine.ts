@@ -16,8 +16,11 @@ export const setMachine = defineMethod({
   run(lab, params): { readonly isChanged: boolean } {
     const { parts } = lab.cluster;
     checkMachineName(parts, params.machine);
-    if (params.machine === parts.machines.controlPlane.name && params.change === 'switchOff')
-      throw new Error(`${params.machine} stays on: without its API server, this command could not switch it on again`);
+    const { loadBalancer, controlPlane } = parts.machines;
+    if (params.machine === (loadBalancer ?? controlPlane).name && params.change === 'switchOff')
+      throw new Error(
+        `${params.machine} stays on: without its ${loadBalancer === undefined ? 'API server' : 'port'}, this command could not switch it on again`,
+      );
     return { isChanged: lab.applyFault({ type: 'machine', machine: params.machine, change: params.change }) };
   },
 });

@@ -2,6 +2,7 @@
 // Models cmd/kubeadm/app/phases/controlplane/manifests.go and etcd/local.go.
 // Simplified: the flags show how real components are configured. Only `--admission-control-config-file` has an effect.
 import { RELEASE } from '../../api/shared/requests/release.ts';
+import type { Machine } from '../../sim/machine.ts';
 
 interface Component {
   readonly name: string;
@@ -27,15 +28,24 @@ const LOCAL = '127.0.0.1';
 
 const CERTIFICATES = { 'ca-certs': '/etc/ssl/certs', 'k8s-certs': PKI };
 
-/** `node`: the name of the machine, `address`: its address. */
-export function controlPlaneComponents(node: string, address: string): readonly Component[] {
-  return [etcd(node, address), apiServer(address), controllerManager, scheduler];
+const ETCD_TAG = '3.6.5-0';
+
+export const CONTROL_PLANE_IMAGES: readonly string[] = [
+  imageOf({ name: 'etcd', tag: ETCD_TAG }),
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => imageOf({ name, tag: RELEASE })),
+];
+
+/** `members`: the machines with a member of etcd. An API server beside a member uses only that one. */
+export function controlPlaneComponents(machine: Machine, members: readonly Machine[]): readonly Component[] {
+  const isStacked = members.includes(machine);
+  const servers = isStacked ? [LOCAL] : members.map(({ address }) => address);
+  return [...(isStacked ? [etcd(machine, members)] : []), apiServer(machine.address, servers), controllerManager, scheduler];
 }
 
-function etcd(node: string, address: string): Component {
+function etcd({ name: node, address }: Machine, members: readonly Machine[]): Component {
   return {
     name: 'etcd',
-    tag: '3.6.5-0',
+    tag: ETCD_TAG,
     cpu: '100m',
     memory: '100Mi',
     flags: [
@@ -45,7 +55,7 @@ function etcd(node: string, address: string): Component {
       'data-dir=/var/lib/etcd',
       'feature-gates=InitialCorruptCheck=true',
       `initial-advertise-peer-urls=https://${address}:2380`,
-      `initial-cluster=${node}=https://${address}:2380`,
+      `initial-cluster=${members.map((member) => `${member.name}=https://${member.address}:2380`).join(',')}`,
       `key-file=${PKI}/etcd/server.key`,
       `listen-client-urls=https://${LOCAL}:2379,https://${address}:2379`,
       `listen-metrics-urls=http://${LOCAL}:2381`,
@@ -59,7 +69,7 @@ function etcd(node: string, address: string): Component {
   };
 }
 
-function apiServer(address: string): Component {
+function apiServer(address: string, etcdServers: readonly string[]): Component {
   return {
     name: 'kube-apiserver',
     tag: RELEASE,
@@ -74,7 +84,7 @@ function apiServer(address: string): Component {
       `etcd-cafile=${PKI}/etcd/ca.crt`,
       `etcd-certfile=${PKI}/apiserver-etcd-client.crt`,
       `etcd-keyfile=${PKI}/apiserver-etcd-client.key`,
-      `etcd-servers=https://${LOCAL}:2379`,
+      `etcd-servers=${etcdServers.map((server) => `https://${server}:2379`).join(',')}`,
       'secure-port=6443',
       'service-account-issuer=https://kubernetes.default.svc.cluster.local',
       `service-account-key-file=${PKI}/sa.pub`,
@@ -119,7 +129,7 @@ const scheduler: Component = {
   probes: { host: LOCAL, port: 10259, scheme: 'HTTPS', liveness: '/livez', readiness: '/readyz' },
 };
 
-export function imageOf({ name, tag }: Pick<Component, 'name' | 'tag'>): string {
+function imageOf({ name, tag }: Pick<Component, 'name' | 'tag'>): string {
   return `registry.k8s.io/${name}:${tag}`;
 }
 

@@ -15,10 +15,10 @@ const MARKED = 'kubeadm/marked';
 const RETRY_MS = 200;
 
 /** The files of a saved cluster are there already, with the changes of its users. */
-export function writeFiles(machine: Machine, node: ControlPlaneNode): void {
+export function writeFiles(machine: Machine, node: ControlPlaneNode, etcd: readonly Machine[]): void {
   if (hasHostFiles(machine)) return;
   const files = filesOf(hostFiles(machine), { nowS: 0 });
-  for (const [path, text] of Object.entries(node.files(machine))) files.writeFile(path, text);
+  for (const [path, text] of Object.entries(node.files(machine, etcd))) files.writeFile(path, text);
 }
 
 /** A kubelet may not set the labels of a role on its own Node. */

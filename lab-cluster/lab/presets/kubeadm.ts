@@ -2,7 +2,7 @@
 import { coredns } from '../../addons/coredns.ts';
 import { kubeProxy } from '../../addons/kube-proxy.ts';
 import { STATIC_POD_PATH } from '../../node/pod-volumes.ts';
-import { controlPlaneComponents, imageOf, manifestOf } from './control-plane-pods.ts';
+import { CONTROL_PLANE_IMAGES, controlPlaneComponents, manifestOf } from './control-plane-pods.ts';
 import type { Preset } from './preset.ts';
 
 const ROLE = 'node-role.kubernetes.io/control-plane';
@@ -15,10 +15,10 @@ export const kubeadm: Preset = {
   controlPlane: {
     taints: [{ key: ROLE, effect: 'NoSchedule' }],
     labels: { [ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
-    files: ({ name, address }) =>
+    files: (machine, etcd) =>
       Object.fromEntries(
-        controlPlaneComponents(name, address).map((component) => [`${STATIC_POD_PATH}/${component.name}.yaml`, manifestOf(component)]),
+        controlPlaneComponents(machine, etcd).map((component) => [`${STATIC_POD_PATH}/${component.name}.yaml`, manifestOf(component)]),
       ),
-    images: controlPlaneComponents('', '').map(imageOf),
+    images: CONTROL_PLANE_IMAGES,
   },
 };

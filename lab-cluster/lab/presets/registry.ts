@@ -1,9 +1,11 @@
 // The presets that a new cluster can have. The first one is the default.
+import { external } from './external.ts';
 import { kubeadm } from './kubeadm.ts';
 import { managed } from './managed.ts';
 import type { Preset } from './preset.ts';
+import { stacked } from './stacked.ts';
 
-export const presets: readonly Preset[] = [managed, kubeadm];
+export const presets: readonly Preset[] = [managed, kubeadm, stacked, external];
 
 export const DEFAULT_PRESET = managed;
 

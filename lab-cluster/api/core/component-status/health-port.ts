@@ -3,8 +3,9 @@ import type { Sim } from '../../../sim/sim.ts';
 
 export const HEALTH_PORTS = { 'kube-scheduler': 10_259, 'kube-controller-manager': 10_257 } as const;
 
-export function healthAddress(component: keyof typeof HEALTH_PORTS): string {
-  return `${component}:${HEALTH_PORTS[component]}`;
+/** The address of the instance on the machine of an API server. `apiServer` is the name of its process, which may end with the machine. */
+export function healthAddress(component: keyof typeof HEALTH_PORTS, apiServer: string): string {
+  return `${apiServer.replace(/^[^/]*/, component)}:${HEALTH_PORTS[component]}`;
 }
 
 /** Answers health checks until the process ends. An instance that stands by has the address of its own machine. */
