@@ -11,6 +11,7 @@ import { mustRun } from '../lib/exec.mjs';
 import { runInCodeServer } from '../lib/host-suite.mjs';
 import { launchBrowser } from '../lib/workbench.mjs';
 import { ensureLanguageServer, startLanguageServer } from './language-server.mjs';
+import { median } from './median.mjs';
 
 const documentCount = 1000;
 
@@ -173,8 +174,4 @@ spec:
 `;
   });
   return documents.join('---\n');
-}
-
-function median(values) {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }

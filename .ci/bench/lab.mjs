@@ -3,6 +3,7 @@ import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { root } from '../lib/paths.mjs';
+import { median } from './median.mjs';
 import { ensureWebernetes } from './webernetes.mjs';
 
 /** Numbers of pods and nodes. Both grow together, as in real clusters. */
@@ -70,15 +71,25 @@ export async function measureScheduling({ quick, say }) {
 export async function measureContainers({ quick, say, other }) {
   const pods = 1000;
   say(`${pods} pods that run …`);
-  const measure = async (checkout) =>
-    measureJson(['--expose-gc', await bundleForNode('lab-cluster/bench/containers.ts', checkout), String(pods), '20', quick ? '2' : '5']);
-  const ours = await measure();
-  const theirs = other && (await measure(other));
-  return [
-    ['emptyS', 'no pods'],
-    ['nginxS', `${pods} pods of nginx`],
-    ['loopsS', `${pods} pods that loop with sleep 5`],
-  ].map(([key, what]) => ({ what: `20 nodes with ${what}, CPU for a virtual minute`, ...compared(ours[key], theirs?.[key], seconds) }));
+  const programs = [];
+  for (const checkout of other ? [undefined, other] : [undefined])
+    programs.push(await bundleForNode('lab-cluster/bench/containers.ts', checkout));
+  const rows = [];
+  for (const { name, what, rounds } of [
+    { name: 'empty', what: 'no pods', rounds: 3 },
+    { name: 'nginx', what: `${pods} pods of nginx`, rounds: 7 },
+    { name: 'loops', what: `${pods} pods that loop with sleep 5`, rounds: 1 },
+  ]) {
+    // The versions take turns, so that a slow moment of the computer hits both.
+    const times = programs.map(() => []);
+    for (let round = 0; round < rounds; round++) {
+      for (const [at, program] of programs.entries())
+        times[at].push((await measureJson(['--expose-gc', program, name, String(pods), '20', quick ? '2' : '5'])).cpuS);
+    }
+    const [ours, theirs] = times.map(median);
+    rows.push({ what: `20 nodes with ${what}, CPU for a virtual minute`, ...compared(ours, theirs, (s) => `${(s * 1000).toFixed(1)} ms`) });
+  }
+  return rows;
 }
 
 export async function measureWebernetes({ quick, say }) {

@@ -1,5 +1,6 @@
 // Measures the CPU time of running containers for each virtual minute: none, idle servers, and scripts that loop.
-// Arguments: pods, nodes, virtual minutes. Prints one line of JSON.
+// Arguments: the case, pods, nodes, virtual minutes. Prints one line of JSON. Each case has its own process, because the code that one
+// leaves compiled, and its garbage, change the next.
 import { bootedCluster } from '../testing/boot.ts';
 import { deploymentManifest } from '../testing/manifests.ts';
 import { collectGarbage, cpuSeconds } from './measure.ts';
@@ -7,14 +8,15 @@ import { collectGarbage, cpuSeconds } from './measure.ts';
 const MINUTE_US = 60_000_000;
 /** An idle minute takes only milliseconds, so a few of them would mostly measure the garbage of the start. */
 const IDLE_MINUTES = 100;
-const [pods = 1000, nodes = 20, minutes = 5] = process.argv.slice(2).map(Number);
+const [pods = 1000, nodes = 20, minutes = 5] = process.argv.slice(3).map(Number);
 
 const loop = { command: ['sh', '-c', 'while true; do date; sleep 5; done'] };
-// The largest part first, so that the others run compiled code.
-const loopsS = cpuPerMinute(deployment('busybox', loop), minutes);
-const nginxS = cpuPerMinute(deployment('nginx', {}), IDLE_MINUTES);
-const emptyS = cpuPerMinute(undefined, IDLE_MINUTES);
-console.log(JSON.stringify({ pods, nodes, emptyS, nginxS, loopsS }));
+const cases: Readonly<Record<string, () => number>> = {
+  empty: () => cpuPerMinute(undefined, IDLE_MINUTES),
+  nginx: () => cpuPerMinute(deployment('nginx', {}), IDLE_MINUTES),
+  loops: () => cpuPerMinute(deployment('busybox', loop), minutes),
+};
+console.log(JSON.stringify({ cpuS: cases[process.argv[2] ?? '']?.() }));
 
 function deployment(image: string, container: object): unknown {
   const manifest = structuredClone(deploymentManifest('web', pods, image)) as {
