@@ -170,7 +170,8 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#watch(): Task<WatchEnd> {
     const ended = new Promised<WatchEnd>();
     const { kind } = this;
-    const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', allowWatchBookmarks: 'true' };
+    const bookmarks = isFiltered(this.#options) && { allowWatchBookmarks: 'true' };
+    const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', ...bookmarks };
     const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query } as const;
     const stream = this.#client.transport.watch(request, routine, {
       opened(response) {
@@ -235,4 +236,12 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
 /** Objects in a list may lack apiVersion and kind. This adds them, because readers of an informer rely on them. */
 function withType<T extends KubeObject>(kind: Kind<T>, object: T): T {
   return object.kind === kind.kind ? object : { ...object, apiVersion: kind.apiVersion, kind: kind.kind };
+}
+
+/**
+ * Whether changes of the resource can pass the informer by. Only then can its revision become too old to resume from.
+ * Simplified: upstream's other informers ask for bookmarks, too. Here these would be a tenth of all events of an idle cluster.
+ */
+function isFiltered({ namespace, labelSelector, fieldSelector }: InformerOptions): boolean {
+  return (namespace ?? labelSelector ?? fieldSelector) !== undefined;
 }

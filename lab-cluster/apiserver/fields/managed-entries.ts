@@ -57,7 +57,10 @@ export function listOf(entries: readonly OwnerEntry[]): ManagedFieldsList | unde
 }
 
 function isSorted(entries: readonly OwnerEntry[]): boolean {
-  return entries.every((entry, index) => index === 0 || compareEntries(entries[index - 1] as OwnerEntry, entry) <= 0);
+  for (let index = 1; index < entries.length; index++) {
+    if (compareEntries(entries[index - 1] as OwnerEntry, entries[index] as OwnerEntry) > 0) return false;
+  }
+  return true;
 }
 
 function compareEntries(one: OwnerEntry, other: OwnerEntry): number {

@@ -89,7 +89,7 @@ interface Update extends Changes {
 }
 
 /** Caches the last results, because many objects go through the same changes in the same second. */
-const recentUpdates: Update[] = [];
+const recent = { time: undefined as string | undefined, updates: [] as Update[], count: 0 };
 const RECENT_LIMIT = 16;
 
 function updatedList(
@@ -106,9 +106,9 @@ function updatedList(
   const list = entries === base && base instanceof ManagedFieldsList ? base : listOf(capUpdates(entries));
   const result = list !== undefined && isSameList(list, live) ? (live as ManagedFieldsList) : list;
   // Only updates of the same second can have the same result.
-  if (recentUpdates[0]?.writer.time !== writer.time) recentUpdates.length = 0;
-  recentUpdates.unshift({ base, taken, removed, writer, list: result });
-  if (recentUpdates.length > RECENT_LIMIT) recentUpdates.pop();
+  if (recent.time !== writer.time) recent.count = 0;
+  recent.time = writer.time;
+  recent.updates[recent.count++ % RECENT_LIMIT] = { base, taken, removed, writer, list: result };
   return result;
 }
 
@@ -118,23 +118,22 @@ function findRecent(
   removed: FieldSet | undefined,
   writer: Writer,
 ): Update | undefined {
-  for (const update of recentUpdates) {
+  if (recent.time !== writer.time) return undefined;
+  for (let at = Math.min(recent.count, RECENT_LIMIT) - 1; at >= 0; at--) {
+    const update = recent.updates[at] as Update;
     if (update.base === base && update.taken === taken && update.removed === removed && isSameWriter(update, writer)) return update;
   }
   return undefined;
 }
 
 function isSameWriter({ writer }: Update, other: Writer): boolean {
-  return (
-    writer.time === other.time &&
-    writer.manager === other.manager &&
-    writer.subresource === other.subresource &&
-    writer.apiVersion === other.apiVersion
-  );
+  return writer.manager === other.manager && writer.subresource === other.subresource && writer.apiVersion === other.apiVersion;
 }
 
 function isSameList(list: readonly ManagedFieldsEntry[], live: readonly ManagedFieldsEntry[] | undefined): boolean {
-  return live instanceof ManagedFieldsList && live.length === list.length && list.every((entry, index) => entry === live[index]);
+  if (!(live instanceof ManagedFieldsList) || live.length !== list.length) return false;
+  for (let index = 0; index < list.length; index++) if (list[index] !== live[index]) return false;
+  return true;
 }
 
 function updatedEntries(base: readonly OwnerEntry[], { taken, removed }: Changes, writer: Writer): readonly OwnerEntry[] {

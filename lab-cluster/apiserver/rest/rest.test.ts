@@ -161,6 +161,16 @@ describe('update', () => {
     expect(lab.put(`${CONFIG_MAPS}/a`, first).body).toBe(first);
   });
 
+  test('checks the new parts of an object that shares the others with the stored one', () => {
+    const first = as<KubeObject>(lab.post(CONFIG_MAPS, { metadata: { name: 'a' }, data: { k: '1' } }));
+    const data = { k: '2' };
+    expect(lab.put(`${CONFIG_MAPS}/a`, { ...first, data: { k: 2 } }).code).toBe(400);
+    expect(lab.put(`${CONFIG_MAPS}/a`, { ...first, data: { 'no key': '2' } }).code).toBe(422);
+    const second = lab.put(`${CONFIG_MAPS}/a`, { ...first, data });
+    data.k = '3';
+    expect([first, second.body]).toMatchObject([{ data: { k: '1' } }, { data: { k: '2' } }]);
+  });
+
   test('increases the generation for a new spec, but not for a new status', () => {
     const created = as<Deployment>(lab.post(DEPLOYMENTS, DEPLOYMENT));
     const scaled = as<Deployment>(lab.put(`${DEPLOYMENTS}/web`, { ...created, spec: { ...created.spec, replicas: 5 } }));

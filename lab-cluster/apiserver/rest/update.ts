@@ -8,7 +8,7 @@ import { storedKindOf } from '../../api/stored-version.ts';
 import type { Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
 import { noteRequestObject, noteSentObject } from '../audit/audit.ts';
-import { decodeObject } from '../encoding/decode.ts';
+import { decodeChanged } from '../encoding/decode.ts';
 import type { ResourceCall } from '../call.ts';
 import { warn } from '../pipeline.ts';
 import type { Server } from '../server-state.ts';
@@ -28,7 +28,9 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
   const query = parseWriteQuery(call.request.query, 'UpdateOptions');
   if (!query.ok) return finished(refusal(call, query.status));
   const request = subresource === 'status' ? withoutSpec(call.request) : call.request;
-  const decoded = decodeObject(kind, request, query.value.fieldValidation);
+  const stored = storedKindOf(kind);
+  const present = server.cache.get(stored, registryKey(stored, namespace, name));
+  const decoded = decodeChanged(kind, request, query.value.fieldValidation, present);
   if (!decoded.ok) return finished(refusal(call, decoded.status));
   for (const text of decoded.value.warnings) warn(call, text);
   const { object } = decoded.value;
@@ -36,10 +38,8 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
   else noteSentObject(call);
   const elsewhere = matchNamespace(kind, object, namespace) ?? matchName(object, name);
   if (elsewhere !== undefined) return finished(refusal(call, elsewhere));
-  const stored = storedKindOf(kind);
   const { uid = '' }: { readonly uid?: string } = object.metadata;
-  const isThere = server.cache.get(stored, registryKey(stored, namespace, name)) !== undefined;
-  if (!isThere && subresource === undefined && stored.createOnUpdate === true) {
+  if (present === undefined && subresource === undefined && stored.createOnUpdate === true) {
     // The request expects a uid, but the object does not exist.
     if (uid !== '') return finished(refusal(call, otherUid(stored, { namespace, name, uid: '' }, uid)));
     dropRepeatedOwners(call, object, 'as sent');

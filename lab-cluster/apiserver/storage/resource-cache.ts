@@ -40,6 +40,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     name: new Map<string, Set<Watcher>>(),
     index: new Map<string, Set<Watcher>>(),
   };
+  readonly #withBookmarks = new Set<Watcher>();
   readonly #observers: ((change: Change<T>) => void)[] = [];
 
   constructor(kind: Kind, revision: number) {
@@ -111,6 +112,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     for (const previous of remaining.values()) this.#notify(createChange(revision, 0, undefined, previous, ctx));
     for (const watcher of this.#all()) watcher.sink.end(ctx);
     this.#everywhere.clear();
+    this.#withBookmarks.clear();
     for (const buckets of Object.values(this.#byBucket)) buckets.clear();
   }
 
@@ -130,7 +132,9 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     }
     const set = this.#bucket(watcher.bucket);
     set.add(watcher);
+    if (watcher.bookmarks) this.#withBookmarks.add(watcher);
     return () => {
+      this.#withBookmarks.delete(watcher);
       set.delete(watcher);
       if (set.size > 0 || watcher.bucket.by === 'all') return;
       const buckets = this.#byBucket[watcher.bucket.by];
@@ -138,16 +142,12 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     };
   }
 
-  /** Sends the revision of the cache to all watchers that want bookmarks, and returns their number. */
-  bookmark(revision: number, ctx: Context): number {
-    let count = 0;
-    for (const watcher of this.#all()) {
-      // A client that comes from another server may be ahead of this cache.
-      if (!watcher.bookmarks || revision < (watcher.after ?? 0)) continue;
-      watcher.sink.send({ type: 'BOOKMARK', object: this.#bookmarkAt(revision) }, ctx);
-      count++;
-    }
-    return count;
+  /** Sends the revision of the cache to all watchers that want bookmarks. */
+  bookmark(revision: number, ctx: Context): void {
+    if (this.#withBookmarks.size === 0) return;
+    const event = { type: 'BOOKMARK', object: this.#bookmarkAt(revision) } as const;
+    // A client that comes from another server may be ahead of this cache.
+    for (const { sink, after = 0 } of this.#withBookmarks) if (revision >= after) sink.send(event, ctx);
   }
 
   #sendPresent(watcher: Watcher, revision: number, ctx: Context): void {
