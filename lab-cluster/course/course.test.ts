@@ -55,7 +55,7 @@ describe('a check', () => {
     ],
     [{ not: { object: 'pod/client' } }, 'Pod client exists.'],
     [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
-    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not have the text.'],
+    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not show this yet.'],
     [{ reach: 'service/web', from: { object: 'pod/client' } }, ''],
     [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
     [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],

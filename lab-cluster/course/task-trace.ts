@@ -13,6 +13,8 @@ import { pathOf, selected } from './selection.ts';
 
 /** A longer chain keeps its first step and its last ones. */
 const MOST_STEPS = 7;
+/** Each object needs a search through the trace. */
+const MOST_COMPARED = 12;
 const ACTING = new Set(['reconcile', 'decide', 'sync']);
 
 /** Oldest first. Empty if the task names no objects, or they do not exist. */
@@ -33,10 +35,22 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   const { trace } = cluster.parts.kernel;
   const write = object && newestWrite(trace, object);
   if (object === undefined || write === undefined) return [];
+  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, 'You'), newestFirst.filter(isTelling), trace);
   // The learner did not make the starting state of a drill.
-  const steps = stepsTo(write, trace, kind === 'drill' ? 'A colleague' : 'You');
-  const problem = kind === 'drill' ? problemOf(object) : undefined;
+  const steps = stepsTo(write, trace, 'A colleague');
+  const problem = problemOf(object);
   return problem === undefined ? steps : [...steps, { text: problem, span: write.id }];
+}
+
+/** If one request leads to several objects in the same way, the cluster view follows the first. The lesson tells of the same one. */
+function firstOfRequest(newest: readonly TraceStep[], objects: readonly KubeObject[], trace: TraceReader): readonly TraceStep[] {
+  const startOf = (step: TraceStep | undefined): number => storedRow(trace, step?.span ?? 0)?.startUs ?? 0;
+  return objects.slice(0, MOST_COMPARED).reduce((first, object) => {
+    const write = newestWrite(trace, object);
+    const steps = write === undefined ? [] : stepsTo(write, trace, 'You');
+    const fork = steps.findIndex(({ span }, at) => span !== first[at]?.span);
+    return steps.length === first.length && fork > 0 && startOf(steps[fork]) < startOf(first[fork]) ? steps : first;
+  }, newest);
 }
 
 function newestWrite(trace: TraceReader, { kind: name, metadata }: KubeObject): SpanRow | undefined {
@@ -51,9 +65,14 @@ function newestWrite(trace: TraceReader, { kind: name, metadata }: KubeObject): 
 
 function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly TraceStep[] {
   const steps: TraceStep[] = [];
+  let reporter: string | undefined;
   for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
     const text = textOf(row, user, steps.length === 0);
-    if (text !== '' && text !== steps[0]?.text) steps.unshift({ text, span: row.id });
+    if (text === '' || text === steps[0]?.text) continue;
+    // A component that reports on its own deed takes no second step.
+    if (steps.length === 1 && row.component === reporter) steps.pop();
+    reporter = row.did === '' ? row.component : undefined;
+    steps.unshift({ text, span: row.id });
   }
   return steps.length <= MOST_STEPS ? steps : [...steps.slice(0, 1), ...steps.slice(1 - MOST_STEPS)];
 }

@@ -22,7 +22,7 @@ export const logs = defineCheck({
     const [first] = pods;
     return {
       holds: false,
-      text: first === undefined ? noneText(selection) : `The log of Pod ${first.metadata.name} does not have the text.`,
+      text: first === undefined ? noneText(selection) : `The log of Pod ${first.metadata.name} does not show this yet.`,
     };
   },
 });
