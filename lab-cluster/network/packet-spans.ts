@@ -31,7 +31,8 @@ export interface PacketEnds {
 /** Returns the walk with its span, once the reply or the refusal is back at the sender. */
 export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<PacketWalk> {
   const groups = byPlace(walk.hops);
-  const origin = groups[0]?.[0];
+  // A DNS lookup comes before the packet, but its server is not the sender.
+  const origin = walk.hops.find(({ place }) => place !== 'coredns') ?? walk.hops[0];
   const lane = sim.child(origin === undefined ? 'Internet client' : laneOf(origin));
   const root = lane.trace.start('packet', cause, { verb: 'send', object: walk.title });
   let previous = root;
@@ -78,6 +79,7 @@ function didText(group: readonly PacketHop[], next: PacketHop | undefined, { cha
   const [first] = group;
   if (first === undefined) return '';
   if (first.direction === 'back') return next === undefined ? '' : `passes the answer on to the ${laneOf(next)}`;
+  if (first.place === 'coredns') return `answers the lookup: ${first.text}`;
   if (isServer(first)) return outcome === 'answered' ? 'answers the request' : first.text;
   const server = hops.findLast((hop) => hop.direction === 'out' && isServer(hop));
   if (server !== undefined && chain !== undefined && group.some(({ title }) => title === chain.chain)) {

@@ -52,7 +52,7 @@ const taskWords: Readonly<Record<string, string>> = {
 function podWords(pod: Pod): ObjectTexts {
   const row = podRow(pod, '');
   const ready = row.containers.filter(({ state }) => state === 'ready').length;
-  const where = row.node === '' ? 'on no node yet' : `on ${row.node}`;
+  const where = row.node === '' ? 'without a node' : `on ${row.node}`;
   const address = row.ip === '' ? '' : `, address ${row.ip}`;
   return {
     state: `${row.status} ${where}, ${ready} of ${row.containers.length} containers ready${address}.`,

@@ -51,7 +51,7 @@ export class TraceLine extends ViewElement {
     const seconds = Math.max(1, Math.floor(((lab?.timeUs ?? 0) - trace.startUs) / 1e6));
     const ago =
       seconds < 60 ? `${seconds} s ago` : seconds < 3600 ? `${Math.floor(seconds / 60)} min ago` : `${Math.floor(seconds / 3600)} h ago`;
-    return html`<span class="muted">Last change</span>
+    return html`<span class="muted">Last request</span>
       <span class="ellipsis">${trace.title}, <span class="number">${ago}</span></span>`;
   }
 

@@ -87,7 +87,7 @@ export class TransportBar extends ViewElement {
   #past() {
     const { conductor, revision, width } = this;
     const { extras, clock } = transportParts(width);
-    const ago = html`<span class="number">${span(this.agoUs)}</span> ago`;
+    const ago = this.agoUs < 1000 ? 'just now' : html`<span class="number">${span(this.agoUs)}</span> ago`;
     const shown = html`<b class="number">${width < 800 ? 'Revision' : 'revision'} ${count(revision)}</b>`;
     const age = html`<span class="ellipsis age" role="status">${width < 800 ? '' : 'You are looking at '}${shown}, ${ago}</span>`;
     const shortAge = html`<span class="ellipsis age muted" role="status">Past, ${ago}</span>`;

@@ -74,8 +74,8 @@ function within(part: Box, node: Box): string {
 
 function podLine(pod: UprightPod, line: PodLine, node: UprightNode, model: UprightModel): TemplateResult {
   const { row, object } = pod;
-  const isTarget = model.answering === object;
-  const tone = isTarget ? 'packet-end' : pod.followed ? 'followed' : '';
+  const isEnd = model.answering === object || model.sending === object;
+  const tone = isEnd ? 'packet-end' : pod.followed ? 'followed' : '';
   const classes = [
     'upright-pod',
     line.lines === 2 ? 'two' : '',

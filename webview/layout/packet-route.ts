@@ -1,5 +1,6 @@
 // The way of a packet in the sideways picture, from its recorded hops. It runs outside the nodes and does not cross the API server.
 import type { PacketWalk, PodRow } from '../../lab-cluster/index.ts';
+import { isFromOutside } from '../store/packet-sender.ts';
 import type { NodeBox, StageGeometry } from './stage.ts';
 
 interface Point {
@@ -35,7 +36,7 @@ export function packetRoute(
   const out = walk.hops.filter((hop) => hop.direction === 'out');
   // The picture has no place for the sites of the internet. The packet's path in the explanation names them.
   if (out.at(-1)?.place === 'internet') return undefined;
-  const fromOutside = out[0]?.node === '';
+  const fromOutside = isFromOutside(walk);
   const onNodes = out.filter((hop) => geometry.nodes.some((node) => node.name === hop.node));
   const entry = geometry.nodes.find((node) => node.name === onNodes[0]?.node);
   const lastHop = onNodes.at(-1);

@@ -1,4 +1,5 @@
 // The answer while the cluster has no problem: what the newest request led to, or the state of all workloads.
+import type { SpanRow } from '../../lab-cluster/index.ts';
 import { type Answer, plainAnswer } from './answer.ts';
 import { isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
@@ -38,7 +39,7 @@ export function outcomeAnswer({ lab, picture, trace, lesson }: ViewData): Answer
 }
 
 function progressText(name: string, actual: number, desired: number): string {
-  return `**${name}** is starting: ${actual} of ${plural(desired, 'pod')} ${actual === 1 ? 'is' : 'are'} ready.`;
+  return `**${name}** is starting: ${actual} of ${plural(desired, 'pod')} ${actual === 1 || desired === 1 ? 'is' : 'are'} ready.`;
 }
 
 /** What the newest request led to. */
@@ -54,7 +55,16 @@ function outcomeOf(picture: Picture, trace: TraceModel): Answer | undefined {
     return outcome;
   }
   const last = stepsThatMatter(trace).at(-1);
-  return last === undefined ? undefined : { ...plainAnswer, icon: 'check', tone: 'ok', text: stepText(last), place: 'Now' };
+  if (last === undefined) {
+    return undefined;
+  }
+  const look = hasFailed(last.span) ? ({ icon: 'terminal', tone: 'bad' } as const) : ({ icon: 'check', tone: 'ok' } as const);
+  return { ...plainAnswer, ...look, text: stepText(last), place: 'Now' };
+}
+
+/** The code of a runtime's step is the exit code of a process, that of others an HTTP status. */
+function hasFailed({ kind, code }: SpanRow): boolean {
+  return kind === 'runtime' ? code > 0 : code >= 400;
 }
 
 function workloadOutcome({ loops }: Picture, trace: TraceModel, object: string): Answer | undefined {
@@ -83,7 +93,7 @@ function replacementOutcome({ pods }: Picture, trace: TraceModel, object: string
   if (pod === undefined) {
     return undefined;
   }
-  const text = `You deleted **${withShortNames(nameOf(object))}**. Its workload created **${shortPodName(pod)}** in its place.`;
+  const text = `You deleted **${withShortNames(nameOf(object))}**. A controller created **${shortPodName(pod)}** in its place.`;
   return { ...plainAnswer, icon: 'pod', tone: pod.ready ? 'ok' : '', text, place: 'Now' };
 }
 

@@ -143,7 +143,7 @@ describe('the answer', () => {
     replaced.apply({ type: 'api', request: { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${pod?.name}` } });
     replaced.runToIdle(60_000_000);
     expect(answerOf(viewOf(replaced)).text).toMatch(
-      /^You deleted \*\*shop-\w{5}\*\*\. Its workload created \*\*shop-\w{5}\*\* in its place\.$/,
+      /^You deleted \*\*shop-\w{5}\*\*\. A controller created \*\*shop-\w{5}\*\* in its place\.$/,
     );
   });
 

@@ -120,6 +120,15 @@ describe('the upright picture of a packet', () => {
     expect(numbers).toMatchObject({ client: 1, balancer: 2, rules: 3, pod: 4 });
   });
 
+  it('starts at the pod that sent it, also after a DNS lookup', () => {
+    const walk = written.packet.walk ?? never();
+    const inside = walk.hops.filter(({ node }) => node !== '');
+    const first = inside[0] ?? never();
+    const hops = [{ ...first, place: 'coredns', node: '' }, { ...first, place: 'shop/client' }, ...inside];
+    const { route, sending } = modelOf({ ...written.packet, walk: { ...walk, hops } });
+    expect([route?.outside, route?.client, sending]).toEqual([[], undefined, 'pods/shop/client']);
+  });
+
   it('ends at the load balancer if no node accepted the packet', () => {
     const walk = written.packet.walk ?? never();
     const hops = walk.hops.filter(({ node, direction }) => node === '' && direction === 'out');

@@ -22,6 +22,7 @@ import {
   type UprightPod,
   wholeNameWidth,
 } from './upright-nodes.ts';
+import { isFromOutside, sendingPod } from '../store/packet-sender.ts';
 import { answeringPod, packetNumbers, type PacketNumbers, packetPlaces, touchedNodes } from './upright-walk.ts';
 
 export interface UprightInput {
@@ -52,6 +53,8 @@ export interface UprightModel {
   readonly numbers: PacketNumbers | undefined;
   /** The pod that a packet reached, as `pods/namespace/name`, or empty. */
   readonly answering: string;
+  /** The pod that sent the packet, or empty. */
+  readonly sending: string;
   /** The current step, for the text in the folded bar. */
   readonly current: { readonly number: number; readonly actor: string; readonly action: readonly [string, string] } | undefined;
   readonly apiServer: { readonly up: boolean; readonly lit: Lit | undefined };
@@ -71,6 +74,7 @@ export function uprightModel(input: UprightInput): UprightModel {
     width,
   );
   const answering = walk === undefined ? '' : answeringPod(walk, picture);
+  const sending = walk === undefined ? '' : sendingPod(walk);
   const waiting = podsOn(picture, '').map((pod) => uprightPod(pod, input));
   const boundTo = [...picture.pods.values()].find((pod) => followed !== '' && podObject(pod) === followed)?.node ?? '';
   const clients = clientsWithRoom(width, {
@@ -85,13 +89,13 @@ export function uprightModel(input: UprightInput): UprightModel {
     width,
     height: input.height,
     columns: [
-      ...nodes.map((node) => columnOf(node, touched?.entry, answering, font)),
+      ...nodes.map((node) => columnOf(node, touched?.entry, [sending, answering], font)),
       ...(rest === undefined ? [] : [restColumnOf(rest, font)]),
     ],
     clients: clients.length,
     followed: step > 0 && walk === undefined,
     packet: walk !== undefined,
-    fromOutside: walk?.hops[0]?.node === '',
+    fromOutside: walk !== undefined && isFromOutside(walk),
     waiting: waiting.length > 0,
     coming: step > 0 ? comingPods(input) : 0,
   });
@@ -110,6 +114,7 @@ export function uprightModel(input: UprightInput): UprightModel {
     rest,
     waiting,
     answering,
+    sending,
     route: walk === undefined ? undefined : uprightRoute(geometry, packetPlaces(walk, nodes, answering)),
     numbers: walk === undefined ? undefined : packetNumbers(walk, steps, step),
     current: current === undefined ? undefined : { number: step, actor: actorOf(current), action: actionWords(current, boundTo) },
@@ -128,8 +133,8 @@ function withRoom(all: NodeColumns, touched: readonly string[] | undefined, widt
     : { nodes: onWay, rest: undefined };
 }
 
-function columnOf(node: NodeColumn, entry: string | undefined, answering: string, font: Font): UprightColumn {
-  const isRequired = (pod: UprightPod) => pod.followed || pod.selected || pod.broken || pod.object === answering;
+function columnOf(node: NodeColumn, entry: string | undefined, ends: readonly string[], font: Font): UprightColumn {
+  const isRequired = (pod: UprightPod) => pod.followed || pod.selected || pod.broken || ends.includes(pod.object);
   return {
     pods: node.pods.map((pod) => ({
       required: isRequired(pod),

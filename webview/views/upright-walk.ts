@@ -1,6 +1,7 @@
 // Finds the nodes and the pod on the way of a packet, and the numbers of its steps.
 import type { PacketWalk } from '../../lab-cluster/index.ts';
 import type { PacketPlaces } from '../layout/upright-packet.ts';
+import { isFromOutside } from '../store/packet-sender.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podObject } from '../store/pods.ts';
 import type { RequestStep } from '../store/request-steps.ts';
@@ -37,7 +38,7 @@ export function packetPlaces(walk: PacketWalk, nodes: readonly NodeColumn[], ans
   const { entry } = touchedNodes(walk);
   const target = nodes.findIndex((node) => node.pods.some((pod) => pod.object === answering));
   return {
-    fromOutside: walk.hops[0]?.node === '',
+    fromOutside: isFromOutside(walk),
     entry: nodes.findIndex((node) => node.row.name === entry),
     target,
     pod: nodes[target]?.pods.findIndex((pod) => pod.object === answering) ?? -1,
@@ -52,7 +53,7 @@ export function packetNumbers(walk: PacketWalk, steps: readonly RequestStep[], c
   const outside = walk.hops.some(({ place }) => place === 'router') ? 'Router' : 'Load balancer';
   const actors = ['Internet client', outside, `${entry} network`, pod];
   const isRecorded = steps.some(({ component }) => component === actors[0] || component === actors[2]);
-  const first = walk.hops[0]?.node === '' ? 1 : -1;
+  const first = isFromOutside(walk) ? 1 : -1;
   const [client = 0, balancer = 0, rules = 0, end = 0] = actors.map((actor, index) =>
     isRecorded ? (steps.find(({ component }) => component === actor)?.number ?? 0) : Math.max(0, first + index),
   );

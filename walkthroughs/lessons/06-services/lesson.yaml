@@ -36,7 +36,7 @@ tasks:
     solution: |
       sed -i 's/change-me/web/' service.yaml
       kubectl apply -f service.yaml
-    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. A Service runs on no node, so it has no box in the picture. `kubectl get services` shows its address.
+    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. A Service is no program, so the picture shows it only while a packet passes its rules. `kubectl get services` shows its address.
     trace: { object: service/web }
 
   - title: Call the Service
