@@ -242,7 +242,8 @@ export class RaftNode<V, S> {
     if (term === this.#term) return true;
     if (term < this.#term) {
       if (type === 'append' || type === 'heartbeat') this.#send(from, { type: 'staleTerm' });
-      return type === 'preVote' || type === 'propose';
+      // The refusal tells a candidate the current term, and a commit index is true in any term.
+      return type === 'preVote' || type === 'vote' || type === 'preVoteReply' || type === 'voteReply' || type === 'propose';
     }
     if ((type === 'vote' || type === 'preVote') && !message.forced && this.#isLoyal()) return false;
     // A pre-vote and its grant carry a term that has not begun.
@@ -306,9 +307,9 @@ export class RaftNode<V, S> {
     const { membership } = this.#log;
     // Without this, a candidate could wait for ever for the vote of a leader that has removed itself.
     this.#commitIfMatching(commit, commitTerm);
+    if (this.#log.membership !== membership) return this.#becomeFollower(this.#term, this.#leaderId);
     if (this.#role !== (type === 'voteReply' ? 'candidate' : 'preCandidate')) return;
-    if (this.#log.membership !== membership) return this.#becomeFollower(this.#term, 0);
-    if (type === 'preVoteReply' && granted && term !== this.#term + 1) return;
+    if (term !== (type === 'preVoteReply' && granted ? this.#term + 1 : this.#term)) return;
     this.#votes.set(from, granted);
     const count = (answer: boolean): number => membership.voters.filter((voter) => this.#votes.get(voter) === answer).length;
     const quorum = quorumOf(membership);
