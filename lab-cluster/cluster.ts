@@ -42,6 +42,7 @@ import { markNode, writeFiles } from './lab/presets/join-control-plane.ts';
 import type { Preset } from './lab/presets/preset.ts';
 import { presetNamed } from './lab/presets/registry.ts';
 import { createSharedFiles } from './lab/presets/shared-files.ts';
+import { savedMemberCount } from './lab/saved-etcd.ts';
 import { loadState, seedOfStart } from './lab/saved-state.ts';
 import { schedulerConfiguration } from './lab/scheduler-configuration.ts';
 import { startScheduler } from './scheduler/scheduler.ts';
@@ -113,7 +114,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   });
 }
 
-function presetOf({ preset: name, etcdMembers }: ClusterOptions): Preset {
+function presetOf({ preset: name, resume, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
   const preset = presetNamed(name);
   invariant(preset !== undefined, () => `no preset has the name ${name}`);
   return etcdMembers === undefined ? preset : { ...preset, etcdMembers };

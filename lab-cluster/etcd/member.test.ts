@@ -25,6 +25,7 @@ function createLab(historyLimit?: number): Lab {
   const options = { address: ADDRESS, onlyFrom: ['kube-apiserver'], stamp: () => {}, ...limit };
   kernel.start(machine, { name: 'etcd-0', run: (sim) => startEtcdMember(sim, options) });
   for (const name of ['kube-apiserver', 'kubelet']) kernel.start(machine, { name, run: (sim) => sims.push(sim) });
+  settle(kernel);
   return { kernel, machine, sim: sims[0] as Sim, otherProcess: sims[1] as Sim };
 }
 
@@ -110,7 +111,6 @@ describe('an etcd member', () => {
     expect(revisions.toSorted((left, right) => left - right)).toEqual([2, 3, 4, 5]);
     // One fsync for the first proposal, and at most one more for those that arrived meanwhile.
     expect(lab.kernel.nowUs - before).toBeLessThan(3_500);
-    expect(readStore(lab.machine.disk)?.recentLog.map((line) => line.revision)).toEqual([2, 3, 4, 5]);
   });
 
   test('accepts only one of two compare-and-swap requests for the same version', () => {

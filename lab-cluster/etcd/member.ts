@@ -1,18 +1,23 @@
-// An etcd member as a process. It commits the commands of its service through its log, and applies them to its state machine.
-import type { Context, Exchange, Sim, SpanStart } from '../sim/sim.ts';
-import type { RaftStatus } from './cluster-api.ts';
-import { type EtcdData, openData } from './data.ts';
-import { type Log, type LogEntry, SingleMemberLog } from './log.ts';
+// An etcd member as a process: it opens or creates its data, listens for clients and peers, and passes their requests on.
+import { diskCondition, setDiskCondition } from '../sim/disk.ts';
+import type { Exchange, Sim, Task } from '../sim/sim.ts';
+import type { EtcdRequest } from './api.ts';
+import { clusterFailure } from './cluster-api.ts';
+import { dataOf, type EtcdData, foundData, installSnapshot, setData, wipedOf } from './data.ts';
+import { join, type RosterRequest } from './join.ts';
+import { serveMemberRequest } from './member-changes.ts';
 import type { Stamp } from './mvcc.ts';
-import type { Caller, Replication, Service } from './replication.ts';
-import { StoreService } from './service.ts';
-import { type Command, describeApplied, type StateMachine } from './state-machine.ts';
+import type { Greeting } from './peers.ts';
+import { Replica } from './replica.ts';
+import { foundRoster, memberOf, PEER_PORT, published } from './roster.ts';
+import { ServerLog } from './server-log.ts';
+import { StateMachine } from './state-machine.ts';
 
 export interface EtcdOptions {
   /** Address of the member, for example `etcd-0:2379`. */
   readonly address: string;
-  /** Names of the processes that may connect: only the API servers. */
-  readonly onlyFrom: readonly string[];
+  /** Names of the processes that may connect. Default: all. */
+  readonly onlyFrom?: readonly string[];
   /** Writes the new revision into a value when it is committed. */
   readonly stamp: Stamp;
   /** Number of revisions to keep. Older ones are compacted away. */
@@ -27,68 +32,97 @@ export interface EtcdOptions {
   readonly print?: (line: string) => void;
 }
 
-const RECENT_LOG_LIMIT = 64;
+const WAL_FILE = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal';
+const MEMBER_OPS: ReadonlySet<string> = new Set(['memberList', 'memberAdd', 'memberRemove', 'memberPromote', 'moveLeader']);
 
-/** Starts a member with the data on its machine's disk. After a restart it has everything that was committed before. */
+/** Starts a member with the data on its machine's disk. After a restart it has every entry that it has acknowledged. */
 export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
-  const { service } = new Member(sim, options);
-  service.leadershipChanged();
-  sim.net.listen(options.address, (exchange) => service.serve(exchange), options.onlyFrom);
+  const { machine, name, startedBy } = sim;
+  const log = new ServerLog(sim, options.print);
+  if (diskCondition(machine).isFull)
+    return log.fail(startedBy, 'discovery failed', 'cannot access data directory: open /var/lib/etcd/.touch: no space left on device');
+  const stored = dataOf(machine);
+  if (stored !== undefined) return recover(sim, stored, log) ? run(sim, stored, log, options) : undefined;
+  const state = StateMachine.empty(options.stamp, options.historyLimit);
+  const wiped = wipedOf(machine);
+  const names = [...new Set([...(options.initialCluster ?? [name]), ...(wiped?.peers ?? [])])];
+  const create = (data: EtcdData): void => {
+    setData(machine, data);
+    // The new files do not use the bad sector.
+    if (diskCondition(machine).isCorrupt) setDiskCondition(machine, { isCorrupt: false });
+    run(sim, data, log, options);
+  };
+  const joins = wiped === undefined ? options.joins === true || !names.includes(name) : wiped.peers.length > 0;
+  if (!joins) return create(foundData(name, foundRoster(wiped === undefined ? names : [name], (wiped?.generation ?? -1) + 1), state));
+  function* joinOthers(): Task<void> {
+    const joined = yield* join(sim, names, state);
+    if (typeof joined === 'string') log.fail(startedBy, 'discovery failed', joined);
+    else create(joined);
+  }
+  sim.spawn(joinOthers());
 }
 
-class Member implements Replication {
-  readonly isLeader = true;
-  readonly hasLeader = true;
-  readonly isAlone = true;
-  readonly service: Service;
-  readonly #sim: Sim;
-  readonly #data: EtcdData;
-  readonly #log: Log;
-  readonly #waiting = new Map<Command, Caller>();
-
-  constructor(sim: Sim, options: EtcdOptions) {
-    this.#sim = sim;
-    this.#data = openData(sim.machine.disk, options.stamp, options.historyLimit);
-    this.#log = new SingleMemberLog(sim, this.#data.hard, (entries) => this.#apply(entries));
-    this.service = new StoreService(sim, this, options.quotaBytes);
+/** Returns false if the member cannot start with this data. */
+function recover(sim: Sim, data: EtcdData, log: ServerLog): boolean {
+  const { machine, rng, startedBy } = sim;
+  const { wal } = data;
+  const { tearsAtCrash, isCorrupt } = diskCondition(machine);
+  if (tearsAtCrash && !isCorrupt) {
+    wal.tear((limit) => rng.below(limit));
+    setDiskCondition(machine, { tearsAtCrash: false });
   }
-
-  get state(): StateMachine {
-    return this.#data.state;
+  const check = wal.recover({ hasBadSector: isCorrupt });
+  if (check === 'corrupt') {
+    log.fail(startedBy, 'failed to read WAL, cannot be repaired', 'walpb: crc mismatch');
+    return false;
   }
-
-  status(): RaftStatus {
-    const { term, index } = this.#data.hard;
-    return { clusterId: '1', memberId: '1', leader: '1', term, index, appliedIndex: index, isLearner: false };
+  if (check === 'torn') {
+    log.write('info', 'repairing', { path: WAL_FILE });
+    log.write('info', 'repaired WAL', { error: 'unexpected EOF' });
   }
+  if (wal.snapshot !== undefined) installSnapshot(data, wal.snapshot);
+  if (!data.roster.removed.includes(data.raftId)) return true;
+  log.stopAsRemoved(startedBy);
+  return false;
+}
 
-  propose(command: Command, cause: Context, fields: SpanStart, caller?: Caller): void {
-    if (caller !== undefined) this.#waiting.set(command, caller);
-    this.#log.propose(command, this.#sim.trace.start('commit', cause, fields));
-  }
-
-  linearize(_cause: Context, _caller: Caller, read: () => void): void {
-    read();
-  }
-
-  forwardToLeader(exchange: Exchange): void {
-    this.service.serve(exchange);
-  }
-
-  #apply(entries: readonly LogEntry[]): void {
-    const { state, recentLog } = this.#data;
-    const timeUs = this.#sim.clock.nowUs;
-    for (const { index, term, command, ctx } of entries) {
-      const applied = state.apply(command, timeUs, ctx);
-      const { revision } = state.store;
-      const first = command.op === 'txn' ? command.success[0] : undefined;
-      recentLog.push({ index, term, revision, timeUs, verb: first?.type ?? command.op, object: first?.key ?? '' });
-      if (recentLog.length > RECENT_LOG_LIMIT) recentLog.shift();
-      this.#sim.trace.end(ctx, { revision, wrote: describeApplied(command, applied) });
-      this.service.applied(command, applied);
-      this.#waiting.get(command)?.reply(applied.reply, ctx);
-      this.#waiting.delete(command);
+function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quotaBytes }: EtcdOptions): void {
+  const { net, name, machine } = sim;
+  const replica = new Replica(sim, data, log, quotaBytes);
+  const serve = (exchange: Exchange): void => {
+    const request = exchange.request as EtcdRequest;
+    if (!replica.isLeader) {
+      const isLocal = request.op === 'status' || ('serializable' in request && request.serializable === true);
+      const isLearner = !isLocal && memberOf(data.roster, data.raftId)?.isLearner === true;
+      if (isLearner || (request.requireLeader === true && !replica.hasLeader)) {
+        exchange.reply(clusterFailure(isLearner ? 'learner' : 'noLeader'), exchange.ctx);
+        return exchange.end(exchange.ctx);
+      }
     }
-    this.service.appliedAll();
-  }
+    if (request.op !== 'txn' && MEMBER_OPS.has(request.op)) serveMemberRequest(replica, data, exchange);
+    else replica.service.serve(exchange);
+  };
+  const servePeer = (exchange: Exchange): void => {
+    const { op } = exchange.request as Greeting | RosterRequest | EtcdRequest;
+    if (op === 'greet') replica.peers.accept(exchange);
+    else if (op === 'roster') exchange.reply(data.roster, exchange.ctx);
+    else serve(exchange);
+  };
+  for (const host of new Set([name, machine.name, machine.address])) net.listen(`${host}:${PEER_PORT}`, servePeer);
+  net.listen(address, serve, onlyFrom);
+  replica.start();
+  publish(sim, replica, data);
+}
+
+/** A new member tells the others its name, and retries until that is committed. */
+function publish(sim: Sim, replica: Replica, data: EtcdData, cause = sim.startedBy): void {
+  const own = memberOf(data.roster, data.raftId);
+  if (own === undefined || own.name !== '') return;
+  const retry = (): void => publish(sim, replica, data, { span: cause.span, background: true });
+  replica.propose(
+    { op: 'memberPublish', member: published(own, sim.name) },
+    cause,
+    { verb: 'publish', object: sim.name },
+    { reply: retry },
+  );
 }

@@ -2,8 +2,9 @@
 import { type Machine } from '../sim/machine.ts';
 import type { Context, Micros } from '../sim/sim.ts';
 import { isDeletion, type KeyValue, type LeaseId } from './api.ts';
-import { type EtcdData, openData } from './data.ts';
+import { newestData } from './data.ts';
 import type { Stamp } from './mvcc.ts';
+import { StateMachine } from './state-machine.ts';
 
 /** The newest version of a key. For a deleted key it has version 0 and no value. */
 export interface SavedKey {
@@ -24,6 +25,8 @@ export interface SavedData {
   readonly revision: number;
   readonly term: number;
   readonly index: number;
+  /** See `StoreReader.generation`. Changes cannot be added to the data of another generation. */
+  readonly generation?: number;
   readonly leases: SavedLeases;
   /** True when `keys` has all keys. False when it has only those changed since the revision that the caller named. */
   readonly whole: boolean;
@@ -33,34 +36,37 @@ export interface SavedData {
 const PAST: Context = Object.freeze({ span: 0, background: true });
 
 /**
- * Returns the keys changed since a revision, or all keys when those changes have been compacted. Undefined if the member never ran.
+ * Returns the keys changed since a revision, or all keys when those changes have been compacted. Undefined if no member ever ran.
  */
-export function saveData(disk: Machine['disk'], since?: number): SavedData | undefined {
-  const data = disk.get('etcd') as EtcdData | undefined;
+export function saveData(machines: readonly Machine[], since?: number): SavedData | undefined {
+  const data = newestData(machines);
   if (data === undefined) return undefined;
-  const {
-    state: { store, lessor },
-    hard,
-  } = data;
-  const changed = since === undefined ? undefined : store.eventsFrom(since + 1);
+  const { store, lessor } = data.state;
+  const changed = since === undefined || since > store.revision ? undefined : store.eventsFrom(since + 1);
   const whole = changed === undefined || !changed.ok;
   const newest = new Map<string, KeyValue>();
   if (!whole) for (const version of changed.value) newest.set(version.key, version);
   const versions = whole ? store.newest() : [...newest.values()];
-  return { revision: store.revision, term: hard.term, index: hard.index, leases: lessor.save(), whole, keys: versions.map(savedKey) };
+  const { generation } = data.roster;
+  return {
+    revision: store.revision,
+    term: data.wal.term,
+    index: data.applied,
+    ...(generation > 0 && { generation }),
+    leases: lessor.save(),
+    whole,
+    keys: versions.map(savedKey),
+  };
 }
 
-/** Fills the disk of a member that has not run yet. */
-export function loadData(disk: Machine['disk'], stamp: Stamp, saved: SavedData, nowUs: Micros): void {
-  const {
-    state: { store, lessor },
-    hard,
-  } = openData(disk, stamp);
+/** The state machine with the saved keys and leases. Older revisions count as compacted. */
+export function stateFrom(saved: SavedData, stamp: Stamp, nowUs: Micros): StateMachine {
+  const state = StateMachine.empty(stamp);
+  const { store, lessor } = state;
   const versions = saved.keys.filter(({ version }) => version > 0).map((key): KeyValue => ({ ...key, value: key.value, commit: PAST }));
   store.load(versions, saved.revision, nowUs);
   lessor.load(saved.leases, versions, nowUs);
-  hard.term = saved.term;
-  hard.index = saved.index;
+  return state;
 }
 
 function savedKey(version: KeyValue): SavedKey {

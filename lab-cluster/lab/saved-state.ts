@@ -1,10 +1,10 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
-import { stampResourceVersion } from '../apiserver/storage/storage.ts';
-import { loadData, saveData, type SavedData } from '../etcd/saved-data.ts';
+import { saveData, type SavedData } from '../etcd/saved-data.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { Machines } from './machines.ts';
+import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
@@ -20,11 +20,16 @@ export interface SavedState {
 /** Returns all state, or with `since` only what has changed in etcd after that revision. Undefined before etcd has ever started. */
 export function saveState(kernel: Kernel, machines: Machines, starts: number, since?: number): SavedState | undefined {
   const { controlPlane } = machines;
-  const etcd = saveData(controlPlane.disk, since);
+  const etcd = saveData(machines.etcd, since);
   if (etcd === undefined) return undefined;
   const files: Record<string, string> = {};
   for (const [name, content] of controlPlane.disk) if (typeof content === 'string') files[name] = content;
-  return { timeUs: kernel.nowUs, starts, etcd, files: { ...files, ...saveMachines(machines), ...saveVolumes(machines) } };
+  return {
+    timeUs: kernel.nowUs,
+    starts,
+    etcd,
+    files: { ...files, ...saveMachines(machines), ...saveMembers(machines), ...saveVolumes(machines) },
+  };
 }
 
 /** Call this before any process starts. */
@@ -33,9 +38,9 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   kernel.advanceTo(saved.timeUs);
   loadMachines(machines, saved.files[MACHINES]);
   for (const [name, content] of Object.entries(saved.files)) {
-    if (name !== MACHINES && !loadVolume(machines, name, content)) controlPlane.disk.set(name, content);
+    if (name !== MACHINES && name !== ETCD_MEMBERS && !loadVolume(machines, name, content)) controlPlane.disk.set(name, content);
   }
-  loadData(controlPlane.disk, stampResourceVersion, saved.etcd, saved.timeUs);
+  loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }
 
 /** The seed for the n-th start of a cluster. */

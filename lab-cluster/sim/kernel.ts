@@ -1,5 +1,6 @@
 // The discrete-event simulator: machines, processes, one clock and one trace. It does not know what the processes do.
 import { Calendar } from './calendar.ts';
+import { CutCauses } from './cut-causes.ts';
 import { EventQueue } from './event-queue.ts';
 import { invariant } from './invariant.ts';
 import type { Kernel, ProcessState } from './kernel-types.ts';
@@ -63,6 +64,7 @@ class KernelState implements Kernel {
   readonly #changedUs = new Map<Machine, Micros>();
   /** Tasks to continue within the current event, in order. A task is never resumed from inside another task. */
   readonly #ready: Runnable[] = [];
+  readonly #cuts = new CutCauses();
   #isDraining = false;
 
   constructor(options: KernelOptions) {
@@ -162,6 +164,7 @@ class KernelState implements Kernel {
     const life = this.#processes.get(name)?.life;
     if (life === undefined || life.postponed !== undefined) return false;
     life.postponed = [];
+    this.#cuts.note(name, true);
     this.#network.startTimeouts();
     return true;
   }
@@ -171,6 +174,7 @@ class KernelState implements Kernel {
     const postponed = life?.postponed;
     if (life === undefined || postponed === undefined) return false;
     life.postponed = undefined;
+    this.#cuts.note(name, false);
     for (const { background, act } of postponed) this.#queue.push(this.nowUs, life, background, act);
     return true;
   }
@@ -186,7 +190,7 @@ class KernelState implements Kernel {
   }
 
   damageLinks(defect: LinkDefect): () => void {
-    return this.#network.damage(defect);
+    return this.#cuts.until(defect.machine, this.#network.damage(defect));
   }
 
   after(delayUs: Micros, act: () => void): Timer {
@@ -194,6 +198,7 @@ class KernelState implements Kernel {
   }
 
   setLink(a: string, b: string, connected: boolean): void {
+    this.#cuts.note(a, !connected);
     this.#network.setDefect('cut', a, b, connected ? undefined : { cuts: 'both' });
   }
 
@@ -203,6 +208,7 @@ class KernelState implements Kernel {
 
   setPlugged(machine: Machine, plugged: boolean): void {
     this.#changedUs.set(machine, this.nowUs);
+    this.#cuts.note(machine.name, !plugged);
     if (plugged) this.#unplugged.delete(machine);
     else this.#unplugged.add(machine);
     if (!plugged) this.#network.isolate(machine);
@@ -260,7 +266,7 @@ class KernelState implements Kernel {
 
   input<T>(verb: string, object: string, act: (ctx: Context) => T): T {
     const ctx = this.trace.start(this.nowUs, this.#outside, 'input', OUTSIDE, { verb, object });
-    const result = act(ctx);
+    const result = this.#cuts.during(ctx, act);
     this.trace.end(this.nowUs, ctx, {});
     this.settle();
     return result;
@@ -361,6 +367,7 @@ class KernelState implements Kernel {
       name,
       machine: life.machine,
       startedBy: life.startedBy,
+      isAlive: () => life.alive,
       rng: createRng(this.#seed, streamName),
       clock: new ProcessClock(this, this.#queue, life),
       net: {
@@ -373,6 +380,7 @@ class KernelState implements Kernel {
         start: (kind, cause, fields) => this.trace.start(this.nowUs, lane, kind, cause, fields),
         end: (span, fields = {}) => this.trace.end(this.nowUs, span, fields),
         endOf: (process) => this.#processes.get(process)?.endedBy,
+        cutOf: (process) => this.#cuts.of(process, this.#processes.get(process)?.machine.name),
       },
       surroundings: this.surroundings,
       child: (childName) => this.#sim(life, childName, `${streamName}/${childName}`),

@@ -117,9 +117,21 @@ export interface Net {
  * input: an action from outside the cluster · request: a client's call, until its reply · serve: the API server's handling ·
  * commit: a write committed in etcd · watch: an event delivered to an informer · reconcile: a controller's pass over one key ·
  * decide: a scheduling decision · sync: a kubelet or kube-proxy pass · runtime: pull, start, stop of a container ·
- * packet: a hop of user traffic · life: a process or host started or ended.
+ * packet: a hop of user traffic · life: a process or host started or ended · replicate: a follower in etcd stores an entry.
  */
-export type SpanKind = 'input' | 'request' | 'serve' | 'commit' | 'watch' | 'reconcile' | 'decide' | 'sync' | 'runtime' | 'packet' | 'life';
+export type SpanKind =
+  | 'input'
+  | 'request'
+  | 'serve'
+  | 'commit'
+  | 'watch'
+  | 'reconcile'
+  | 'decide'
+  | 'sync'
+  | 'runtime'
+  | 'packet'
+  | 'life'
+  | 'replicate';
 
 export interface SpanStart {
   /** The object of the step: `plural/namespace/name`, `plural/name` for cluster-scoped objects, or only a name. */
@@ -153,6 +165,8 @@ export interface Trace {
    * heartbeat is missing. No decision may depend on it, because a real component cannot know that a remote process has died.
    */
   endOf(process: string): Context | undefined;
+  /** Like `endOf`: the input that paused the process or damaged a link of its machine, until that is undone. */
+  cutOf(process: string): Context | undefined;
 }
 
 /** Everything a process can use of the simulation. It is the first argument of functions that have effects. */
@@ -163,6 +177,8 @@ export interface Sim {
   readonly machine: Machine;
   /** The step that started or restarted this process. It is the cause of what the process does first. */
   readonly startedBy: Context;
+  /** For observers that keep a reference to a process's state: false once this run has ended. */
+  isAlive(): boolean;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly net: Net;

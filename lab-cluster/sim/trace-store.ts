@@ -16,6 +16,7 @@ const KINDS: readonly SpanKind[] = [
   'runtime',
   'packet',
   'life',
+  'replicate',
 ];
 
 /** A power of two. */

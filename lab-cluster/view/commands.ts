@@ -19,6 +19,7 @@ export function spanCommand(span: SpanRow, chain: string): string {
     case 'decide':
       return objectCommand(span.object, 'describe');
     case 'sync':
+      if (span.component.startsWith('etcd-')) return 'etcdctl endpoint status --cluster -w table';
       if (span.component.startsWith('kube-proxy')) return `iptables -t nat -L ${chain === '' ? 'KUBE-SERVICES' : chain}`;
       return objectCommand(span.object, 'describe');
     case 'runtime':
@@ -27,6 +28,8 @@ export function spanCommand(span: SpanRow, chain: string): string {
         : `kubectl get events${namespaceOption(namespace)} --field-selector involvedObject.name=${name}`;
     case 'watch':
       return kind === undefined ? '' : `kubectl get ${kind.plural}${namespaceOption(namespace)} --watch`;
+    case 'replicate':
+      return 'etcdctl endpoint status --cluster -w table';
     case 'commit':
       return kind === undefined ? '' : `etcdctl get ${registryPath(plural, namespace, name)}`;
     case 'reconcile':

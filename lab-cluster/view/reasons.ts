@@ -44,6 +44,7 @@ function reasonText(span: SpanRow, below: SpanRow): string {
   switch (span.kind) {
     case 'serve':
     case 'commit':
+    case 'replicate':
     case 'watch':
       return '';
     case 'request':

@@ -87,6 +87,7 @@ function isPrinted(span: SpanRow): boolean {
     case 'request':
     case 'serve':
     case 'commit':
+    case 'replicate':
     case 'watch':
       return false;
   }

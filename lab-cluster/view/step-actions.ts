@@ -61,6 +61,7 @@ function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined): str
       return write === undefined ? '' : phrase(write.verb, write.object);
     case 'serve':
     case 'commit':
+    case 'replicate':
     case 'watch':
     case 'packet':
       return '';

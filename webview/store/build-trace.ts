@@ -122,6 +122,7 @@ function place(builder: Builder, span: SpanRow): void {
       }
       return;
     }
+    case 'replicate':
     case 'watch':
       if (causeOwner !== undefined) {
         builder.owner.set(span.id, causeOwner);
