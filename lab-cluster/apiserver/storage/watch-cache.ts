@@ -106,13 +106,15 @@ export class WatchCache {
   *run(ctx: Context): Task<void> {
     let failures = 0;
     for (;;) {
-      const cause = failures < URGENT_RECONNECTS ? ctx : { span: ctx.span, background: true };
+      // Without a quorum, the cache moves from member to member for ever. Requests that need it keep the cluster busy themselves.
+      const isUrgent = failures < URGENT_RECONNECTS && (this.#revision === 0 || this.#etcd.addresses.length === 1);
+      const cause = isUrgent ? ctx : { span: ctx.span, background: true };
       const synced = this.#revision === 0 ? yield* this.#list(cause) : true;
       if (synced && (yield* this.#follow(cause))) failures = 0;
       else failures++;
       // Another member may answer at once.
       const hasOthers = this.#etcd.addresses.length > failures + 1;
-      if (!hasOthers) yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS);
+      if (!hasOthers) yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS || (!isUrgent && this.#etcd.isReplicated));
     }
   }
 

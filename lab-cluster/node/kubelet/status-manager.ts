@@ -12,6 +12,8 @@ const RETRY_MS = 1_000;
 const COMPARE_EVERY_US = 10_000_000;
 /** After this many consecutive failures, retries run in the background. */
 const URGENT_FAILURES = 10;
+/** While etcd has no quorum, each attempt takes seconds. After this many, the attempts themselves are background work. */
+const URGENT_TIMEOUTS = 2;
 
 /** Sets the status that the API server should have. `patch` is the change from its present status, if the caller has computed it. */
 export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodStatus, ctx: Context, patch?: object): void {
@@ -57,36 +59,40 @@ interface Change {
 /** A newer status can be wanted before this task begins. Then it follows `first`. */
 function* sendStatus(kubelet: Kubelet, worker: PodWorker, first: Change | undefined): Task<void> {
   let ready = first;
+  let timeouts = 0;
   while (worker.wanted !== undefined && !worker.gone) {
     const known = ready?.from === worker.reported ? ready : undefined;
     const status = known?.to ?? worker.wanted;
     const patch = known?.patch ?? statusPatch(worker.mirrorUid ?? worker.uid, worker.reported, status);
     ready = undefined;
     if (patch !== undefined) {
-      const sent = yield* sendPatch(kubelet, worker, patch);
-      if (!sent) continue;
+      const ctx = timeouts < URGENT_TIMEOUTS ? worker.wantedCtx : { span: worker.wantedCtx.span, background: true };
+      const outcome = yield* sendPatch(kubelet, worker, patch, ctx);
+      if (outcome === 'timedOut') timeouts++;
+      if (outcome !== 'done') continue;
+      timeouts = 0;
     }
     if (worker.wanted === status) worker.wanted = undefined;
   }
   worker.sending = false;
 }
 
-/** Returns false if the caller must retry. */
-function* sendPatch(kubelet: Kubelet, worker: PodWorker, patch: object): Task<boolean> {
+/** Unless it is `done`, the caller must retry. */
+function* sendPatch(kubelet: Kubelet, worker: PodWorker, patch: object, ctx: Context): Task<'done' | 'failed' | 'timedOut'> {
   const { name, namespace } = worker.pod.metadata;
-  const result = yield* kubelet.client.patch(worker.wantedCtx, pods, namespace, name, patch, 'strategic', 'status');
+  const result = yield* kubelet.client.patch(ctx, pods, namespace, name, patch, 'strategic', 'status');
   if (result.ok) {
     recordReported(kubelet, worker, result.value, worker.wantedCtx);
     worker.sendFailures = 0;
-    return true;
+    return 'done';
   }
   const { reason, code } = result.status;
   // The pod is gone, another pod has its name, or the status is invalid. A retry would fail too.
-  if (reason === 'NotFound' || reason === 'Conflict' || reason === 'Invalid') return true;
+  if (reason === 'NotFound' || reason === 'Conflict' || reason === 'Invalid') return 'done';
   worker.sendFailures += 1;
-  const background = worker.wantedCtx.background || worker.sendFailures > URGENT_FAILURES;
+  const background = ctx.background || worker.sendFailures > URGENT_FAILURES;
   yield* sleep(kubelet.sim, code === 0 ? RETRY_MS : RETRY_MS * 2, background);
-  return false;
+  return code === 500 || code === 504 ? 'timedOut' : 'failed';
 }
 
 /** Removes the object of a stopped pod after its final status has been sent. */
