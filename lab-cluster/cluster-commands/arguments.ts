@@ -69,7 +69,8 @@ export function parseClusterCommand(command: ClusterCommand['command'], args: re
 
 function whyArguments([object, ...others]: readonly string[], values: Values): WhyArguments | string {
   if (object === undefined) return 'name an object as KIND/NAME, for example pod/web';
-  if (!object.includes('/')) return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
+  if (!object.includes('/') && !/^etcd(-\d+)?$/.test(object))
+    return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
   const namespace = values.get('--namespace') ?? values.get('-n') ?? 'default';
   return { command: 'why', object, namespace, ...clusterArguments(values) };

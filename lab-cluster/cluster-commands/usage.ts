@@ -9,6 +9,7 @@ Says in one sentence why an object is not as you want it, then the facts behind 
 this computer: start it with "kubelab serve". The command only reads. For manifests without a cluster, use "kubelab run FILE".
 
   KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
+                     etcd says whether its members have a quorum and a leader; etcd/etcd-1 shows one member and its log
   --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
 ${CLUSTER_FLAGS}
 

@@ -5,8 +5,15 @@ import { keyOf, mustExist, targetOf } from './targets.ts';
 import { whyLines } from './why-lines.ts';
 
 export function* why(args: WhyArguments): Asking<Printed> {
+  if (/^etcd([/-]|$)/.test(args.object)) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
   const target = targetOf(args.object, args.namespace);
   const answer = yield* call('why', { object: `${target.resource.plural}/${keyOf(target)}` });
   if (answer === undefined) yield* mustExist(target);
   return { lines: answer === undefined ? [`${args.object} has no known problem.`] : whyLines(answer), exitCode: 0 };
+}
+
+function* whyEtcd(object: string): Asking<Printed> {
+  const answer = yield* call('why', { object });
+  if (answer === undefined) throw new Error(`etcd has no member "${object.slice('etcd/'.length)}". "kubelab why etcd" lists its members`);
+  return { lines: whyLines(answer), exitCode: 0 };
 }

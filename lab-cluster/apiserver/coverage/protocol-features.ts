@@ -21,6 +21,12 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified: 'Requests without it never time out, while Kubernetes ends writes after 34 s and all other requests after 60 s.',
     test: `${here}/request/request-timeout.test.ts`,
   },
+  {
+    name: 'etcd with Raft: quorum, elections, snapshots, damaged disks',
+    simplified: 'The timeouts are fixed, and a member keeps fewer log entries. See docs/etcd.md.',
+    test: 'lab-cluster/etcd/replica.test.ts',
+  },
+  { name: 'Members of etcd: add, remove, learners, a new leader on request', test: 'lab-cluster/etcd/member-changes.test.ts' },
   { name: 'Errors for invalid bodies, patches and paths, word for word', test: `${here}/rest/errors.test.ts` },
   { name: 'Deletes: propagation, preconditions, finalizers, collections', test: `${here}/rest/delete.test.ts` },
   { name: 'JSON, merge and strategic merge patches', test: `${here}/patch/strategic-merge-patch.test.ts` },
