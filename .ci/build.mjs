@@ -19,7 +19,7 @@ const browser = { platform: 'browser', target: 'es2022' };
 /** The bundles with their source files. `shipped` bundles are in the extension's package. */
 const bundles = [
   // First, because the others provide the modules that they share.
-  ...lazyBundles.map(({ entry, file, options }) => ({ entry, file, shipped: true, options: { ...node, format: 'cjs', ...options } })),
+  ...lazyBundles.map(({ entry, file, options, shipped }) => ({ entry, file, shipped, options: { ...node, format: 'cjs', ...options } })),
   { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
   {
     entry: 'extension/lessons/course.ts',
@@ -73,7 +73,7 @@ await mkdir(path.join(dist, 'api'), { recursive: true });
 await copyFile(path.join(root, descriptions.data), path.join(dist, descriptions.file));
 const built = [];
 const broken = [];
-for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(serve|unix|computer)\//.test(file))) {
+for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(serve|unix|computer|etcd)\//.test(file))) {
   try {
     built.push(await build(bundle));
   } catch (error) {

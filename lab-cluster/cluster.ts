@@ -84,7 +84,16 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const packets: PacketLog = { listener: undefined };
   const sources: NetworkSources = { kernel, machines, packets };
   const programs: Software['programs'] = (machine) =>
-    controlPlanePrograms(sources, machine, { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud });
+    controlPlanePrograms(sources, machine, {
+      addons,
+      servers,
+      audit,
+      signing,
+      compactionIntervalUs,
+      etcdQuotaBytes: options.etcdQuotaBytes,
+      contest,
+      hasCloud,
+    });
   if (hasPeers) createSharedFiles(machines, signerSeed);
   startControlPlane(kernel, machines, programs, preset);
   if (options.standby === true && !hasPeers) startStandby(kernel, signing);

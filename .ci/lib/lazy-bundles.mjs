@@ -23,11 +23,30 @@ export const lazyBundles = [
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(`^lab-cluster/(computer|kubectl|cluster-commands|${UNIX_PROGRAMS})/|^yaml$`),
   }),
+  lazyBundle({
+    what: 'The API of etcd',
+    entry: 'lab-cluster/etcd-api/etcd-api.ts',
+    file: 'etcd/api.cjs',
+    loaderFile: /[\\/]etcd-api[\\/]load-etcd-api\.ts$/,
+    names: { load: 'loadEtcdApi', exported: 'etcdApi' },
+    ownModules: new RegExp(`^lab-cluster/(etcd-api|${UNIX_PROGRAMS})/`),
+  }),
+  lazyBundle({
+    what: 'gRPC',
+    entry: 'lab-cluster/serve/etcd/ports.ts',
+    file: 'serve/grpc.cjs',
+    loaderFile: /[\\/]serve[\\/]etcd[\\/]load-ports\.ts$/,
+    names: { load: 'loadEtcdPorts', exported: 'EtcdPorts' },
+    ownModules: /./,
+    // gRPC loads it only for its own statistics, which are switched off.
+    external: ['@grpc/proto-loader'],
+    isOnlyForCommand: true,
+  }),
 ];
 
 /** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */
 function lazyBundle(part) {
-  const { entry, file, loaderFile, ownModules } = part;
+  const { entry, file, loaderFile, ownModules, external = [], isOnlyForCommand = false } = part;
   /** Known when the file is built: paths, and names of packages. */
   const shared = new Set();
   const sharedModules = {
@@ -58,8 +77,9 @@ function lazyBundle(part) {
     banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
     footer: { js: 'return module.exports; };' },
     plugins: [sharedModules],
+    external,
   };
-  return { entry, file, options, loader };
+  return { entry, file, options, loader, shipped: !isOnlyForCommand };
 }
 
 function fromRoot(module) {

@@ -33,6 +33,11 @@ const rules: Readonly<Record<string, ImportRule>> = {
     ours: ['lab-cluster/sim', 'lab-cluster/api', 'lab-cluster/cel', 'lab-cluster/x509', 'lab-cluster/etcd'],
     packages: pure,
   },
+  // Translates etcd's public API for the members. It decodes Kubernetes' objects as the API server does.
+  'lab-cluster/etcd-api': {
+    ours: ['lab-cluster/sim', 'lab-cluster/api', 'lab-cluster/apiserver', 'lab-cluster/etcd', 'lab-cluster/unix'],
+    packages: [],
+  },
   'lab-cluster/client': { ours: ['lab-cluster/sim', 'lab-cluster/api'], packages: pure },
   'lab-cluster/view': { ours: ['lab-cluster/sim', 'lab-cluster/api'], packages: pure },
   'lab-cluster/addons': { ours: ['lab-cluster/api'], packages: pure },
@@ -65,7 +70,10 @@ const rules: Readonly<Record<string, ImportRule>> = {
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },
   'lab-cluster/manifests/manifest-file.node.ts': { ours: ['lab-cluster/manifests'], packages: ['node:*'] },
-  'lab-cluster/host': { ours: [labIndex, 'lab-cluster/computer'], packages: [] },
+  'lab-cluster/host': {
+    ours: [labIndex, 'lab-cluster/computer', 'lab-cluster/etcd-api/call-types.ts', 'lab-cluster/lab/machines.ts'],
+    packages: [],
+  },
   // A method may use every part of a cluster.
   'lab-cluster/host/methods': { ours: ['lab-cluster'], packages: [] },
   'lab-cluster/host/node.ts': { ours: [labIndex, 'lab-cluster/host', 'lab-cluster/serve'], packages: ['node:*'] },
@@ -74,6 +82,10 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/serve': {
     ours: [labIndex, 'lab-cluster/host', 'lab-cluster/kubectl', 'lab-cluster/manifests', 'lab-cluster/cluster-commands', 'package.json'],
     packages: ['node:*', 'yaml'],
+  },
+  'lab-cluster/serve/etcd': {
+    ours: ['lab-cluster/etcd-api', 'lab-cluster/host', 'lab-cluster/serve', labIndex],
+    packages: ['node:*', '@grpc/grpc-js'],
   },
   // Operations on a whole cluster: inputs, observation, replay.
   'lab-cluster/lab': { ours: ['lab-cluster'], packages: pure },

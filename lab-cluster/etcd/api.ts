@@ -226,6 +226,11 @@ export function isDeletion(version: KeyValue): boolean {
   return version.version === 0;
 }
 
+/** False for a deletion, and for bytes that another client has put. The API server and observers treat such a key as absent. */
+export function holdsObject(version: Pick<KeyValue, 'value'>): boolean {
+  return typeof version.value === 'object';
+}
+
 /** The exclusive end of the range of all keys that begin with `prefix`. */
 export function prefixEnd(prefix: string): string {
   const last = prefix.length - 1;

@@ -55,7 +55,7 @@ function ask<T>(lab: Lab, request: EtcdRequest): T {
   return answer.value.value;
 }
 
-const put = (key: string, value: unknown, lease = 0): TxnRequest => ({
+const put = (key: string, value: unknown, lease: number | string = 0): TxnRequest => ({
   op: 'txn',
   compare: [],
   success: [{ type: 'put', key, value, lease }],

@@ -92,7 +92,7 @@ function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quot
   const serve = (exchange: Exchange): void => {
     const request = exchange.request as EtcdRequest;
     if (!replica.isLeader) {
-      const isLocal = request.op === 'status' || ('serializable' in request && request.serializable === true);
+      const isLocal = request.op === 'status' || request.op === 'space' || ('serializable' in request && request.serializable === true);
       const isLearner = !isLocal && memberOf(data.roster, data.raftId)?.isLearner === true;
       if (isLearner || (request.requireLeader === true && !replica.hasLeader)) {
         exchange.reply(clusterFailure(isLearner ? 'learner' : 'noLeader'), exchange.ctx);

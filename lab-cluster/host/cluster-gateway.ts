@@ -11,6 +11,7 @@ import {
   type Login,
 } from '../index.ts';
 import { type RequestResult, type Gateway, LAB_PATH, type SessionLink, type SessionReceiver, type StreamReceiver } from './gateway.ts';
+import { GatewayEtcd } from './gateway-etcd.ts';
 import { type CurrentCluster, GatewaySessions } from './gateway-sessions.ts';
 import type { Saver } from './saver.ts';
 import { answerMethod, type CallMethod } from './served-methods.ts';
@@ -61,6 +62,7 @@ export class ClusterGateway implements Gateway {
   readonly #saver: Saver;
   readonly #streams = new Set<OpenStream>();
   readonly #sessions: GatewaySessions;
+  readonly #etcd: GatewayEtcd;
   readonly #pending = new Set<(result: RequestResult) => void>();
   /** Numbers are never reused, because a rewind applies the inputs of the previous cluster to the new one. */
   #nextStream = 1;
@@ -72,6 +74,13 @@ export class ClusterGateway implements Gateway {
     this.#current = current;
     this.#onInput = onInput;
     this.#sessions = new GatewaySessions({ current, saver, put: (act) => this.#guard(act) });
+    this.#etcd = new GatewayEtcd({ current, saver, put: (act) => this.#guard(act) });
+  }
+
+  readonly etcd: Gateway['etcd'] = (start, receive) => this.#etcd.open(start, receive);
+
+  get etcdMembers(): readonly string[] {
+    return this.#etcd.members;
   }
 
   get signerCertificate(): string | undefined {
@@ -163,6 +172,7 @@ export class ClusterGateway implements Gateway {
       this.#end(stream);
     }
     this.#sessions.endAll();
+    this.#etcd.endAll();
     for (const settle of this.#pending) settle('reset');
   }
 

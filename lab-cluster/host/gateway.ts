@@ -1,5 +1,6 @@
 // The interface between the HTTPS server in serve/ and the cluster that it serves. The host implements `Gateway`, and the server sends
 // its requests through it, so that neither imports the other.
+import type { OpenCall } from '../etcd-api/call-types.ts';
 import type { ApiRequest, ApiResponse, ClusterLink, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from '../index.ts';
 
 export type { RequestResult, SessionLink, SessionReceiver, StreamReceiver };
@@ -22,6 +23,9 @@ export interface Gateway extends ClusterLink {
    * first. The request appears in the audit log.
    */
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse;
+  readonly etcd: OpenCall;
+  /** The processes of etcd's members. Empty while no cluster is running. */
+  readonly etcdMembers: readonly string[];
 }
 
 /** A port of 127.0.0.1 whose connections lead into the cluster. */

@@ -3,6 +3,8 @@ import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../api/shared/requests/session.ts';
 import type { AuditEvent } from '../apiserver/audit/audit-record.ts';
+import type { CallEvent } from '../etcd-api/call-types.ts';
+import type { EtcdInput } from './etcd-calls.ts';
 import type { ImageDefinition } from '../node/images/image-definition.ts';
 import type { RuntimeName } from '../node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../node/runtime/container-processes.ts';
@@ -30,6 +32,8 @@ export interface ClusterOptions {
   readonly preset?: string;
   /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */
   readonly etcdMembers?: number;
+  /** The size above which etcd raises the alarm NOSPACE, unless a static pod has --quota-backend-bytes. Default: 2 GiB. */
+  readonly etcdQuotaBytes?: number;
   /** The container runtime of the workers. Default: containerd. */
   readonly runtime?: RuntimeName;
   /**
@@ -95,6 +99,7 @@ export type Input =
   | { readonly type: 'machine'; readonly machine: string; readonly change: MachineChange }
   /** Sets the cluster's calendar forward. No virtual time passes. */
   | { readonly type: 'clock'; readonly forwardSeconds: number }
+  | EtcdInput
   | Action;
 
 /** An input with its own code. Lab methods use actions to change the cluster. */
@@ -123,6 +128,7 @@ export type Output =
   | { readonly type: 'api'; readonly response: ApiResponse; readonly fault?: NetFault; readonly span: SpanId }
   | { readonly type: 'frame'; readonly frame: StreamFrame }
   | { readonly type: 'message'; readonly message: ServerMessage }
+  | { readonly type: 'etcd'; readonly event: CallEvent }
   /** The stream or session has ended. */
   | { readonly type: 'end' }
   | { readonly type: 'process'; readonly changed: boolean; readonly span: SpanId };

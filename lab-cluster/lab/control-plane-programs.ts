@@ -41,6 +41,7 @@ export interface ControlPlaneOptions {
   readonly audit: AuditLog;
   readonly signing: Signing;
   readonly compactionIntervalUs: number;
+  readonly etcdQuotaBytes: number | undefined;
   readonly contest: Contest;
   readonly hasCloud: boolean;
 }
@@ -70,18 +71,18 @@ function podSecurityOf(container: ComponentContainer): PodSecuritySettings {
 export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
   const { machines } = sources;
   return {
-    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine) }),
+    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options.etcdQuotaBytes) }),
     ...(machines.controlPlanes.includes(machine) && kubernetesPrograms(sources, machine, options)),
   };
 }
 
-function etcdProgram(machines: Machines, machine: Machine): ControlPlaneProgram {
+function etcdProgram(machines: Machines, machine: Machine, quotaBytes: number | undefined): ControlPlaneProgram {
   return {
     process: memberName(machine),
     run: (sim, container) =>
       startEtcdMember(sim, {
         address: memberAddress(machine),
-        onlyFrom: [API_SERVER, INSTALLER],
+        quotaBytes,
         stamp: stampResourceVersion,
         initialCluster: machines.etcd.map(memberName),
         joins: machine.disk.has(JOINS_ETCD),

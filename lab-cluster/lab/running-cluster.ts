@@ -9,6 +9,7 @@ import { answerFrozen, auditRefusal } from '../apiserver/frozen-read.ts';
 import type { Server } from '../apiserver/server-state.ts';
 import { storeOf } from '../etcd/data.ts';
 import type { PacketLog } from './cluster-network.ts';
+import { EtcdCalls } from './etcd-calls.ts';
 import { Faults, machineChanges } from './faults.ts';
 import { InputLog } from './input-log.ts';
 import type { Machines } from './machines.ts';
@@ -68,6 +69,7 @@ export class RunningCluster implements Cluster {
   #roots = new NewestEntries<SpanId>(MOST_EPISODES);
   readonly #streams = new Map<number, Stream>();
   readonly #sessions: Sessions;
+  readonly #etcdCalls: EtcdCalls;
   readonly #faults: Faults;
   /** Created at its first use, because that takes long. */
   #signerCertificate: string | undefined;
@@ -82,6 +84,7 @@ export class RunningCluster implements Cluster {
     this.#machines = machines;
     this.#kubectl = kubectl;
     this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
+    this.#etcdCalls = new EtcdCalls(kernel, kubectl, (root) => this.#roots.push(root));
     const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
@@ -125,7 +128,7 @@ export class RunningCluster implements Cluster {
     return server === undefined ? 'down' : server === 'starting' ? server : 'up';
   }
   get waiting(): readonly string[] {
-    return [...this.#waiting.values()];
+    return [...this.#waiting.values(), ...this.#etcdCalls.waiting];
   }
 
   step(): boolean {
@@ -173,6 +176,8 @@ export class RunningCluster implements Cluster {
         return this.#sessions.send(input.session, input.messages);
       case 'disconnect':
         return this.#disconnect(input.session);
+      case 'etcd':
+        return this.#etcdCalls.apply(input, (event) => answer({ type: 'etcd', event }));
       case 'kill':
         return this.#fault('kill', input.process, answer, (ctx) =>
           this.#faults.changeProcess(input.signal ?? 'SIGKILL', input.process, ctx),

@@ -24,6 +24,9 @@ export interface RunArguments {
 export interface ServeArguments {
   readonly command: 'serve';
   readonly port: number;
+  /** Undefined: etcd has no port. */
+  readonly etcdPort: number | undefined;
+  readonly etcdQuotaBytes: number | undefined;
   readonly kubeconfig: string | undefined;
   /** Undefined: the value saved in the data directory, or 3. */
   readonly nodes: number | undefined;
@@ -72,6 +75,8 @@ const VALUE_FLAGS = {
   lesson: new Set<string>(),
   serve: new Set([
     '--port',
+    '--etcd-port',
+    '--etcd-quota-bytes',
     '--kubeconfig',
     '--nodes',
     '--max-nodes',
@@ -168,12 +173,19 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
   if (files.length > 0) return `serve takes no files: "${files[0]}"`;
   const port = wholeNumber(values.get('--port') ?? '0');
   if (port === undefined || port > 65_535) return `--port takes 0 to 65535, not "${values.get('--port')}"`;
+  const etcdPort = wholeNumber(values.get('--etcd-port') ?? '0');
+  if (etcdPort === undefined || etcdPort > 65_535) return `--etcd-port takes 0 to 65535, not "${values.get('--etcd-port')}"`;
+  const quotaText = values.get('--etcd-quota-bytes');
+  if (quotaText !== undefined && !/^[1-9]\d{0,11}$/.test(quotaText))
+    return `--etcd-quota-bytes takes a positive number of bytes, not "${quotaText}"`;
   const speedText = values.get('--speed') ?? '1';
   const speed = speedText === 'max' ? 'max' : /^\d{1,4}(\.\d{1,4})?$/.test(speedText) ? Number(speedText) : 0;
   if (speed !== 'max' && (speed < 0.01 || speed > 1000)) return `--speed takes 0.01 to 1000 or max, not "${speedText}"`;
   return {
     command: 'serve',
     port,
+    etcdPort: values.has('--etcd-port') ? etcdPort : undefined,
+    etcdQuotaBytes: quotaText === undefined ? undefined : Number(quotaText),
     speed,
     seed: values.has('--seed') ? seed : undefined,
     nodes: values.has('--nodes') ? nodes : undefined,

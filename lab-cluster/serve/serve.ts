@@ -12,6 +12,8 @@ import type { ServeArguments } from './arguments.ts';
 import { AuditFile } from './audit-file.ts';
 import { flushCertificates, STATE_FILE } from './data-directory.ts';
 import { holdDirectory, isHeld } from './directory-lock.ts';
+import { loadEtcdPorts } from './etcd/load-ports.ts';
+import type { EtcdPorts } from './etcd/ports.ts';
 import { readImageFolder } from './image-folder.ts';
 import type { Output } from './run.ts';
 import { listenLocally } from './local-port.ts';
@@ -92,6 +94,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
     const newLines = createServiceLines();
+    let etcdPorts: EtcdPorts | undefined;
     const lab = new Lab({
       listen: listenLocally,
       // Programs read the line of JSON from the standard output, so these lines go to the other one.
@@ -99,6 +102,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         for (const line of newLines(ports)) output.err(line);
       },
       serve: async (gateway, options) => {
+        if (args.etcdPort !== undefined) etcdPorts = new (loadEtcdPorts())(gateway);
         const serving = await serveHeldDirectory(gateway, options);
         return args.kubeconfig === undefined ? serving : shareKubeconfig(serving, args.kubeconfig, complain);
       },
@@ -118,15 +122,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     try {
       // Listen before the cluster starts, so that a taken port is reported at once.
       const { server, kubeconfig } = await lab.call('serve', { port: args.port, dir });
-      const { nodes, ...choices } = settings;
-      const { phase } = await lab.call('start', {
-        workers: nodes,
-        ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
-        ...choices,
-        images,
-        speed: args.speed,
-        timeOfDay: true,
-      });
+      const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
+      const { phase } = await lab.call('start', { ...startOptions(args, settings), images });
       if (phase === 'failed') return 1;
       if (state !== undefined) {
         flushCertificates(dir);
@@ -134,9 +131,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         if (problem !== undefined) return 1;
       }
       await lab.call('reachServices', { on: true });
-      output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid }));
+      const etcdEndpoints = await etcdPorts?.urls();
+      output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, etcd, etcdEndpoints }));
       return await end;
     } finally {
+      etcdPorts?.close();
       await lab.call('reachServices', { on: false });
       await lab.call('unserve', null);
       await lab.stop();
@@ -147,6 +146,17 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   } finally {
     release();
   }
+}
+
+function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<typeof settingsOf>): LabMethods['start']['params'] {
+  return {
+    workers: nodes,
+    ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: args.etcdQuotaBytes }),
+    ...choices,
+    speed: args.speed,
+    timeOfDay: true,
+  };
 }
 
 /** For a saved cluster, throws if the arguments ask for other values. */

@@ -44,7 +44,7 @@ ${PRESET_LINES}
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
-  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE]
+  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--etcd-port N] [--etcd-quota-bytes N]
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
@@ -67,6 +67,9 @@ ${PRESET_LINES}
   --images DIR       folder with YAML files that describe your own container images (docs/images.md)
   --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
                      grows without limit; remove it while no server uses it
+  --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
+                     port). The line of JSON names it as "etcd". It has no TLS and no password (docs/etcd.md)
+  --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
 

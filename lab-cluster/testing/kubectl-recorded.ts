@@ -140,6 +140,8 @@ function load(lab: ApiLab, objects: readonly KubeObject[]): void {
 function gatewayOf(lab: ApiLab): Gateway {
   return {
     signerCertificate: undefined,
+    etcd: () => ({ send: () => {}, close: () => {} }),
+    etcdMembers: [],
     dateMs: 0,
     send: (request, arrived) => arrived(lab.ask({ ...request, user: ADMIN })),
     reject: (_, refusal) => refusal,

@@ -4,7 +4,7 @@ import type { Kind } from '../../api/kind.ts';
 import { expired } from '../../api/shared/errors/status-errors.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { StreamFrame } from '../../api/shared/requests/request.ts';
-import { type KeyValue, isDeletion, prefixEnd } from '../../etcd/api.ts';
+import { holdsObject, type KeyValue, prefixEnd } from '../../etcd/api.ts';
 import { OrderedMap } from '../../etcd/ordered-map.ts';
 import type { Context, Micros } from '../../sim/sim.ts';
 import { type Bucket, type Matches, indexValueOf } from './matcher.ts';
@@ -85,7 +85,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
 
   apply(version: KeyValue, nowUs: Micros): void {
     const previous = this.#objects.get(version.key);
-    const deleted = isDeletion(version);
+    const deleted = !holdsObject(version);
     if (deleted && previous === undefined) return;
     const object = deleted ? undefined : (version.value as T);
     if (object === undefined) this.#objects.delete(version.key);
@@ -103,7 +103,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     const remaining = new Map(this.#objects.entries());
     this.#objects.clear();
     this.#window = new WatchWindow(revision);
-    for (const version of versions) {
+    for (const version of versions.filter(holdsObject)) {
       const object = version.value as T;
       this.#objects.set(version.key, object);
       this.#notify(createChange(revision, 0, object, remaining.get(version.key), ctx));

@@ -8,7 +8,7 @@ import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { kindOf } from '../../api/registry.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
-import { type KeyValue, type TxnRequest, type TxnResult, COMPACTED, FUTURE_REVISION, prefixEnd } from '../../etcd/api.ts';
+import { type KeyValue, type TxnRequest, type TxnResult, COMPACTED, FUTURE_REVISION, holdsObject, prefixEnd } from '../../etcd/api.ts';
 import { invariant } from '../../sim/invariant.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
@@ -221,7 +221,14 @@ export class Storage {
     });
     if (!answer.ok) return { ok: false, status: pageFailure(answer.status, from, this.#cache.revision) };
     const { items, count, revision } = answer.value;
-    const objects = items.map((version) => version.value as KubeObject);
+    const objects = items.filter(holdsObject).map((version) => version.value as KubeObject);
+    if (objects.length < items.length && count > items.length) {
+      // Keys without objects have taken places of the page.
+      const all = yield* this.page(ctx, kind, { ...from, limit: 0 });
+      if (!all.ok) return all;
+      const { items: rest } = all.value;
+      return { ok: true, value: { ...all.value, items: rest.slice(0, from.limit), remaining: Math.max(0, rest.length - from.limit) } };
+    }
     return {
       ok: true,
       value: { items: objects, revision: from.revision === 0 ? revision : from.revision, remaining: count - items.length },
@@ -270,7 +277,7 @@ function put(key: string, draft: KubeObject, lease: number): { type: 'put'; key:
 }
 
 function objectOf(version: KeyValue | undefined): KubeObject | undefined {
-  return version?.value as KubeObject | undefined;
+  return version !== undefined && holdsObject(version) ? (version.value as KubeObject) : undefined;
 }
 
 /** Whether only the version differs, which clients cannot set. */

@@ -24,6 +24,8 @@ export const params = {
   maxWorkers: optional(workers),
   /** A second controller manager and scheduler stand by. */
   standby: optional(flag),
+  /** The size of etcd's database at which it raises the alarm NOSPACE. */
+  etcdQuotaBytes: optional(numberFrom(1, 1e12, 'a number of bytes')),
   preset: optional(preset),
   /** The container runtime of the workers. */
   runtime: optional(runtime),

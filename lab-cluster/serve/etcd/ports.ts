@@ -1,0 +1,118 @@
+// Serves etcd's gRPC API on 127.0.0.1, with one port for each member. The cluster decodes and answers the requests.
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import { Server as GrpcServer, type MethodDefinition, ServerCredentials } from '@grpc/grpc-js';
+import { CODES } from '../../etcd-api/call-types.ts';
+import { type Bytes, type Method, METHODS } from '../../etcd-api/messages.ts';
+import { decode, encode } from '../../etcd-api/wire.ts';
+import type { Gateway } from '../../host/gateway.ts';
+import { errorCode } from '../error-code.ts';
+import { AuthorityRepair } from './authority.ts';
+import { ClientCall, fail, type GrpcStream, type SharedState } from './client-call.ts';
+
+const LOOPBACK = '127.0.0.1';
+/** Smaller messages that are too large get etcd's own error. */
+const MAX_READ_BYTES = 16 * 1024 * 1024;
+const MAX_CONNECTIONS = 500;
+const AUTH_IS_OFF = { code: CODES.FailedPrecondition, message: 'etcdserver: authentication is not enabled' };
+
+export class EtcdPorts {
+  readonly #gateway: Gateway;
+  readonly #shared: SharedState;
+  readonly #servers: Server[] = [];
+  readonly #sockets = new Set<Socket>();
+  readonly #urls = new Map<string, Promise<string>>();
+  #first: Promise<string> | undefined;
+  #firstMember: string | undefined;
+
+  constructor(gateway: Gateway) {
+    this.#gateway = gateway;
+    this.#shared = {
+      open: (start, receive) => gateway.etcd(start, receive),
+      rewrite: (method, response) => (method.startsWith('Member') ? this.#withLocalUrls(method, response) : response),
+      calls: 0,
+      heldBytes: 0,
+    };
+  }
+
+  /** Opens the port of the first member. It may be called before the cluster starts. */
+  listen(port: number): Promise<string> {
+    return (this.#first = this.#listen(port, () => this.#memberOfFirstPort));
+  }
+
+  /** The URLs of all members. Other members than the first get any free port. */
+  urls(): Promise<readonly string[]> {
+    return Promise.all(this.#gateway.etcdMembers.map((member) => this.#urlOf(member)));
+  }
+
+  close(): void {
+    for (const server of this.#servers.splice(0)) server.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #urlOf(member: string): Promise<string> {
+    if (this.#first !== undefined && member === this.#memberOfFirstPort) return this.#first;
+    const url = this.#urls.get(member) ?? this.#listen(0, () => member);
+    this.#urls.set(member, url);
+    return url;
+  }
+
+  get #memberOfFirstPort(): string {
+    return (this.#firstMember ??= this.#gateway.etcdMembers[0]) ?? '';
+  }
+
+  #listen(port: number, member: () => string): Promise<string> {
+    const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_READ_BYTES, 'grpc.enable_channelz': 0 });
+    const add = (path: string, serve: (stream: GrpcStream) => void): void => grpc.addService({ call: definitionOf(path) }, { call: serve });
+    for (const method of Object.keys(METHODS) as Method[])
+      add(`/etcdserverpb.${METHODS[method][0]}/${method}`, (stream) => new ClientCall(this.#shared, method, stream).begin(member()));
+    // After this error, a client that was given a user goes on without one.
+    add('/etcdserverpb.Auth/Authenticate', (stream) => fail(stream, AUTH_IS_OFF));
+    const injector = grpc.createConnectionInjector(ServerCredentials.createInsecure());
+    const server = createServer({ noDelay: true }, (socket) => {
+      this.#sockets.add(socket);
+      const connection = Duplex.from({ readable: socket.pipe(new AuthorityRepair()), writable: socket });
+      for (const stream of [socket, connection]) stream.on('error', () => {});
+      connection.on('close', () => socket.destroy());
+      socket.on('close', () => {
+        this.#sockets.delete(socket);
+        connection.destroy();
+      });
+      injector.injectConnection(connection);
+    });
+    server.maxConnections = MAX_CONNECTIONS;
+    this.#servers.push(server);
+    return new Promise((resolve, reject) => {
+      server.on('error', (error) => {
+        const problem = errorCode(error) === 'EADDRINUSE' ? 'another program uses it' : error.message;
+        reject(new Error(`cannot listen on port ${port} for etcd: ${problem}. Choose another --etcd-port, or 0 for any free one`));
+      });
+      server.listen(port, LOOPBACK, () => resolve(`http://${LOOPBACK}:${(server.address() as AddressInfo).port}`));
+    });
+  }
+
+  /** Clients connect to the client URLs of members, for example with `--cluster`. So these must be ports of this computer. */
+  async #withLocalUrls(method: Method, response: Bytes): Promise<Bytes> {
+    const type = method === 'MemberAdd' ? 'MemberAddResponse' : 'MembersResponse';
+    const message = decode(type, response);
+    const members = (message.members ?? []).map(async (member) =>
+      member.name === undefined ? member : { ...member, clientURLs: [await this.#urlOf(member.name)] },
+    );
+    return encode(type, { ...message, members: await Promise.all(members) });
+  }
+}
+
+/** Every method is served as a stream in both directions, because gRPC sends a single message in the same way. */
+function definitionOf(path: string): MethodDefinition<Bytes, Bytes> {
+  const serialize = (bytes: Bytes): Buffer => Buffer.from(bytes, 'latin1');
+  const deserialize = (buffer: Buffer): Bytes => buffer.toString('latin1');
+  return {
+    path,
+    requestStream: true,
+    responseStream: true,
+    requestSerialize: serialize,
+    requestDeserialize: deserialize,
+    responseSerialize: serialize,
+    responseDeserialize: deserialize,
+  };
+}
