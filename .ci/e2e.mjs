@@ -1,6 +1,7 @@
 // Tests the extension in a real VS Code, installed from the .vsix. It runs the tests in the extension host (host), a user's session in
-// the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), and an untrusted
-// folder (restricted). --only host, drive, screens, lesson or restricted runs one part. --packaged tests the .vsix that exists, without
+// the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
+// and breakpoints (keep), and an untrusted folder (restricted). --only with one of these names runs that part.
+// --packaged tests the .vsix that exists, without
 // a new build. --update-media copies a screenshot to the README's picture.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 import { copyFile, mkdir, rm } from 'node:fs/promises';
@@ -42,6 +43,7 @@ try {
   if (!only || only === 'screens') await runInNewWindow('extension/test/drive/screens.ts', 'screenSizes');
   if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
   if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
+  if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');
   if (!only || only === 'restricted') await runInUntrustedFolder();
 } finally {
   await browser.close();

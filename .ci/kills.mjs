@@ -1,12 +1,12 @@
-// npm run kills: kills `kubelab serve --data` 1,000 times while clients write, and checks that no confirmed write is lost.
-// --slice runs the part that `npm test` runs. Passes on its other flags: --kills N, --seed N.
-import path from 'node:path';
+// npm run kills: kills `kubelab serve --data` and the extension's worker 1,000 times while clients write, and checks that no
+// acknowledged write is lost.
+// --slice runs the part that `npm test` runs. Passes on its other flags: --kills N, --seed N, --only serve or worker.
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 import { dist } from './lib/paths.mjs';
 
-const flags = process.argv.slice(2).flatMap((flag) => (flag === '--slice' ? ['--kills', '15'] : [flag]));
+const flags = process.argv.slice(2).flatMap((flag) => (flag === '--slice' ? ['--kills', '16'] : [flag]));
 if (!process.argv.includes('--slice')) await mustRun(process.execPath, ['.ci/build.mjs']);
-const program = await bundleForNode('lab-cluster/testing/kill-serve.node.ts');
-const result = await run(process.execPath, [program, path.join(dist, 'serve/kubelab.cjs'), ...flags], { show: true });
+const program = await bundleForNode('lab-cluster/testing/kills.node.ts');
+const result = await run(process.execPath, [program, dist, ...flags], { show: true });
 process.exit(result.code);

@@ -8,6 +8,8 @@ import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
 import type { Refusals } from './editor/refusals.ts';
 import type { LiveStore } from './kube/live-store.ts';
+import type { ClusterKeeper } from './lab/cluster-keeper.ts';
+import type { ClusterStarter } from './lab/cluster-starter.ts';
 import type { Emitter } from './lab/emitter.ts';
 import type { KubectlServer } from './lab/kubectl-server.ts';
 import type { Lab } from './lab/lab.ts';
@@ -24,6 +26,8 @@ import type { ObjectDocuments } from './views/object-documents.ts';
 export interface App {
   readonly extension: vscode.ExtensionContext;
   readonly lab: Lab;
+  readonly keeper: ClusterKeeper;
+  readonly starter: ClusterStarter;
   readonly api: KubeApi;
   readonly mapper: RestMapper;
   readonly store: LiveStore;

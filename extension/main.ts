@@ -1,4 +1,4 @@
-// Activates the extension: creates its services, and registers the commands and views. It does not start a cluster.
+// Activates the extension: creates its services, and registers the commands and views. It starts no cluster, except one that ran before.
 import * as path from 'node:path';
 import { vscode } from './vscode.ts';
 import type { App, Question } from './app.ts';
@@ -13,6 +13,7 @@ import { Refusals } from './editor/refusals.ts';
 import { KindNotes } from './kube/kind-notes.ts';
 import { LiveStore } from './kube/live-store.ts';
 import { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import { ClusterKeeper } from './lab/cluster-keeper.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
 import { textOf } from './lab/errors.ts';
@@ -39,6 +40,8 @@ export interface Exports {
   readonly app: App;
 }
 
+let stopCluster: (() => Promise<void>) | undefined;
+
 export function activate(extension: vscode.ExtensionContext): Exports {
   const file = (name: string): string => path.join(extension.extensionPath, 'dist', name);
   const lab = new Lab(file('host/node.cjs'));
@@ -57,11 +60,15 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const kubectl = new KubectlServer(lab, extension, (line) => log.append(line));
   const forwards = new Forwards(lab, (line) => log.append(line));
-  const starter = createClusterStarter(lab, (line) => log.append(line));
+  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
+  const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
+  const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
   const terminals = new Terminals({ extension, lab, columns, ensureCluster: () => starter.ensure() });
   const app: App = {
     extension,
     lab,
+    keeper,
+    starter,
     api,
     mapper,
     store,
@@ -88,9 +95,8 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     },
   };
   extension.subscriptions.push(
-    { dispose: () => void lab.stop() },
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
-    vscode.Disposable.from(starter, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
+    vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     columns,
     documents,
     liveFiles,
@@ -102,7 +108,13 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     ...commands.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args))),
   );
   manifests.start();
+  stopCluster = () => lab.stop();
   return { app };
+}
+
+/** VS Code waits for the result, so the cluster is saved before the window closes. */
+export async function deactivate(): Promise<void> {
+  await stopCluster?.();
 }
 
 /** Everything that the user sees, besides the cluster view. */

@@ -1,14 +1,12 @@
-// Replaces the cluster with a new, empty one.
-import { defineCommand, when } from './command.ts';
+// Replaces the running or saved cluster with a new, empty one.
+import { defineCommand } from './command.ts';
 
 export const reset = defineCommand({
   id: 'kubelab.reset',
   title: 'Reset Cluster',
   icon: '$(discard)',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '9_cluster@1' }],
+  menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: '9_cluster@1' }],
   async run(app) {
-    await app.lab.stop();
-    await app.ensureCluster();
+    await app.starter.startAfresh();
   },
 });

@@ -14,9 +14,12 @@ export const startPreset = defineCommand({
     const items = presets.map(({ name, summary }) => ({ label: `${name === present ? '$(check) ' : ''}${name}`, detail: summary, name }));
     const chosen = await vscode.window.showQuickPick(items, { title: 'Preset of the new cluster' });
     if (chosen === undefined) return;
+    const detail = 'A preset applies to a new cluster. The objects of the saved one will be lost. “Start Cluster” continues with them.';
+    if (app.keeper.hasOwnCluster && !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' })))
+      return;
     // Without a folder, only the user's settings can hold it.
     const isGlobal = vscode.workspace.workspaceFolders === undefined;
     if (chosen.name !== present) await configuration.update('kubelab.preset', chosen.name, isGlobal);
-    await app.ensureCluster();
+    await app.starter.startAfresh('cluster');
   },
 });

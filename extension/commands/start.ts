@@ -1,4 +1,4 @@
-// Starts the cluster of this window.
+// Starts the cluster of this window, or continues the saved one.
 import { defineCommand, when } from './command.ts';
 
 export const start = defineCommand({

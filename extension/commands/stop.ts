@@ -1,4 +1,4 @@
-// Stops the cluster. All its objects are lost.
+// Stops the cluster. It is saved, and the next start continues it.
 import { defineCommand, when } from './command.ts';
 
 export const stop = defineCommand({
@@ -8,6 +8,6 @@ export const stop = defineCommand({
   palette: when.running,
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '9_cluster@2' }],
   async run(app) {
-    await app.lab.stop();
+    await app.starter.stop();
   },
 });

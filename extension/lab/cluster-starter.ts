@@ -1,29 +1,69 @@
-// Starts the cluster and shows its progress, reports failures and crashes, and sets the context keys that menus depend on.
+// Starts the cluster and shows its progress, restores it after a reload or a crash, and sets the context keys that menus depend on.
 import { vscode } from '../vscode.ts';
 import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
 import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
 import { readSetting } from '../settings.ts';
+import type { ClusterKeeper, Shelf } from './cluster-keeper.ts';
 import { textOf } from './errors.ts';
 import type { Lab } from './lab.ts';
 import { readUserImages } from './user-images.ts';
 
 export interface ClusterStarter extends vscode.Disposable {
-  /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. */
+  /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
   ensure(): Promise<boolean>;
+  /** Replaces the cluster on a shelf with an empty one. Default: the shelf of the running cluster. */
+  startAfresh(shelf?: Shelf): Promise<boolean>;
+  /** Saves and ends the cluster. The next start continues the user's own one. */
+  stop(): Promise<void>;
 }
 
-export function createClusterStarter(lab: Lab, log: (line: string) => void): ClusterStarter {
+interface StarterParts {
+  readonly lab: Lab;
+  readonly keeper: ClusterKeeper;
+  readonly log: (line: string) => void;
+  /** Continues a lesson with what the course has noted in `Running.lesson`. */
+  readonly continueLesson: (noted: unknown) => Promise<void>;
+}
+
+/** A cluster that crashes again within this time is not restored without a question. */
+const calmMs = 30_000;
+
+/** Restores the cluster that ran before the window was reloaded. */
+export function createClusterStarter({ lab, keeper, log, continueLesson }: StarterParts): ClusterStarter {
   const keys = new ContextKeys();
-  const ensure = async (): Promise<boolean> => {
-    if (lab.isRunning) return true;
-    if (lab.state?.phase === 'failed') await lab.stop();
+  let starting: Promise<boolean> | undefined;
+  let crashedMs = Number.NEGATIVE_INFINITY;
+  const once = (act: () => Promise<boolean>): Promise<boolean> => (starting ??= act().finally(() => (starting = undefined)));
+  const ensure = async (): Promise<boolean> =>
+    lab.isRunning ||
+    once(async () => {
+      if (lab.state?.phase === 'failed') await lab.stop();
+      const { shelf = 'cluster', lesson } = keeper.running ?? {};
+      if (lesson === undefined) return start(shelf, false);
+      await continueLesson(lesson);
+      return lab.isRunning || start('cluster', false);
+    });
+  const startAfresh = async (shelf = keeper.running?.shelf ?? 'cluster'): Promise<boolean> => {
+    while (starting !== undefined) await starting;
+    return once(() => lab.stop().then(() => start(shelf, true)));
+  };
+  const stop = (): Promise<void> => {
+    keeper.running = undefined;
+    return lab.stop();
+  };
+  const start = async (shelf: Shelf, afresh: boolean): Promise<boolean> => {
+    const wanted = options();
+    const open = async (): Promise<void> => {
+      const kept = await keeper.open(shelf, { afresh });
+      if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted).then((isWanted) => isWanted && startAfresh());
+    };
     try {
       await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Starting the cluster' }, async (progress) => {
         const subscription = lab.onState((state) => {
           const step = state?.boot.find((part) => !part.done);
           if (step !== undefined) progress.report({ message: `${step.part}: ${step.text}` });
         });
-        await lab.start({ ...options(), images: await readImages() }).finally(() => subscription.dispose());
+        await lab.start({ ...wanted, images: await readImages(log) }, open).finally(() => subscription.dispose());
       });
       return true;
     } catch (error) {
@@ -32,28 +72,44 @@ export function createClusterStarter(lab: Lab, log: (line: string) => void): Clu
       return false;
     }
   };
-  const readImages = async (): Promise<readonly ImageDefinition[]> => {
-    const { images, problems } = await readUserImages();
-    const [first, ...others] = problems;
-    for (const problem of problems) log(problem);
-    if (first !== undefined) {
-      const more = others.length === 0 ? '' : ` (and ${others.length} more in the output “Kubelab”)`;
-      void vscode.window.showWarningMessage(`${first}${more}`);
-    }
-    return images;
-  };
   const offerRestart = async (text: string): Promise<void> => {
-    const choice = await vscode.window.showErrorMessage(text, 'Restart');
-    if (choice === 'Restart') await ensure();
+    const choice = await vscode.window.showErrorMessage(text, 'Restart', 'Reset Cluster');
+    if (choice !== undefined) await (choice === 'Restart' ? ensure() : startAfresh());
   };
-  const subscriptions = [
-    lab.onState((state) => keys.update(state)),
-    lab.onCrash((reason) => {
-      log(reason);
-      void offerRestart(`${firstLine(reason)} All objects in the cluster are lost.`);
-    }),
-  ];
-  return Object.assign(vscode.Disposable.from(...subscriptions), { ensure });
+  const recover = async (reason: string): Promise<void> => {
+    log(reason);
+    const isRepeated = Date.now() - crashedMs < calmMs;
+    crashedMs = Date.now();
+    // A start that fails has a message of its own.
+    if (starting !== undefined) return;
+    if (isRepeated) return offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
+    if (await ensure()) void vscode.window.showWarningMessage(`${firstLine(reason)} It was started again from its saved state.`);
+  };
+  const subscriptions = [lab.onState((state) => keys.update(state)), lab.onCrash((reason) => void recover(reason))];
+  // After the activation, which must stay quick.
+  const timer = keeper.running === undefined ? undefined : setTimeout(() => void ensure());
+  return Object.assign(vscode.Disposable.from(...subscriptions, { dispose: () => clearTimeout(timer) }), { ensure, startAfresh, stop });
+}
+
+/** Says which settings the kept cluster does not have. Returns true if the user wants a new cluster instead. */
+async function offerReset(kept: LabOptions, wanted: LabOptions): Promise<boolean> {
+  const keptValues = new Map(Object.entries(kept));
+  const others = Object.entries(wanted).filter(([name, value]) => !['speed', 'timeOfDay'].includes(name) && keptValues.get(name) !== value);
+  if (others.length === 0) return false;
+  const names = others.map(([name]) => `kubelab.${name}`).join(', ');
+  const text = `The saved cluster continues as it was created. Your settings (${names}) apply to a new cluster.`;
+  return (await vscode.window.showInformationMessage(text, 'Reset Cluster')) !== undefined;
+}
+
+async function readImages(log: (line: string) => void): Promise<readonly ImageDefinition[]> {
+  const { images, problems } = await readUserImages();
+  const [first, ...others] = problems;
+  for (const problem of problems) log(problem);
+  if (first !== undefined) {
+    const more = others.length === 0 ? '' : ` (and ${others.length} more in the output “Kubelab”)`;
+    void vscode.window.showWarningMessage(`${first}${more}`);
+  }
+  return images;
 }
 
 function options(): LabOptions {

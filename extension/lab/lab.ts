@@ -1,6 +1,6 @@
 // Runs the simulated cluster of this window in a worker thread. It does not depend on VS Code.
 import type { LabMessage, LabMethod, LabMethods, LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
-import type { LessonFolder, LessonState, WatchEvent } from '../../lab-cluster/index.ts';
+import type { LessonState, WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
 import { WorkerChannel } from './worker-channel.ts';
 
@@ -13,7 +13,9 @@ type PacketEvent = Extract<LabMessage, { event: 'packet' }>;
 type ServicesEvent = Extract<LabMessage, { event: 'services' }>;
 type SessionEvent = Extract<LabMessage, { event: 'session' }>;
 type TerminalEvent = Extract<LabMessage, { event: 'terminal' }>;
+type SavingEvent = Extract<LabMessage, { event: 'saving' }>;
 type WatchMessage = Extract<LabMessage, { event: 'watch' }>;
+type StartedLesson = Pick<LabMethods['startLesson']['result'], 'files' | 'isContinued'>;
 
 export interface WatchHandler {
   frames(frames: readonly WatchEvent[]): void;
@@ -36,6 +38,7 @@ export class Lab {
   readonly #terminals = new Emitter<TerminalEvent>();
   readonly #packets = new Emitter<PacketEvent['walk']>();
   readonly #services = new Emitter<ServicesEvent['ports']>();
+  readonly #saving = new Emitter<SavingEvent>();
   readonly #crashes = new Emitter<string>();
   readonly #newClusters = new Emitter<void>();
   readonly #processes = new Emitter<void>();
@@ -44,6 +47,8 @@ export class Lab {
   readonly #early = new Map<number, WatchMessage[]>();
   #channel: WorkerChannel<LabEvent> | undefined;
   #starting: Promise<void> | undefined;
+  /** Resolves when the previous worker has saved its cluster and ended. */
+  #stopping: Promise<unknown> = Promise.resolve();
   /** How many `watch` calls have no answer yet. */
   #opening = 0;
   #state: LabState | null = null;
@@ -91,6 +96,8 @@ export class Lab {
   readonly onLesson = this.#lessons.event;
   /** Fires when Services appear on ports of this computer, or disappear from them. */
   readonly onServices = this.#services.event;
+  /** Fires when the kept cluster cannot be saved, and when that works again. */
+  readonly onSaving = this.#saving.event;
   /** Fires with the reason when the worker crashes. */
   readonly onCrash = this.#crashes.event;
   /** Fires when a new cluster is ready, after a start or a reset. */
@@ -99,25 +106,27 @@ export class Lab {
   /** Fires after an input that may have killed or restarted processes. */
   readonly onProcesses = this.#processes.event;
 
-  /** Starts a cluster unless there is one. Resolves when it is running. */
-  start(options: LabOptions): Promise<void> {
-    this.#starting ??= this.#startWorker(() => this.call('start', options));
+  /** Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the start. */
+  start(options: LabOptions, prepare?: () => Promise<unknown>): Promise<void> {
+    this.#starting ??= this.#startWorker(prepare, () => this.call('start', options));
     return this.#starting;
   }
 
-  /** Replaces the cluster with that of a lesson. Returns the files that the solutions of earlier tasks have changed. */
-  async startLesson(params: LabMethods['startLesson']['params']): Promise<LessonFolder> {
-    await this.stop();
-    let files: LessonFolder = {};
-    this.#starting = this.#startWorker(async () => ({ files } = await this.call('startLesson', params)));
+  /** Replaces the cluster with that of a lesson. */
+  async startLesson(params: LabMethods['startLesson']['params'], prepare?: () => Promise<unknown>): Promise<StartedLesson> {
+    void this.stop();
+    let started: StartedLesson = { files: {} };
+    this.#starting = this.#startWorker(prepare, async () => (started = await this.call('startLesson', params)));
     await this.#starting;
-    return files;
+    return started;
   }
 
+  /** Ends the cluster. A kept one is saved first. */
   async stop(): Promise<void> {
     const channel = this.#channel;
+    this.#stopping = Promise.all([this.#stopping, channel?.dispose('unkeep')]).then(() => undefined);
     this.#clear();
-    await channel?.dispose();
+    await this.#stopping;
   }
 
   async call<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
@@ -150,7 +159,7 @@ export class Lab {
     };
   }
 
-  async #startWorker(start: () => Promise<unknown>): Promise<void> {
+  async #startWorker(prepare: (() => Promise<unknown>) | undefined, start: () => Promise<unknown>): Promise<void> {
     const channel = new WorkerChannel<LabEvent>(this.#file, 'The cluster');
     this.#channel = channel;
     channel.onEvent((event) => this.#receive(event));
@@ -166,6 +175,11 @@ export class Lab {
     // If the `start` call fails, nothing awaits `running`, and Node would report an unhandled rejection.
     running.catch(() => undefined);
     try {
+      const check = (): void => {
+        if (this.#channel !== channel) throw new Error('It was stopped.');
+      };
+      await this.#stopping.then(check);
+      await prepare?.().then(check);
       await start();
       await running;
     } catch (error) {
@@ -202,6 +216,9 @@ export class Lab {
         return;
       case 'services':
         this.#services.fire(event.ports);
+        return;
+      case 'saving':
+        this.#saving.fire(event);
         return;
       default:
         unreachable(event);

@@ -13,6 +13,9 @@ interface Pending {
 /** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
+/** VS Code gives an extension five seconds to end. */
+const lastCallMs = 4_000;
+
 /** The error of requests to a worker that has ended. */
 class WorkerGone extends Error {}
 
@@ -45,11 +48,23 @@ export class WorkerChannel<Event> {
     });
   }
 
-  async dispose(): Promise<void> {
+  /** `lastMethod` runs in the worker before it ends. */
+  async dispose(lastMethod?: string): Promise<void> {
     if (this.#ended) return;
     this.#ended = true;
     this.#rejectAll('It was stopped.');
+    if (lastMethod !== undefined) await this.#callLast(lastMethod);
     await this.#worker.terminate();
+  }
+
+  #callLast(method: string): Promise<void> {
+    const id = ++this.#lastId;
+    return new Promise((resolve) => {
+      setTimeout(resolve, lastCallMs).unref();
+      this.#worker.on('message', (message: Partial<Answer> | null) => message?.id === id && resolve());
+      this.#worker.on('exit', () => resolve());
+      this.#worker.postMessage({ id, method, params: null });
+    });
   }
 
   #receive(message: Answer | Event): void {

@@ -7,6 +7,7 @@ import { readSetting, writeAnalogy } from '../settings.ts';
 import { lessonsViewId } from '../views/registry.ts';
 import { Catalog, type CatalogEntry, type LoadedLesson } from './catalog.ts';
 import { firstOpen, nextAfter } from './course-order.ts';
+import type { SavedDrill } from './drill-run.ts';
 import { LearnerFiles } from './learner-files.ts';
 import { LessonLayout } from './lesson-layout.ts';
 import { finishedCount, type LessonRow } from './lesson-rows.ts';
@@ -27,6 +28,12 @@ type Place =
   | { readonly at: 'reading'; readonly entry: CatalogEntry; readonly lesson: LoadedLesson['lesson'] }
   | { readonly at: 'starting'; readonly entry: CatalogEntry }
   | { readonly at: 'broken'; readonly entry: CatalogEntry; readonly problems: readonly string[] };
+
+/** What the window notes of the running lesson. The worker saves the progress with the cluster. */
+interface NotedLesson {
+  readonly id: string;
+  readonly drill: SavedDrill | undefined;
+}
 
 export class Course implements vscode.Disposable {
   readonly tree: LessonsTree;
@@ -110,16 +117,27 @@ export class Course implements vscode.Disposable {
   }
 
   /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. */
-  async start(id: string, task: number): Promise<void> {
+  start(id: string, task: number): Promise<void> {
+    return this.#start(id, task, undefined);
+  }
+
+  /** Continues the lesson that ran before a reload or a crash. */
+  async continue(noted: unknown): Promise<void> {
+    const lesson = noted as NotedLesson;
+    if (this.#catalog.find(lesson.id) === undefined) await this.#catalog.scan();
+    await this.#start(lesson.id, this.progress.of(lesson.id).task, lesson);
+  }
+
+  async #start(id: string, task: number, noted: NotedLesson | undefined): Promise<void> {
     const entry = this.#catalog.find(id);
     if (entry === undefined || this.#isStarting) return;
     this.#isStarting = true;
     try {
-      if (!(await this.#mayReplaceCluster(`The ${entry.kind}`))) return;
+      if (noted === undefined && !(await this.#mayReplaceCluster(`The ${entry.kind}`))) return;
       this.#place = { at: 'starting', entry };
-      await this.#reveal();
+      await (noted === undefined ? this.#reveal() : this.#update());
       const loaded = await this.#catalog.load(entry.folder);
-      if ('lesson' in loaded) await this.#begin(entry, loaded, task < loaded.lesson.tasks.length ? task : 0);
+      if ('lesson' in loaded) await this.#begin(entry, loaded, task < loaded.lesson.tasks.length ? task : 0, noted);
       else this.#place = { at: 'broken', entry, problems: loaded.problems };
     } catch (error) {
       this.#place = { at: 'broken', entry, problems: [textOf(error)] };
@@ -164,20 +182,22 @@ export class Course implements vscode.Disposable {
     this.#session?.dispose();
   }
 
-  async #begin(listed: CatalogEntry, { lesson, folder }: LoadedLesson, task: number): Promise<void> {
+  async #begin(listed: CatalogEntry, { lesson, folder }: LoadedLesson, task: number, noted: NotedLesson | undefined): Promise<void> {
     const services = this.#services;
-    const { lab, extension } = services;
+    const { lab, keeper, extension } = services;
     // A teacher may have changed the lesson since it was listed.
     const entry = { ...listed, kind: lesson.kind, title: lesson.title, taskTitles: lesson.tasks.map(({ title }) => title) };
     const files = new LearnerFiles(extension.globalStorageUri.fsPath, entry.id);
     const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
     services.log('', `# ${entryName(entry)}: ${entry.title}`);
-    const changed = await lab.startLesson({ folder, task, options });
+    const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
+    const { files: changed, isContinued = false } = await lab.startLesson({ folder, task, options }, keep);
     await saveFiles(extension.globalStorageUri.fsPath);
-    const replaced = await files.replace({ ...lesson.files, ...changed });
+    const replaced = isContinued ? [] : await files.replace({ ...lesson.files, ...changed });
     await reloadFiles(files.folder);
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
-    await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
+    // VS Code restores the tabs of a lesson that continues.
+    if (!isContinued) await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
     this.#session = new Session({
@@ -188,6 +208,7 @@ export class Course implements vscode.Disposable {
       files,
       state,
       replaced,
+      drill: isContinued ? noted?.drill : undefined,
       onChange: () => this.#sessionChanged(),
     });
     this.#attempts += 1;
@@ -198,10 +219,11 @@ export class Course implements vscode.Disposable {
     this.#sessionChanged();
   }
 
-  /** Asks first if the cluster has something that the user made outside a lesson. */
+  /** Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept. */
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.teacher.isRecording) throw new Error('A lesson is being recorded. Run “Kubelab: Stop Recording” first.');
-    const hasOwnWork = this.#session?.hasOwnObjects ?? (this.#services.lab.state?.newest ?? 0) !== 0;
+    const { lab, keeper } = this.#services;
+    const hasOwnWork = this.#session?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
     return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
   }
@@ -232,9 +254,15 @@ export class Course implements vscode.Disposable {
     const hasEnded = session.isOver && !this.#wasOver;
     this.#wasOver = session.isOver;
     this.progress.note(session.entry.id, session.record);
+    this.#noteLesson(session);
     const page = this.#runningPage();
     if (hasEnded && page !== undefined && !(this.#panel.isVisible && this.#place.at === 'lesson')) void this.#announce(page);
     this.#update();
+  }
+
+  #noteLesson({ entry, drill }: Session): void {
+    const lesson: NotedLesson = { id: entry.id, drill: drill?.save() };
+    this.#services.keeper.running = { shelf: 'lesson-cluster', lesson };
   }
 
   async #announce(page: RunningPage): Promise<void> {

@@ -2,20 +2,29 @@
 import { earnedPoints, type Lesson, type LessonState } from '../../lab-cluster/index.ts';
 import type { DrillState } from '../../webview/lesson/protocol.ts';
 
+/** What an attempt needs to continue after a reload. */
+export interface SavedDrill {
+  readonly hints: readonly number[];
+  readonly leftMs: number;
+  readonly end: DrillState['end'];
+}
+
 export class DrillRun {
   readonly #lesson: Lesson;
   readonly #onEnd: () => void;
-  readonly #hints: number[] = [];
+  readonly #hints: number[];
   #state: LessonState;
   #leftMs: number;
   #clock: { readonly endMs: number; readonly timer: NodeJS.Timeout } | undefined;
   #end: DrillState['end'];
 
   /** `onEnd` is called when the time is up. */
-  constructor(lesson: Lesson, state: LessonState, onEnd: () => void) {
+  constructor(lesson: Lesson, state: LessonState, onEnd: () => void, saved?: SavedDrill) {
     this.#lesson = lesson;
     this.#onEnd = onEnd;
-    this.#leftMs = lesson.minutes * 60_000;
+    this.#hints = [...(saved?.hints ?? [])];
+    this.#leftMs = saved?.leftMs ?? lesson.minutes * 60_000;
+    this.#end = saved?.end;
     this.#state = state;
     this.take(state);
   }
@@ -35,6 +44,10 @@ export class DrillRun {
       leftMs: this.#clock && this.#clock.endMs - Date.now(),
       end: this.#end,
     };
+  }
+
+  save(): SavedDrill {
+    return { hints: [...this.#hints], leftMs: this.#clock === undefined ? this.#leftMs : this.#clock.endMs - Date.now(), end: this.#end };
   }
 
   take(state: LessonState): void {

@@ -1,5 +1,7 @@
 // What the course uses of the rest of the extension.
 import type * as vscode from 'vscode';
+import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
+import type { ClusterStarter } from '../lab/cluster-starter.ts';
 import type { Emitter } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { Terminals } from '../terminal/terminals.ts';
@@ -19,11 +21,12 @@ export interface SentManifests {
 export interface CourseServices {
   readonly extension: vscode.ExtensionContext;
   readonly lab: Lab;
+  readonly keeper: ClusterKeeper;
+  readonly starter: ClusterStarter;
   readonly clusterView: ClusterView;
   readonly columns: EditorColumns;
   readonly terminals: Terminals;
   readonly sentManifests: Emitter<SentManifests>;
   log(...lines: readonly string[]): void;
-  ensureCluster(): Promise<boolean>;
   confirm(question: { readonly message: string; readonly detail: string; readonly action: string }): Promise<boolean>;
 }

@@ -4,7 +4,7 @@ import { actorTitle, type Lesson, type LessonState, roleOf, type WhatIf } from '
 import type { LessonAction, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import type { CatalogEntry } from './catalog.ts';
-import { DrillRun } from './drill-run.ts';
+import { DrillRun, type SavedDrill } from './drill-run.ts';
 import { isInside } from './folder-files.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import type { LessonLayout } from './lesson-layout.ts';
@@ -24,6 +24,8 @@ export interface SessionParts {
   readonly state: LessonState;
   /** The files whose edits the start has replaced. */
   readonly replaced: readonly string[];
+  /** The attempt at a drill that continues. */
+  readonly drill: SavedDrill | undefined;
   readonly onChange: () => void;
 }
 
@@ -55,7 +57,7 @@ export class Session implements vscode.Disposable {
     this.#state = state;
     this.#shown = state.current;
     this.#replaced = parts.replaced;
-    this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, parts.onChange) : undefined;
+    this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, parts.onChange, parts.drill) : undefined;
     this.#subscriptions = vscode.Disposable.from(
       services.terminals.onLine(({ line, exitCode, folder }) => {
         this.hasOwnObjects ||= folder?.fsPath !== vscode.Uri.file(files.folder).fsPath;

@@ -48,14 +48,13 @@ export class Teacher implements vscode.Disposable {
   }
 
   async record(givenTitle?: string, givenTask?: string): Promise<void> {
-    const { lab, terminals, sentManifests } = this.#services;
+    const { starter, terminals, sentManifests } = this.#services;
     const root = workspaceRoot();
     if (!(await this.#mayReplaceCluster())) return;
     const title = givenTitle ?? (await askTitle('Record a lesson', 'The title of the lesson'));
     const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'The title of the first task')));
     if (title === undefined || task === undefined) return;
-    await lab.stop();
-    if (!(await this.#services.ensureCluster())) return;
+    if (!(await starter.startAfresh('lesson-cluster'))) return;
     const recording = new Recording();
     const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 13);
     Object.assign(item, {

@@ -27,7 +27,7 @@ export const welcomes = [
     view: 'kubelab.explorer',
     when: '!kubelab.active',
     contents: [
-      'This window can run a simulated Kubernetes cluster.',
+      'This window can run a simulated Kubernetes cluster. It is saved, and continues when you start it again.',
       '[Start Cluster](command:kubelab.start)',
       'It is like the cluster of a cloud provider. [Other presets](command:kubelab.startPreset) are like one on your own machines.',
       'Then apply a manifest, and the cluster view shows what each component does.',

@@ -59,7 +59,7 @@ export function createStatusBar(lab: Lab, kubectl: KubectlServer, picture: Pictu
 function statusTexts(state: LabState | null, served: Served | undefined, showsPast: boolean): readonly ItemText[] {
   if (state === null) return [];
   const view = 'kubelab.openClusterView';
-  if (state.phase === 'failed') return [{ text: '$(error) Cluster failed', tooltip: state.failure, command: 'kubelab.reset' }];
+  if (state.phase === 'failed') return [{ text: '$(error) Cluster failed', tooltip: state.failure, command: 'kubelab.start' }];
   if (state.phase === 'starting') {
     const step = state.boot.find((part) => !part.done);
     return [{ text: '$(loading~spin) Cluster starting', tooltip: step === undefined ? '' : `${step.part}: ${step.text}`, command: view }];

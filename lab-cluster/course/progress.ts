@@ -1,21 +1,12 @@
 // Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It only reads the cluster.
 import type { Cluster } from '../lab/cluster-types.ts';
-import type { Mark, World } from './check.ts';
+import type { World } from './check.ts';
 import { testCheck } from './checks/registry.ts';
 import { type Deed, recordDeeds } from './deeds.ts';
 import type { Lesson, LessonTask } from './lesson.ts';
 import type { GoalState, LessonState, TaskState, TraceStep } from './lesson-state.ts';
+import { type Attempt, type SavedAttempts, saveAttempts } from './saved-attempts.ts';
 import { traceOf } from './task-trace.ts';
-
-/** What is known of a task that has begun. Each `…At` is the cluster's number of events. */
-interface Attempt {
-  readonly marks: Map<object, Mark>;
-  deeds: readonly Deed[];
-  goals: readonly GoalState[];
-  hints: readonly number[];
-  answer: { readonly choice: number; readonly at: number; readonly output: string } | undefined;
-  end: { readonly status: 'done' | 'skipped'; readonly at: number; readonly trace: readonly TraceStep[] } | undefined;
-}
 
 /** Logs and clocks change without a write. */
 const TEST_EVERY_US = 1_000_000;
@@ -29,13 +20,15 @@ export class Progress {
   /** The place in history at which the learner took over. */
   startedAt: number;
   #cluster: Cluster;
-  #attempts: Attempt[] = [newAttempt()];
+  #attempts: Attempt[];
   /** A drill is explained by its starting state, which the repair destroys. */
   readonly #startTrace: readonly TraceStep[] | undefined;
   #endRecording: () => void;
   #tested = { revision: -1, lifeCount: 0, timeUs: 0 };
 
-  constructor(lesson: Lesson, cluster: Cluster) {
+  /** `attempts`: those of a lesson that continues in a restored cluster. */
+  constructor(lesson: Lesson, cluster: Cluster, attempts?: Attempt[]) {
+    this.#attempts = attempts ?? [newAttempt()];
     this.lesson = lesson;
     this.#cluster = cluster;
     this.startedAt = cluster.eventCount;
@@ -129,6 +122,10 @@ export class Progress {
     const progress = new Progress(this.lesson, copy);
     progress.#attempts = this.#attempts.map((attempt) => ({ ...attempt, marks: new Map(attempt.marks) }));
     return progress;
+  }
+
+  save(): SavedAttempts {
+    return saveAttempts(this.lesson, this.#attempts);
   }
 
   stop(): void {

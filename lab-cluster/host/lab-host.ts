@@ -12,7 +12,11 @@ export class LabHost {
 
   constructor(post: (message: LabMessage) => void, platform: Platform, extras?: LabExtras) {
     this.#post = post;
-    this.#lab = new Lab(post, platform, (method, params) => this.#start(callOf({ id: 0, method, params })), extras);
+    const send = (message: LabMessage): void => {
+      post(message);
+      this.#lab.keeper.observe(message);
+    };
+    this.#lab = new Lab(send, platform, (method, params) => this.#start(callOf({ id: 0, method, params })), extras);
   }
 
   /** For the HTTPS server. */
@@ -29,7 +33,13 @@ export class LabHost {
       return;
     }
     try {
+      const { changeCount, keeper } = this.#lab;
       const result = await this.#start(call);
+      if (keeper.isKeeping && this.#lab.changeCount !== changeCount) {
+        const problem = await keeper.save();
+        // Other changes, such as a killed process, take effect also while the cluster cannot be saved.
+        if (problem !== undefined && request.method === 'api') throw new Error(problem);
+      }
       this.#post({ id: request.id, result });
     } catch (error) {
       this.#post({ id: request.id, error: error instanceof Error ? error.message : String(error) });

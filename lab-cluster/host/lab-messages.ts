@@ -38,6 +38,8 @@ export type LabMessage =
   | { readonly event: 'packet'; readonly walk: PacketWalk }
   /** Undefined: the lesson has ended. */
   | { readonly event: 'lesson'; readonly state: LessonState | undefined }
+  /** The kept cluster cannot be saved, or can be saved again. */
+  | { readonly event: 'saving'; readonly works: boolean; readonly text: string }
   /** All ports of Services that this computer reaches, after a change. */
   | { readonly event: 'services'; readonly ports: readonly ServicePort[] }
   | { readonly event: 'terminal'; readonly terminal: number; readonly change: TerminalChange }

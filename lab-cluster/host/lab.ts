@@ -2,6 +2,7 @@
 import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, type Input, type SavedState } from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
+import { Keeper, type OpenKept } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import { Pace, type Platform } from './pace.ts';
 import { PacketFeed } from './packet-feed.ts';
@@ -17,6 +18,8 @@ import { WatchFeed } from './watch-feed.ts';
 
 /** A start fails if it takes more virtual time than this. */
 const BOOT_LIMIT_US = 120_000_000;
+/** A saved cluster may have broken parts that never start. It counts as started after this time. */
+const RESUME_LIMIT_US = 30_000_000;
 /** The start runs faster than real time. The cluster's date begins this much earlier, so that it is not ahead after the start. */
 const BOOT_MS = 5_000;
 const STATE_EVERY_MS = 250;
@@ -38,6 +41,8 @@ export interface LabExtras {
   readonly processes?: ClusterOptions['processes'];
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;
+  /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */
+  readonly openKept?: OpenKept;
   /** Called with each new cluster, also after a rewind, before it continues to run. */
   readonly onCluster?: (cluster: Cluster) => void;
 }
@@ -48,6 +53,9 @@ export class Lab {
   readonly sessions: SessionFeed;
   readonly lesson: LessonFeed;
   readonly terminals: TerminalFeed;
+  readonly keeper: Keeper;
+  /** Grows with each input and rewind. The answer to such a request waits until a kept cluster is saved. */
+  changeCount = 0;
   readonly #packets: PacketFeed;
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
@@ -71,9 +79,11 @@ export class Lab {
   constructor(post: (message: LabMessage) => void, platform: Platform, callMethod: CallMethod, extras: LabExtras = {}) {
     this.#extras = extras;
     this.#resume = extras.resume;
+    const [isBooting, progress, afterWait] = [() => this.#isBooting, () => this.lesson.running, () => this.terminals.update()];
+    this.keeper = new Keeper({ open: extras.openKept, post, isBooting, progress, afterWait });
     this.#gateway = new ClusterGateway(
       { current: () => this.#currentCluster(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
-      extras.saver,
+      extras.saver ?? (extras.openKept && this.keeper),
     );
     this.#post = post;
     this.#platform = platform;
@@ -127,12 +137,14 @@ export class Lab {
     return this.#followsDate;
   }
 
-  /** `prepare` runs the new cluster itself, before the start counts as complete. */
-  async start(options: LabOptions, prepare?: (cluster: Cluster) => void): Promise<LabState> {
+  /** `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue. */
+  async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
     this.lesson.set(undefined);
     this.#failure = '';
     this.#followsDate = options.timeOfDay ?? false;
-    const calendarMs = this.#followsDate ? this.#platform.dateMs() - BOOT_MS - (this.#resume?.timeUs ?? 0) / 1000 : options.calendarMs;
+    const todayMs = this.#platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
+    // The date of a saved cluster may be ahead of the real one, and never goes back.
+    const calendarMs = this.#followsDate ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
     this.#options = {
       ...(options.seed === undefined ? {} : { seed: options.seed }),
       ...(calendarMs === undefined ? {} : { calendarMs }),
@@ -143,7 +155,7 @@ export class Lab {
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),
       ...(this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority }),
-      ...(this.#resume === undefined ? {} : { resume: this.#resume }),
+      ...(resume === undefined ? {} : { resume }),
       ...(this.#extras.historyLimits ?? DEFAULT_HISTORY_LIMITS),
       ...(this.#extras.processes === undefined ? {} : { processes: this.#extras.processes }),
     };
@@ -154,11 +166,11 @@ export class Lab {
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, 'another cluster was started before the answer came');
     this.afterChange();
-    await this.#pace?.runFast(cluster.nowUs + BOOT_LIMIT_US, createBootCheck(cluster));
+    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? BOOT_LIMIT_US : RESUME_LIMIT_US), createBootCheck(cluster));
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     this.#isBooting = false;
-    if (this.#failure === '' && !cluster.boot().every((step) => step.done))
+    if (this.#failure === '' && resume === undefined && !cluster.boot().every((step) => step.done))
       this.#failure = `the cluster did not start within ${BOOT_LIMIT_US / 1_000_000} virtual seconds`;
     try {
       if (this.#failure === '') prepare?.(cluster);
@@ -174,6 +186,7 @@ export class Lab {
     const speed = this.#pace?.speed ?? 1;
     this.#setCluster(cluster, 'the cluster was rewound before the answer came');
     this.#failure = '';
+    this.changeCount++;
     this.lesson.follow(cluster);
     this.watches.restart(cluster);
     this.pictures.reset();
@@ -317,6 +330,7 @@ export class Lab {
   #input(): Cluster {
     const cluster = this.cluster;
     if (this.#failure !== '') throw new Error(`the cluster has stopped: ${this.#failure}`);
+    this.changeCount++;
     this.#pace?.catchUp();
     return cluster;
   }
@@ -327,6 +341,7 @@ export class Lab {
     this.#cancelPending(reason);
     this.#cluster = cluster;
     this.#extras.onCluster?.(cluster);
+    this.keeper.follow(cluster, this.#options);
     this.#packets.follow(cluster);
     this.#pace = new Pace(
       cluster,

@@ -18,6 +18,11 @@ export class LessonFeed {
     return this.#progress;
   }
 
+  /** Undefined if no lesson is running. */
+  get running(): Progress | undefined {
+    return this.#progress;
+  }
+
   /** Without `progress`, the lesson ends. */
   set(progress: Progress | undefined): void {
     if (this.#progress !== undefined && progress === undefined) this.#post({ event: 'lesson', state: undefined });

@@ -11,6 +11,10 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
     const { serveDirectory } = await import('../serve/serve-directory.ts');
     return serveDirectory(gateway, options);
   },
+  openKept: async (request, report) => {
+    const { openKeptFolder } = await import('../serve/kept-folder.ts');
+    return openKeptFolder(request, report);
+  },
   listen: async (options) => {
     const { listenLocally } = await import('../serve/local-port.ts');
     return listenLocally(options);

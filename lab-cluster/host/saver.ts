@@ -1,5 +1,10 @@
 // The interface that saves a cluster to disk. Responses wait until the cluster is saved, so that no client sees a change that a crash
 // can undo.
+import type { Cluster } from '../index.ts';
+
+/** What a saver reads of a cluster. */
+export type StateSource = Pick<Cluster, 'revision' | 'save'>;
+
 export interface Saver {
   /** Why changes cannot be saved now, as an API server's error message. Undefined if they can. */
   readonly problem: string | undefined;

@@ -46,8 +46,8 @@ function loadBalancerStep(machine: Machine): BootStep {
 function nodeStep(name: string, node: KubeNode | undefined, kubelet: boolean, proxy: boolean): BootStep {
   if (node === undefined) return step(name, false, '', 'kubelet registering');
   const ready = node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
-  // Taints of other names are those of an installer, and stay.
-  const untainted = (node.spec?.taints ?? []).every(({ key }) => !key.startsWith('node.'));
+  // Taints of other names are those of an installer, and stay. So does that of a node that was cordoned before it was saved.
+  const untainted = (node.spec?.taints ?? []).every(({ key }) => !key.startsWith('node.') || key.endsWith('/unschedulable'));
   const waitsFor = !ready
     ? 'not ready yet'
     : !untainted

@@ -9,6 +9,9 @@ import { makeFolder } from './make-folder.ts';
 const LOCK = 'holder.pid';
 const ATTEMPTS = 5;
 
+/** Another process holds the lock. */
+export class DirectoryHeld extends Error {}
+
 /**
  * Locks the directory for this process and returns a function that releases it. Throws an error that names the process if another
  * one holds the lock. A `holder` can take over its own lock, because a worker thread that was terminated cannot release it.
@@ -21,7 +24,7 @@ export function holdDirectory(dir: string, holder = ''): () => void {
     if (create(lock, temporary, lockText(holder))) return () => rmSync(lock, { force: true });
     const text = read(lock);
     const pid = text === undefined ? undefined : livingHolder(text, holder);
-    if (pid !== undefined) throw new Error(`the data directory ${dir} is held by process ${pid}`);
+    if (pid !== undefined) throw new DirectoryHeld(`the data directory ${dir} is held by process ${pid}`);
     removeStale(lock, temporary, text);
   }
   throw new Error(`the data directory ${dir} cannot be locked: other processes take ${lock} again and again`);

@@ -5,12 +5,43 @@ import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts
 import { readHead1, readState1 } from './state-format-1.ts';
 import { damaged, incomplete, type SavedCluster, type Line, linesOf, StateSum } from './state-lines.ts';
 
+export class NewerFile extends Error {
+  /** `what`: the part of the file that this version does not know. */
+  constructor(file: string, what: string) {
+    super(`${file} was written by a newer version of kubelab (${what}): use that version`);
+  }
+}
+
 /**
  * Undefined if nothing was saved yet. Ignores an unfinished flush at the end, as a crash leaves it. Any other damage is an error
  * that names the line.
  */
 export function readStateFile(file: string): SavedCluster | undefined {
-  const content = existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
+  return readContent(file, existsSync(file) ? readFileSync(file) : Buffer.alloc(0));
+}
+
+/** The cluster that the lines before the first damage contain, if any. Throws only for a file of a newer version. */
+export function readIntactPart(file: string, content: Buffer): { readonly saved?: SavedCluster; readonly isWhole: boolean } {
+  let end = content.length;
+  // Every record names its batch, so lines that were removed, doubled or swapped are damage, too.
+  let batch = 1;
+  for (const { number, offset, bytes } of linesOf(content)) {
+    const record = decodeLine(bytes) as (Partial<StateRecord> & Partial<HeadRecord>) | undefined;
+    if (number === 1 && record?.kubelab !== undefined && record.kubelab !== 2)
+      throw new NewerFile(file, `format ${String(record.kubelab)}`);
+    if (record?.type !== undefined && record.type !== 'state')
+      throw new NewerFile(file, `a record "${String(record.type)}" in line ${number}`);
+    if (record === undefined || (number > 1 && record.batch !== batch)) {
+      end = offset;
+      break;
+    }
+    if (number > 1 && record.more !== true) batch++;
+  }
+  const saved = batch > 1 ? readContent(file, content.subarray(0, end)) : undefined;
+  return saved === undefined ? { isWhole: false } : { saved, isWhole: end === content.length };
+}
+
+function readContent(file: string, content: Buffer): SavedCluster | undefined {
   // After a power failure, a file can have the right length but contain only zero bytes.
   if (content.every((byte) => byte === 0)) return undefined;
   const lines = linesOf(content);
@@ -22,9 +53,10 @@ export function readStateFile(file: string): SavedCluster | undefined {
   }
   const head = decodeLine(first.bytes) as Partial<HeadRecord> | undefined;
   if (head?.kubelab === undefined) throw new Error(`${file} does not hold the state of a kubelab cluster, or its first line is damaged`);
-  if (head.kubelab !== 2 || head.seed === undefined || head.nodes === undefined) throw tooNew(file, `format ${String(head.kubelab)}`);
+  if (head.kubelab !== 2 || head.seed === undefined || head.nodes === undefined)
+    throw new NewerFile(file, `format ${String(head.kubelab)}`);
   const { seed, nodes, preset, runtime } = head;
-  if (runtime !== undefined && !isRuntimeName(runtime)) throw tooNew(file, `container runtime ${String(runtime)}`);
+  if (runtime !== undefined && !isRuntimeName(runtime)) throw new NewerFile(file, `container runtime ${String(runtime)}`);
   const choices = { ...(preset === undefined ? {} : { preset }), ...(runtime === undefined ? {} : { runtime }) };
   return { seed, nodes, ...choices, state: readState(file, first, lines) };
 }
@@ -43,7 +75,7 @@ function readState(file: string, head: Line, lines: Iterable<Line>): SavedState 
     if (record !== undefined && record.batch !== batch) throw damaged(file, torn ?? line);
     if (record === undefined) torn ??= line;
     else if (torn === undefined) {
-      if (record.type !== 'state') throw tooNew(file, `a record "${String(record.type)}" in line ${line.number}`);
+      if (record.type !== 'state') throw new NewerFile(file, `a record "${String(record.type)}" in line ${line.number}`);
       parts.push(record);
       if (record.more === true) continue;
       for (const { keys } of parts) sum.add(keys, { whole: false });
@@ -57,8 +89,4 @@ function readState(file: string, head: Line, lines: Iterable<Line>): SavedState 
   if (last === undefined || leases === undefined || files === undefined) throw incomplete(file, torn ?? head);
   const { term, index, revision, timeUs, starts } = last;
   return { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present } };
-}
-
-function tooNew(file: string, what: string): Error {
-  return new Error(`${file} was written by a newer version of kubelab (${what}): use that version`);
 }

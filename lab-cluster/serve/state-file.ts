@@ -1,7 +1,7 @@
 // Saves a running cluster in a file, and reports when a change is on disk. All changes that wait share the next flush.
 import { rmSync } from 'node:fs';
-import type { Saver } from '../host/saver.ts';
-import type { Cluster, SavedState } from '../index.ts';
+import type { Saver, StateSource } from '../host/saver.ts';
+import type { SavedState } from '../index.ts';
 import { errorCode } from './error-code.ts';
 import type { StateHead } from './state-format.ts';
 import { StateLog } from './state-log.ts';
@@ -11,9 +11,16 @@ interface StateFileOptions extends StateHead {
   readonly isHeld: () => boolean;
   /** Receives a message when saving fails, and when it works again. */
   readonly report: (message: string) => void;
+  /** Interval for saving changes that no client waits for, such as those of the cluster's own controllers. */
+  readonly saveEveryMs?: number;
 }
 
-/** Interval for saving changes that no client waits for, such as those of the cluster's own controllers. */
+interface Waiting {
+  revision: number;
+  touches: number;
+  readonly act: (problem: string | undefined) => void;
+}
+
 const SAVE_EVERY_MS = 500;
 const TRY_AGAIN_MS = 2_000;
 /** Error codes for a full disk, an exhausted quota, or the size limit of a file. */
@@ -23,12 +30,18 @@ export class StateFile implements Saver {
   readonly #path: string;
   readonly #options: StateFileOptions;
   readonly #timer: NodeJS.Timeout;
-  #cluster: Cluster | undefined;
+  #cluster: StateSource | undefined;
+  #head: StateHead;
+  /** The cluster that the log contains. */
+  #logged: StateSource | undefined;
+  /** Counts the changes that have no revision, and those of them that are on disk. */
+  #touches = 0;
+  #savedTouches = 0;
   /** The log in the state file. Undefined before the first save and after an error. */
   #log: StateLog | undefined;
   /** A shorter file with the same state. It replaces the log at the next save. */
   #draft: StateLog | undefined;
-  readonly #waiting: { readonly revision: number; readonly act: (problem: string | undefined) => void }[] = [];
+  readonly #waiting: Waiting[] = [];
   #saving: Promise<void> | undefined;
   #rewriting: Promise<void> | undefined;
   #problem: string | undefined;
@@ -38,24 +51,34 @@ export class StateFile implements Saver {
   constructor(path: string, options: StateFileOptions) {
     this.#path = path;
     this.#options = options;
-    this.#timer = setInterval(() => this.#saveIfChanged(), SAVE_EVERY_MS).unref();
+    this.#head = options;
+    this.#timer = setInterval(() => this.#saveIfChanged(), options.saveEveryMs ?? SAVE_EVERY_MS).unref();
   }
 
   get problem(): string | undefined {
     return this.#problem;
   }
 
-  /** Called once, before the cluster runs. */
-  follow(cluster: Cluster): void {
+  /** Call this before the cluster runs. The next save replaces the file of an earlier cluster. */
+  follow(cluster: StateSource, head = this.#head): void {
     this.#cluster = cluster;
+    this.#head = head;
+    // Revisions of the earlier cluster mean nothing in this one.
+    if (this.#waiting.length > 0) this.touch();
+    for (const waiting of this.#waiting) Object.assign(waiting, { revision: 0, touches: this.#touches });
+  }
+
+  /** Makes the next `afterSave` save the cluster, also if its revision is the same. */
+  touch(): void {
+    this.#touches++;
   }
 
   afterSave(act: (problem: string | undefined) => void): void {
     // The revision is 0 before etcd has run.
     const { revision = 0 } = this.#cluster ?? {};
-    const isSaved = revision <= (this.#log?.revision ?? 0);
-    if (this.#waiting.length === 0 && (isSaved || this.#problem !== undefined)) return act(this.#problem);
-    this.#waiting.push({ revision, act });
+    const waiting = { revision, touches: this.#touches, act };
+    if (this.#waiting.length === 0 && (this.#isSaved(waiting) || this.#problem !== undefined)) return act(this.#problem);
+    this.#waiting.push(waiting);
     this.#save();
   }
 
@@ -64,16 +87,24 @@ export class StateFile implements Saver {
     clearInterval(this.#timer);
     this.#isClosing = true;
     await this.#rewriting;
-    await this.#saving;
-    await this.#saveOnce();
-    this.#release();
+    this.touch();
+    this.#save();
+    while (this.#saving !== undefined) await this.#saving;
     this.#closeFiles();
     this.#cluster = undefined;
   }
 
+  #isSaved({ revision, touches }: Waiting): boolean {
+    return touches <= this.#savedTouches && revision <= this.#savedRevision;
+  }
+
+  get #savedRevision(): number {
+    return this.#logged === this.#cluster ? (this.#log?.revision ?? 0) : 0;
+  }
+
   #saveIfChanged(): void {
     if (this.#problem !== undefined && performance.now() - this.#failedMs < TRY_AGAIN_MS) return;
-    if (this.#cluster !== undefined && this.#cluster.revision !== this.#log?.revision) this.#save();
+    if (this.#cluster !== undefined && this.#cluster.revision !== this.#savedRevision) this.#save();
   }
 
   #save(): void {
@@ -82,35 +113,39 @@ export class StateFile implements Saver {
       do {
         await this.#saveOnce();
         this.#release();
-      } while (this.#waiting.length > 0);
+      } while (this.#waiting.length > 0 || (this.#problem === undefined && this.#savedTouches < this.#touches));
       this.#saving = undefined;
     });
   }
 
   async #saveOnce(): Promise<void> {
-    const log = this.#draft ?? this.#log;
+    const { cluster, head, touches } = { cluster: this.#cluster, head: this.#head, touches: this.#touches };
+    const log = this.#logged === cluster ? (this.#draft ?? this.#log) : undefined;
     try {
-      const state = this.#cluster?.save(log?.revision);
+      const state = cluster?.save(log?.revision);
       // Etcd has not run yet.
-      if (state === undefined) return;
+      if (state === undefined) return void (this.#savedTouches = touches);
       if (log === undefined || state.etcd.whole) {
         await this.#rewriting;
-        this.#take(await this.#create(state));
+        this.#take(await this.#create(head, state));
+        this.#logged = cluster;
       } else {
         await log.append(state);
         if (log === this.#draft) this.#take(log);
       }
-      if (this.#problem !== undefined) this.#options.report(`the cluster is saved in ${this.#path} again, and accepts writes`);
+      this.#savedTouches = touches;
+      const hadProblem = this.#problem !== undefined;
       this.#problem = undefined;
+      if (hadProblem) this.#options.report(`the cluster is saved in ${this.#path} again, and accepts writes`);
       if (this.#log?.isOutgrown === true && this.#draft === undefined && !this.#isClosing) this.#rewriting ??= this.#rewrite();
     } catch (error) {
       this.#fail(error);
     }
   }
 
-  #create(state: SavedState): Promise<StateLog> {
+  #create(head: StateHead, state: SavedState): Promise<StateLog> {
     if (!this.#options.isHeld()) throw new Error('another process has taken over the directory');
-    return StateLog.create(this.#draftPath, this.#options, state);
+    return StateLog.create(this.#draftPath, head, state);
   }
 
   #take(log: StateLog): void {
@@ -128,10 +163,10 @@ export class StateFile implements Saver {
 
   /** Writes a shorter file. Meanwhile, changes are still added to the longer one. */
   async #rewrite(): Promise<void> {
-    const { log, cluster } = { log: this.#log, cluster: this.#cluster };
+    const { log, cluster } = { log: this.#log, cluster: this.#logged };
     try {
-      const state = cluster?.save();
-      const draft = state === undefined ? undefined : await this.#create(state);
+      const state = cluster === this.#cluster ? cluster?.save() : undefined;
+      const draft = state === undefined ? undefined : await this.#create(this.#head, state);
       if (this.#log === log) this.#draft = draft;
       else draft?.close();
     } catch {
@@ -145,9 +180,9 @@ export class StateFile implements Saver {
   #release(): void {
     let released = 0;
     // The functions can add elements to `#waiting`, and the loop includes them.
-    for (const { revision, act } of this.#waiting) {
-      if (this.#problem === undefined && revision > (this.#log?.revision ?? 0)) break;
-      act(this.#problem);
+    for (const waiting of this.#waiting) {
+      if (this.#problem === undefined && !this.#isSaved(waiting)) break;
+      waiting.act(this.#problem);
       released++;
     }
     this.#waiting.splice(0, released);
@@ -169,7 +204,11 @@ export class StateFile implements Saver {
     this.#draft?.close();
     this.#log = undefined;
     this.#draft = undefined;
-    if (this.#rewriting === undefined) rmSync(this.#draftPath, { force: true });
+    try {
+      if (this.#rewriting === undefined) rmSync(this.#draftPath, { force: true });
+    } catch {
+      // The directory cannot be changed. The next save fails, too, and reports that.
+    }
   }
 
   get #draftPath(): string {

@@ -29,16 +29,17 @@ export function startServe(
       if (!text.includes('\n')) return;
       const readyMs = performance.now() - begun;
       const { server, kubeconfig, pid } = JSON.parse(text) as { server: string; kubeconfig: string; pid: number };
-      const config = readFileSync(kubeconfig, 'utf8');
-      const field = (name: string): Buffer => Buffer.from(new RegExp(`${name}: (.*)`).exec(config)?.[1] ?? '', 'base64');
-      const connect = (): Client =>
-        new Client(server, {
-          keepAliveTimeout: 600_000,
-          connect: { ca: field('certificate-authority-data'), cert: field('client-certificate-data'), key: field('client-key-data') },
-        });
-      resolve({ child, pid, readyMs, connect });
+      resolve({ child, pid, readyMs, connect: connectionsOf(server, kubeconfig) });
     });
   });
+}
+
+/** Returns a function that opens a connection of the administrator. */
+export function connectionsOf(server: string, kubeconfig: string): () => Client {
+  const config = readFileSync(kubeconfig, 'utf8');
+  const field = (name: string): Buffer => Buffer.from(new RegExp(`${name}: (.*)`).exec(config)?.[1] ?? '', 'base64');
+  const connect = { ca: field('certificate-authority-data'), cert: field('client-certificate-data'), key: field('client-key-data') };
+  return () => new Client(server, { keepAliveTimeout: 600_000, connect });
 }
 
 /** Resolves when the process has ended. */

@@ -6,6 +6,7 @@ import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { courseCommands } from './course.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
+import { keeping } from './keeping.ts';
 import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
@@ -26,4 +27,5 @@ export const tests: readonly SuiteTest[] = [
   ...simulatedTerminal,
   ...assistance,
   ...courseCommands,
+  ...keeping,
 ];

@@ -74,7 +74,7 @@ export const inContainers: readonly SuiteTest[] = [
       assert.match(page, /Welcome to nginx!/);
       await app.lab.stop();
       assert.deepEqual(app.forwards.list, []);
-      await vscode.commands.executeCommand('kubelab.start');
+      await vscode.commands.executeCommand('kubelab.reset');
     },
   },
 ];

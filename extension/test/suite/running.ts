@@ -159,7 +159,7 @@ export const running: readonly SuiteTest[] = [
       });
       await lab.stop();
       assert.deepEqual(await lensesOf(document), ['Apply', 'Diff', 'Delete']);
-      await vscode.commands.executeCommand('kubelab.start');
+      await vscode.commands.executeCommand('kubelab.reset');
       await until(
         'not in the cluster',
         () => lensesOf(document),

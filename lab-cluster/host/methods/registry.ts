@@ -25,6 +25,7 @@ import { episodes } from './episodes.ts';
 import { explain } from './explain.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
+import { keep } from './keep.ts';
 import { kill } from './kill.ts';
 import { packet } from './packet.ts';
 import { pause } from './pause.ts';
@@ -44,6 +45,7 @@ import { speed } from './speed.ts';
 import { start } from './start.ts';
 import { step } from './step.ts';
 import { timeline } from './timeline.ts';
+import { unkeep } from './unkeep.ts';
 import { unserve } from './unserve.ts';
 import { unwatch } from './unwatch.ts';
 import { watch } from './watch.ts';
@@ -72,6 +74,8 @@ export const methods = [
   rewind,
   serve,
   unserve,
+  keep,
+  unkeep,
   reachServices,
   kill,
   restart,

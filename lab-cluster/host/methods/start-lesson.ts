@@ -1,6 +1,8 @@
-// Starts a new cluster in the starting state of a lesson, or of one of its tasks.
+// Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
 import type { Lesson } from '../../course/lesson.ts';
 import { LessonRun, optionsOf, prepare } from '../../course/lesson-run.ts';
+import { Progress } from '../../course/progress.ts';
+import { loadAttempts } from '../../course/saved-attempts.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
 import { check, isMap, optional, wholeFrom } from './checks.ts';
@@ -9,7 +11,9 @@ import { defineMethod } from './method.ts';
 import { type LabOptions, params } from './start-options.ts';
 
 /** `files`: those of the learner that the solutions of the earlier tasks changed. */
-export type StartedLesson = LabState & { readonly files: Lesson['files'] };
+export type StartedLesson = LabState & { readonly files: Lesson['files']; readonly isContinued?: true };
+
+const RESTART_LIMIT_US = 30_000_000;
 
 const labOptions = check<LabOptions>(
   'the options of a start',
@@ -19,8 +23,26 @@ const labOptions = check<LabOptions>(
 export const startLesson = defineMethod({
   name: 'startLesson',
   params: { folder: files, task: optional(wholeFrom(0, 50, 'the index of a task')), options: optional(labOptions) },
-  run: (lab, { folder, task = 0, options = {} }) => startAtTask(lab, lessonIn(folder), task, options),
+  run(lab, { folder, task = 0, options = {} }) {
+    const lesson = lessonIn(folder);
+    return continueKept(lab, lesson, options) ?? startAtTask(lab, lesson, task, options);
+  },
 });
+
+/** Undefined if no cluster of this lesson is kept. */
+function continueKept(lab: Lab, lesson: Lesson, options: LabOptions): Promise<StartedLesson> | undefined {
+  const { kept } = lab.keeper;
+  const attempts = kept?.lesson && loadAttempts(lesson, kept.lesson);
+  if (kept === undefined || attempts === undefined) return undefined;
+  const images = [...(options.images ?? []), ...(optionsOf(lesson).images ?? [])];
+  const follow = (cluster: Lab['cluster']): void => {
+    // Goals are tested only when the containers run again, because the restart is not the learner's doing.
+    cluster.runToIdle(RESTART_LIMIT_US);
+    lab.lesson.set(new Progress(lesson, cluster, attempts));
+  };
+  const started = lab.start(lab.keeper.continue(kept, { ...options, images }), follow, kept.state);
+  return started.then((state) => ({ ...state, files: {}, isContinued: true }));
+}
 
 /** Of `options`, only the speed, the date and the images count. */
 export async function startAtTask(lab: Lab, lesson: Lesson, task: number, options: LabOptions): Promise<StartedLesson> {

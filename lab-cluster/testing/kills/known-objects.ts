@@ -1,6 +1,6 @@
 // Tracks what clients know about the objects they write: the last confirmed change, a pending change, and watch events.
 // After a crash, the server must have one of the states that are consistent with this.
-import type { KubeObject } from '../index.ts';
+import type { KubeObject } from '../../index.ts';
 
 export interface NumberedObject extends KubeObject {
   /** `change` and `copy` contain the number of the change. `text` is computed from it. */

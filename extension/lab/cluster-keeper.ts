@@ -1,0 +1,132 @@
+// Chooses the folder in which the worker keeps the cluster, remembers what ran in this window, and tells the user what cannot be kept.
+import { existsSync } from 'node:fs';
+import * as path from 'node:path';
+import { vscode } from '../vscode.ts';
+import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
+import type { Lab } from './lab.ts';
+
+/** Lessons and recordings have a folder of their own, so that they do not replace the user's cluster. */
+export type Shelf = 'cluster' | 'lesson-cluster';
+
+/** What ran in the window. It starts again after a reload or a crash. */
+export interface Running {
+  readonly shelf: Shelf;
+  /** What the course needs to continue its lesson. */
+  readonly lesson?: unknown;
+}
+
+type KeepResult = LabMethods['keep']['result'];
+
+const runningKey = 'kubelab.running';
+const windowKey = 'kubelab.window';
+/** After a reload, the earlier extension host may hold the folder for a moment. */
+const waitForLock = { attempts: 10, everyMs: 200 };
+
+export class ClusterKeeper implements vscode.Disposable {
+  readonly #lab: Lab;
+  readonly #memory: vscode.Memento;
+  readonly #storage: string;
+  readonly #log: (line: string) => void;
+  readonly #subscription: { dispose(): void };
+  /** Windows that share a storage folder have the numbers 1, 2 … and a cluster each. */
+  #window: number;
+  #isKept = false;
+
+  constructor(lab: Lab, context: vscode.ExtensionContext, log: (line: string) => void) {
+    this.#lab = lab;
+    this.#memory = context.workspaceState;
+    this.#storage = (context.storageUri ?? context.globalStorageUri).fsPath;
+    this.#log = log;
+    this.#window = this.#memory.get(windowKey, 1);
+    this.#subscription = lab.onSaving(({ works, text }) => void this.#reportSaving(works, text));
+  }
+
+  /** Undefined if the user has stopped the cluster, or never started one. */
+  get running(): Running | undefined {
+    return this.#memory.get(runningKey);
+  }
+
+  set running(running: Running | undefined) {
+    if (JSON.stringify(running) !== JSON.stringify(this.running)) void this.#memory.update(runningKey, running);
+  }
+
+  /** Whether the running cluster is the user's own, and comes back after another one has replaced it. */
+  get keepsOwnCluster(): boolean {
+    return this.#isKept && this.running?.shelf === 'cluster';
+  }
+
+  get hasOwnCluster(): boolean {
+    return existsSync(path.join(this.#folder('cluster', this.#window), 'state.jsonl'));
+  }
+
+  /** Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start continues one. */
+  async open(shelf: Shelf, { afresh }: { readonly afresh: boolean }): Promise<LabOptions | undefined> {
+    const result = await this.#lock(shelf, afresh);
+    this.#isKept = result.outcome === 'kept';
+    if (afresh || this.running?.shelf !== shelf) this.running = { shelf };
+    if (result.outcome !== 'kept') {
+      const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';
+      void this.#warn(`This cluster is not saved, and ends with the window: ${result.problem}${advice}.`);
+      return undefined;
+    }
+    if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
+    return result.options;
+  }
+
+  dispose(): void {
+    this.#subscription.dispose();
+  }
+
+  #folder(shelf: Shelf, window: number): string {
+    return path.join(this.#storage, window === 1 ? shelf : `${shelf}-${window}`);
+  }
+
+  async #lock(shelf: Shelf, afresh: boolean): Promise<KeepResult> {
+    const keep = (window: number, isNew: boolean): Promise<KeepResult> =>
+      this.#lab.call('keep', { dir: this.#folder(shelf, window), holder: 'window', afresh: isNew });
+    let result = await keep(this.#window, afresh);
+    for (let attempt = 0; result.outcome === 'held' && attempt < waitForLock.attempts; attempt++) {
+      await new Promise((resolve) => setTimeout(resolve, waitForLock.everyMs));
+      result = await keep(this.#window, afresh);
+    }
+    const wanted = this.#window;
+    for (let window = wanted + 1; result.outcome === 'held'; window++) {
+      result = await keep(window, afresh);
+      this.#window = window;
+    }
+    if (this.#window === wanted) return result;
+    // Windows without a folder share their storage folder, but each has a memory of its own.
+    if (vscode.workspace.workspaceFolders === undefined) void this.#memory.update(windowKey, this.#window);
+    const text = `Another window uses the saved cluster. This window has a separate one, in ${this.#folder(shelf, this.#window)}.`;
+    this.#log(text);
+    void vscode.window.showInformationMessage(plain(text));
+    return result;
+  }
+
+  async #reportDamage(file: string, isContinued: boolean): Promise<void> {
+    const outcome = isContinued ? 'The cluster continues with what was saved before the damage.' : 'A new cluster starts.';
+    const choice = await this.#warn(`The file of the saved cluster is damaged, and is kept as ${file}. ${outcome}`, 'Open File');
+    if (choice !== undefined) await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
+  }
+
+  async #reportSaving(works: boolean, text: string): Promise<void> {
+    const sentence = `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+    if (works) {
+      this.#log(sentence);
+      return void vscode.window.showInformationMessage(plain(sentence));
+    }
+    if ((await this.#warn(sentence, 'Continue Without Saving')) === undefined || !this.#lab.isRunning) return;
+    this.#isKept = false;
+    await this.#lab.call('unkeep', null).catch(() => undefined);
+  }
+
+  async #warn(text: string, ...choices: readonly string[]): Promise<string | undefined> {
+    this.#log(text);
+    return vscode.window.showWarningMessage(plain(text), ...choices);
+  }
+}
+
+/** A notification would turn a Markdown link in a path or in the file's text into a command. */
+function plain(text: string): string {
+  return text.replaceAll('](', '] (');
+}

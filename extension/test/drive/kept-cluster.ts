@@ -1,0 +1,47 @@
+// Tests that a cluster and a lesson continue after the window was reloaded.
+import type { Page } from 'playwright-core';
+import { lessonPage, press, untilText } from './lesson.ts';
+import type { Step } from './step.ts';
+import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
+
+export const keptCluster: readonly Step[] = [
+  {
+    name: 'the cluster continues with its Deployment after a reload of the window',
+    async act({ page }) {
+      const isReady = (timeout?: number): Promise<void> =>
+        codeLens(page, '3/3 ready')
+          .first()
+          .waitFor(timeout === undefined ? {} : { timeout });
+      await openFile(page, 'deployment.yaml');
+      await clickLens(page, 'Apply', isReady);
+      await reload(page);
+      await statusItem(page, /\d\d:\d\d:\d\d/).waitFor();
+      await isReady();
+    },
+  },
+];
+
+export const keptLesson: readonly Step[] = [
+  {
+    name: 'a lesson continues after a reload, and the cluster of the workspace comes back after it',
+    async act({ page }) {
+      await runCommand(page, 'Open the Course');
+      const frame = await lessonPage(page);
+      await press(frame, 'Start the first lesson');
+      await untilText(frame, 'Task 1 of');
+      await reload(page);
+      await untilText(await lessonPage(page), 'Task 1 of');
+      await runCommand(page, 'Stop Cluster');
+      await runCommand(page, 'Kubelab: Start Cluster');
+      await openFile(page, 'deployment.yaml');
+      await codeLens(page, '3/3 ready').first().waitFor();
+    },
+  },
+];
+
+async function reload(page: Page): Promise<void> {
+  const loaded = page.waitForEvent('load');
+  await runCommand(page, 'Developer: Reload Window');
+  await loaded;
+  await page.locator('.part.statusbar .statusbar-item').first().waitFor();
+}

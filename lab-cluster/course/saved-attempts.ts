@@ -1,0 +1,59 @@
+// Converts the learner's attempts at the tasks of a lesson to JSON values and back, so that a lesson continues in a restored cluster.
+import type { Mark } from './check.ts';
+import type { Deed } from './deeds.ts';
+import type { Lesson } from './lesson.ts';
+import type { GoalState, TraceStep } from './lesson-state.ts';
+
+/** What is known of a task that has begun. Each `at` is the cluster's number of events. */
+export interface Attempt {
+  readonly marks: Map<object, Mark>;
+  deeds: readonly Deed[];
+  goals: readonly GoalState[];
+  hints: readonly number[];
+  answer: { readonly choice: number; readonly at: number; readonly output: string } | undefined;
+  end: { readonly status: 'done' | 'skipped'; readonly at: number; readonly trace: readonly TraceStep[] } | undefined;
+}
+
+export interface SavedAttempts {
+  /** The goals of the lesson, as JSON. The attempts fit only a lesson with the same goals. */
+  readonly goals: string;
+  /** A mark names its check by the position in `objectsIn` of the task's goals and hints. */
+  readonly attempts: readonly (Omit<Attempt, 'marks'> & { readonly marks: readonly (readonly [number, Mark])[] })[];
+}
+
+/** A restored cluster has a new trace, and counts its events from 0. So everything that is saved happened at event 0. */
+export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[]): SavedAttempts {
+  const checks = checksOf(lesson);
+  return {
+    goals: JSON.stringify(checks),
+    attempts: attempts.map(({ marks, deeds, goals, hints, answer, end }, task) => {
+      const objects = objectsIn(checks[task]);
+      return {
+        marks: [...marks].map(([fields, mark]) => [objects.indexOf(fields), { ...mark, eventCount: 0 }] as const),
+        deeds: end === undefined ? deeds.map((deed) => ({ ...deed, eventCount: 0 })) : [],
+        goals,
+        hints,
+        answer: answer && { ...answer, at: 0 },
+        end: end && { status: end.status, at: 0, trace: [] },
+      };
+    }),
+  };
+}
+
+/** Undefined if the goals of the lesson have changed since the attempts were saved. */
+export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | undefined {
+  const checks = checksOf(lesson);
+  if (saved.goals !== JSON.stringify(checks)) return undefined;
+  return saved.attempts.map((attempt, task) => {
+    const objects = objectsIn(checks[task]);
+    return { ...attempt, marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])) };
+  });
+}
+
+function checksOf({ tasks }: Lesson): readonly unknown[] {
+  return tasks.map(({ goals, hints }) => [goals.map(({ check }) => check), hints.map(({ when }) => when)]);
+}
+
+function objectsIn(value: unknown): readonly object[] {
+  return typeof value === 'object' && value !== null ? [value, ...Object.values(value).flatMap(objectsIn)] : [];
+}

@@ -1,0 +1,152 @@
+// Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
+import type { Cluster, ClusterOptions, Progress } from '../index.ts';
+import { type KeptCluster, optionsToContinue, withNotes } from './kept-notes.ts';
+import type { LabMessage, LabState } from './lab-messages.ts';
+import type { LabOptions } from './methods/start-options.ts';
+import type { Saver, StateSource } from './saver.ts';
+
+export interface KeepRequest {
+  readonly dir: string;
+  /** The name under which the caller locks the folder. After a crash of the worker, the same name can lock it again. */
+  readonly holder: string;
+  /** Sets a saved cluster aside, so that a new one starts. */
+  readonly afresh?: boolean;
+}
+
+export type KeepResult =
+  | {
+      readonly outcome: 'kept';
+      /** The options of the saved cluster, which the next start continues. Absent if there is none. */
+      readonly options?: LabOptions;
+      /** The file was damaged, and has this name now. The cluster continues with its intact part, if there is one. */
+      readonly damagedFile?: string;
+    }
+  /** `held`: another process uses the folder. `newer`: a newer release wrote the file. The cluster is not saved in these cases. */
+  | { readonly outcome: 'held' | 'newer' | 'failed'; readonly problem: string };
+
+export interface KeptFile extends Saver {
+  follow(source: StateSource, options: ClusterOptions): void;
+  /** Makes the next `afterSave` save the cluster, also if no object has changed. */
+  touch(): void;
+  /** Saves once more, and unlocks the folder. */
+  close(): Promise<void>;
+}
+
+/** `report` is called when saving fails, and when it works again. */
+export type OpenKept = (
+  request: KeepRequest,
+  report: (message: string) => void,
+) => Promise<{ readonly result: KeepResult; readonly file?: KeptFile; readonly kept?: KeptCluster }>;
+
+export interface KeeperOwner {
+  readonly open: OpenKept | undefined;
+  readonly post: (message: LabMessage) => void;
+  readonly isBooting: () => boolean;
+  readonly progress: () => Progress | undefined;
+  /** Called after an answer that has waited for the disk. */
+  readonly afterWait: () => void;
+}
+
+export class Keeper implements Saver {
+  readonly #owner: KeeperOwner;
+  #file: KeptFile | undefined;
+  #kept: KeptCluster | undefined;
+  /** The faults of the kept cluster, until it is created. */
+  #faults: KeptCluster['faults'] = [];
+  #lastState: LabState | undefined;
+
+  constructor(owner: KeeperOwner) {
+    this.#owner = owner;
+  }
+
+  get isKeeping(): boolean {
+    return this.#file !== undefined;
+  }
+
+  get problem(): string | undefined {
+    return this.#file?.problem;
+  }
+
+  /** The saved cluster, until a cluster starts. */
+  get kept(): KeptCluster | undefined {
+    return this.#kept;
+  }
+
+  /** Keeps the clusters that start from now on. */
+  async open(request: KeepRequest): Promise<KeepResult> {
+    const { open, post } = this.#owner;
+    if (open === undefined) return { outcome: 'failed', problem: 'a browser has no folder for a cluster' };
+    await this.close();
+    const { result, file, kept } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
+    this.#file = file;
+    this.#kept = kept;
+    return result;
+  }
+
+  async close(): Promise<void> {
+    const file = this.#file;
+    await file?.close();
+    if (this.#file === file) this.#file = undefined;
+    this.#kept = undefined;
+  }
+
+  /** The options that continue `kept`. The next cluster gets its faults. */
+  continue(kept: KeptCluster, wanted: LabOptions): LabOptions {
+    this.#faults = kept.faults;
+    return optionsToContinue(kept, wanted);
+  }
+
+  /** Call this with each new cluster, before it runs. */
+  follow(cluster: Cluster, options: ClusterOptions): void {
+    const { isBooting, progress } = this.#owner;
+    for (const fault of this.#faults) cluster.apply(fault);
+    if (this.#faults.length > 0) cluster.forgetEpisodes();
+    this.#faults = [];
+    this.#kept = undefined;
+    // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
+    const source: StateSource = {
+      get revision() {
+        return isBooting() ? 0 : cluster.revision;
+      },
+      save(since) {
+        const state = isBooting() ? undefined : cluster.save(since);
+        return state && withNotes(state, cluster, options, progress());
+      },
+    };
+    this.#file?.follow(source, options);
+  }
+
+  afterSave(act: (problem: string | undefined) => void): void {
+    if (this.#file === undefined) return act(undefined);
+    let hasWaited = false;
+    this.#file.afterSave((problem) => {
+      act(problem);
+      if (hasWaited) this.#owner.afterWait();
+    });
+    hasWaited = true;
+  }
+
+  /** Saves everything, also the clock and the volumes. Resolves with the problem if that fails. */
+  save(): Promise<string | undefined> {
+    this.#file?.touch();
+    return new Promise((resolve) => this.afterSave(resolve));
+  }
+
+  /** Call this with each message of the worker. Some follow changes that no answer waits for, such as a command that wrote to a volume. */
+  observe(message: LabMessage): void {
+    if (this.#file === undefined || !('event' in message)) return;
+    const isDue =
+      message.event === 'lesson' ||
+      (message.event === 'terminal' && message.change.type === 'line') ||
+      (message.event === 'session' && message.change.type === 'closed') ||
+      (message.event === 'state' && this.#hasSettled(message.state));
+    if (isDue) void this.save();
+  }
+
+  /** Whether the cluster has just started, paused or become idle. */
+  #hasSettled(state: LabState): boolean {
+    const last = this.#lastState;
+    this.#lastState = state;
+    return state.phase === 'running' && (last?.phase !== 'running' || (state.paused && !last.paused) || (state.idle && !last.idle));
+  }
+}

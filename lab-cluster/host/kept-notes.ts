@@ -1,0 +1,49 @@
+// What the editor saves with a cluster besides its state: options, date, faults and the progress in a lesson. It is one of the state's texts.
+import type { Cluster, ClusterOptions, LastingFault, Progress, SavedAttempts, SavedState } from '../index.ts';
+import { lastingFaults } from '../index.ts';
+import { type LabOptions, params } from './methods/start-options.ts';
+
+const NOTES = 'editor';
+const VERSION = 1;
+/** These options come from the window that starts the cluster. All others belong to the cluster. */
+const OF_THE_WINDOW: ReadonlySet<string> = new Set(['images', 'speed', 'paused', 'timeOfDay', 'calendarMs']);
+
+interface Notes {
+  readonly version: number;
+  readonly options: LabOptions;
+  /** The date at virtual instant 0, with all steps by which the date was set forward. */
+  readonly calendarMs: number;
+  readonly faults: readonly LastingFault[];
+  readonly lesson?: SavedAttempts;
+}
+
+export interface KeptCluster extends Omit<Notes, 'version'> {
+  readonly state: SavedState;
+}
+
+export function withNotes(state: SavedState, cluster: Cluster, options: ClusterOptions, progress: Progress | undefined): SavedState {
+  const notes: Notes = {
+    version: VERSION,
+    options: Object.fromEntries(Object.entries(options).filter(([name]) => Object.hasOwn(params, name) && !OF_THE_WINDOW.has(name))),
+    calendarMs: Math.round(cluster.dateMs - cluster.nowUs / 1000),
+    faults: lastingFaults(cluster),
+    ...(progress !== undefined && { lesson: progress.save() }),
+  };
+  return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
+}
+
+/** Returns a text that names the unknown part if a newer release wrote the notes. `options` are for a state without notes. */
+export function readNotes(state: SavedState, options: LabOptions): KeptCluster | string {
+  const { [NOTES]: text, ...files } = state.files;
+  const { version, ...notes } = text === undefined ? { version: VERSION, options, calendarMs: 0, faults: [] } : (JSON.parse(text) as Notes);
+  if (version !== VERSION) return `notes of version ${version}`;
+  const checks = new Map(Object.entries(params));
+  const unknown = Object.entries(notes.options).find(([name, value]) => checks.get(name)?.holds(value) !== true);
+  if (unknown !== undefined) return `option ${unknown[0]}: ${JSON.stringify(unknown[1])}`;
+  return { ...notes, state: { ...state, files } };
+}
+
+/** The options that continue a kept cluster in a window that has the options `wanted`. */
+export function optionsToContinue({ options, calendarMs }: KeptCluster, wanted: LabOptions): LabOptions {
+  return { ...Object.fromEntries(Object.entries(wanted).filter(([name]) => OF_THE_WINDOW.has(name))), ...options, calendarMs };
+}

@@ -1,0 +1,130 @@
+// Starts and kills what saves a cluster: the built `kubelab serve`, and the built worker of the extension.
+import type { ChildProcess } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { Worker } from 'node:worker_threads';
+import type { Client } from 'undici';
+import { LabCalls } from '../../host/lab-calls.ts';
+import type { LabMessage } from '../../host/protocol.ts';
+import type { ApiRequest } from '../../index.ts';
+import { connectionsOf, endServe, startServe } from '../serve-process.ts';
+import type { NumberedObject } from './known-objects.ts';
+
+/** Rejects when the cluster was killed before its answer. */
+export type Send = (request: Pick<ApiRequest, 'method' | 'path' | 'body'>) => Promise<{ readonly code: number; readonly body: unknown }>;
+
+export interface Started {
+  /** A client of its own. */
+  connect(): Send;
+  /** Reports changes until the cluster is killed. */
+  watch(collection: string, seen: (type: string, object: NumberedObject) => void): Promise<void>;
+  /** Whether the start has named a damaged file. Undefined if it does not have to. */
+  readonly hasNamedDamage?: boolean;
+}
+
+export interface Starting {
+  readonly started: Promise<Started>;
+  kill(): Promise<void>;
+}
+
+export interface Target {
+  readonly name: string;
+  /** `overHttps`: clients of a worker use its port, like a stock kubectl. Otherwise they send messages, like Apply. */
+  start(dir: string, options: { readonly overHttps: boolean }): Starting;
+}
+
+export function serveTarget(dist: string, members: number): Target {
+  return {
+    name: `kubelab serve, ${membersText(members)}`,
+    start(dir) {
+      let child: ChildProcess | undefined;
+      const clients: Client[] = [];
+      const flags = existsSync(path.join(dir, 'state.jsonl')) ? [] : ['--nodes', '1'];
+      const server = startServe(path.join(dist, 'serve/kubelab.cjs'), ['--data', dir, ...flags], (spawned) => (child = spawned));
+      return {
+        started: server.then((ready) => httpsClients(() => ready.connect(), clients)),
+        async kill() {
+          if (child !== undefined) await endServe(child, 'SIGKILL');
+          await Promise.all(clients.map((client) => client.destroy()));
+        },
+      };
+    },
+  };
+}
+
+export function workerTarget(dist: string, members: number): Target {
+  return {
+    name: `the extension's worker, ${membersText(members)}`,
+    start(dir, { overHttps }) {
+      const worker = new Worker(path.join(dist, 'host/node.cjs'), { resourceLimits: { maxYoungGenerationSizeMb: 64 } });
+      const calls = new LabCalls((call) => worker.postMessage(call));
+      const clients: Client[] = [];
+      worker.on('message', (message: LabMessage) => calls.take(message));
+      const ended = new Promise<never>((_, reject) => worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))));
+      const call: LabCalls['call'] = (method, params) => Promise.race([calls.call(method, params), ended]);
+      const start = async (): Promise<Started> => {
+        const kept = await call('keep', { dir, holder: 'kills' });
+        if (kept.outcome !== 'kept') throw new Error(kept.problem);
+        const { failure } = await call('start', { workers: 1, timeOfDay: true });
+        if (failure !== '') throw new Error(failure);
+        const hasNamedDamage = kept.damagedFile !== undefined && existsSync(kept.damagedFile);
+        if (overHttps) {
+          const { server, kubeconfig } = await call('serve', { dir: path.join(dir, 'serve'), holder: 'kills' });
+          return { ...httpsClients(connectionsOf(server, kubeconfig), clients), hasNamedDamage };
+        }
+        const send: Send = async (request) => {
+          const { code, body } = await call('api', { ...request, headers: headersOf(request) });
+          return { code, body };
+        };
+        // Watches of the editor only draw the picture. They confirm nothing.
+        return { connect: () => send, watch: () => Promise.resolve(), hasNamedDamage };
+      };
+      return {
+        started: start(),
+        async kill() {
+          await worker.terminate();
+          await Promise.all(clients.map((client) => client.destroy()));
+        },
+      };
+    },
+  };
+}
+
+function membersText(members: number): string {
+  return members === 1 ? '1 etcd member' : `${members} etcd members`;
+}
+
+function headersOf({ method }: Parameters<Send>[0]): Record<string, string> {
+  return { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
+}
+
+/** Adds each connection to `opened`. */
+function httpsClients(connect: () => Client, opened: Client[]): Started {
+  const open = (): Client => opened[opened.push(connect()) - 1] as Client;
+  return {
+    connect() {
+      const client = open();
+      return async (request) => {
+        const body = request.body === undefined ? null : JSON.stringify(request.body);
+        const answer = await client.request({ method: request.method, path: request.path, headers: headersOf(request), body });
+        return { code: answer.statusCode, body: await answer.body.json() };
+      };
+    },
+    async watch(collection, seen) {
+      try {
+        const { body } = await open().request({ method: 'GET', path: `${collection}?watch=1` });
+        let left = '';
+        for await (const part of body.setEncoding('utf8')) {
+          const lines = (left + String(part)).split('\n');
+          left = lines.pop() ?? '';
+          for (const line of lines) {
+            const { type, object } = JSON.parse(line) as { readonly type: string; readonly object: NumberedObject };
+            seen(type, object);
+          }
+        }
+      } catch {
+        // The server was killed.
+      }
+    },
+  };
+}
