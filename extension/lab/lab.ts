@@ -124,7 +124,8 @@ export class Lab {
   /** Ends the cluster. A kept one is saved first. */
   async stop(): Promise<void> {
     const channel = this.#channel;
-    this.#stopping = Promise.all([this.#stopping, channel?.dispose('unkeep')]).then(() => undefined);
+    // Node aborts the whole process if a thread is terminated while it parses an HTTP request. So the server closes first.
+    this.#stopping = Promise.all([this.#stopping, channel?.dispose('unserve', 'unkeep')]).then(() => undefined);
     this.#clear();
     await this.#stopping;
   }

@@ -48,12 +48,12 @@ export class WorkerChannel<Event> {
     });
   }
 
-  /** `lastMethod` runs in the worker before it ends. */
-  async dispose(lastMethod?: string): Promise<void> {
+  /** `lastMethods` run in the worker before it ends. */
+  async dispose(...lastMethods: readonly string[]): Promise<void> {
     if (this.#ended) return;
     this.#ended = true;
     this.#rejectAll('It was stopped.');
-    if (lastMethod !== undefined) await this.#callLast(lastMethod);
+    await Promise.all(lastMethods.map((method) => this.#callLast(method)));
     await this.#worker.terminate();
   }
 

@@ -90,7 +90,7 @@ test('saves the new history after a rewind, and sets the file aside for a new cl
   await next.create('instead');
   expect(savedNames(dir)).toContain('instead');
   await next.end();
-  expect(readFileSync(path.join(dir, 'state.before-reset.jsonl'))).toEqual(readFileSync(fileIn(original)));
+  expect(readFileSync(path.join(dir, 'state.before-reset.jsonl'), 'utf8')).toBe(readFileSync(fileIn(original), 'utf8'));
 });
 
 test.each([

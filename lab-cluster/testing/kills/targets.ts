@@ -1,11 +1,12 @@
 // Starts and kills what saves a cluster: the built `kubelab serve`, and the built worker of the extension.
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import type { EventEmitter } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Client } from 'undici';
 import { LabCalls } from '../../host/lab-calls.ts';
-import type { LabMessage } from '../../host/protocol.ts';
+import type { LabMessage, LabRequest } from '../../host/protocol.ts';
 import type { ApiRequest } from '../../index.ts';
 import { connectionsOf, endServe, startServe } from '../serve-process.ts';
 import type { NumberedObject } from './known-objects.ts';
@@ -29,7 +30,8 @@ export interface Starting {
 
 export interface Target {
   readonly name: string;
-  /** `overHttps`: clients of a worker use its port, like a stock kubectl. Otherwise they send messages, like Apply. */
+  /** `overHttps`: clients of a worker use its port, like a stock kubectl. Otherwise they send messages, like Apply.
+   * A kill then ends the worker's whole process, like a crash of the extension host. Otherwise it ends only the thread. */
   start(dir: string, options: { readonly overHttps: boolean }): Starting;
 }
 
@@ -56,9 +58,9 @@ export function workerTarget(dist: string, members: number): Target {
   return {
     name: `the extension's worker, ${membersText(members)}`,
     start(dir, { overHttps }) {
-      const worker = new Worker(path.join(dist, 'host/node.cjs'), { resourceLimits: { maxYoungGenerationSizeMb: 64 } });
-      const calls = new LabCalls((call) => worker.postMessage(call));
       const clients: Client[] = [];
+      const { worker, post, end } = (overHttps ? inProcess : inThread)(path.join(dist, 'host/node.cjs'));
+      const calls = new LabCalls(post);
       worker.on('message', (message: LabMessage) => calls.take(message));
       const ended = new Promise<never>((_, reject) => worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))));
       const call: LabCalls['call'] = (method, params) => Promise.race([calls.call(method, params), ended]);
@@ -82,12 +84,32 @@ export function workerTarget(dist: string, members: number): Target {
       return {
         started: start(),
         async kill() {
-          await worker.terminate();
+          await end();
           await Promise.all(clients.map((client) => client.destroy()));
         },
       };
     },
   };
+}
+
+interface Hosted {
+  readonly worker: EventEmitter;
+  readonly post: (call: LabRequest) => void;
+  readonly end: () => Promise<unknown>;
+}
+
+function inThread(file: string): Hosted {
+  const worker = new Worker(file, { resourceLimits: { maxYoungGenerationSizeMb: 64 } });
+  return { worker, post: (call) => worker.postMessage(call), end: () => worker.terminate() };
+}
+
+/** A process that only passes messages to the worker and back. */
+function inProcess(file: string): Hosted {
+  const program = `const worker = new (require('node:worker_threads').Worker)(process.argv[1]);
+    worker.on('message', (message) => process.send(message));
+    process.on('message', (call) => worker.postMessage(call)).on('disconnect', () => process.exit());`;
+  const child = spawn(process.execPath, ['-e', program, file], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+  return { worker: child, post: (call) => void child.send(call), end: () => endServe(child, 'SIGKILL') };
 }
 
 function membersText(members: number): string {
