@@ -63,9 +63,10 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/computer': { ours: ['lab-cluster'], packages: pure },
   'lab-cluster/cluster-commands': {
     ours: ['lab-cluster/api', 'lab-cluster/kubectl'],
-    types: ['lab-cluster/lab', 'lab-cluster/view'],
+    types: ['lab-cluster/lab', 'lab-cluster/view', 'lab-cluster/faults'],
     packages: [],
   },
+  'lab-cluster/faults': { ours: ['lab-cluster'], packages: pure },
   'lab-cluster/course': { ours: ['lab-cluster'], packages: pure },
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },

@@ -38,6 +38,7 @@ const registries: readonly Registry[] = [
   { folder: 'lab-cluster/unix', registry: 'lab-cluster/unix/tools/registry.ts', mark: /= defineTool\s*\(/ },
   { folder: 'lab-cluster/unix/servers', registry: 'lab-cluster/unix/servers/registry.ts', mark: /= defineServer\s*\(/ },
   { folder: 'lab-cluster/course/checks', registry: 'lab-cluster/course/checks/registry.ts', mark: /= defineCheck\s*[<(]/ },
+  { folder: 'lab-cluster/faults/kinds', registry: 'lab-cluster/faults/registry.ts', mark: /= defineFault\s*\(/ },
   { folder: 'lab-cluster/view/why', registry: 'lab-cluster/view/why/registry.ts', mark: /= defineQuestion\s*[<(]/ },
   { folder: 'extension/commands', registry: 'extension/commands/registry.ts', mark: /= defineCommand\s*\(/ },
   { folder: 'webview/subjects', registry: 'webview/subjects/registry.ts', mark: /= define(Scene|Selection)\s*[<(]/ },

@@ -16,6 +16,7 @@ import { encodeAnswer } from './encoding/encode-answer.ts';
 import { etcdFailure } from './storage/etcd-client.ts';
 import { RACED } from './storage/storage.ts';
 import { answerHealth, type EtcdHealth, isHealthPath } from './monitoring/health.ts';
+import { isHindered, passHindrances } from './hindrance.ts';
 import { metricsAnswer } from './monitoring/metrics.ts';
 import type { Operation } from './operation.ts';
 import type { Call, ResourceCall } from './call.ts';
@@ -65,8 +66,10 @@ export function* handle(
   const call = createCall(request, ctx, target, record);
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
+  const rejected = arrival.from !== undefined && isHindered(server.sim) ? yield* passHindrances(call, server, arrival.from) : undefined;
   const limitUs = timeoutUs(request, target);
-  const answered = yield* limitUs === undefined ? answerTo(call, server) : withTimeout(call, server, arrival.timeUs + limitUs);
+  const answered =
+    rejected ?? (yield* limitUs === undefined ? answerTo(call, server) : withTimeout(call, server, arrival.timeUs + limitUs));
   const response = encodeAnswer(request, answered.response);
   const sent = call.warnings.length === 0 ? response : { ...response, warnings: sentWarnings(call.warnings) };
   const answer = sent === answered.response ? answered : { ...answered, response: sent };

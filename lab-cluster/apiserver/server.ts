@@ -139,7 +139,7 @@ function serve(server: Server, exchange: ApiExchange): void {
 }
 
 function* answer(server: Server, exchange: ApiExchange, request: ApiRequest, span: Context, target: Route, arrivedUs: Micros): Task<void> {
-  const arrival = { timeUs: arrivedUs, address: exchange.fromAddress };
+  const arrival = { timeUs: arrivedUs, address: exchange.fromAddress, from: exchange.from };
   const { response, stream, session, end } = yield* handle(server, request, span, target, arrival);
   server.sim.trace.end(span, end);
   exchange.reply(response, span);

@@ -5,6 +5,8 @@ import type { Result, Status } from '../api/shared/errors/status.ts';
 import type { Draft, KubeObject } from '../api/shared/object/object.ts';
 import { userAgentOf } from '../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../api/shared/requests/request.ts';
+import { MOST_RETRIES, throttledMs } from '../api/shared/requests/throttling.ts';
+import { sleep } from '../sim/task.ts';
 import type { CallResult, Context, NetFault, Sim, SpanEnd, Task } from '../sim/sim.ts';
 import type { Client, DeleteOptions, ListOptions, PatchType, Transport } from './client.ts';
 import { createRateLimiter } from './rate-limiter.ts';
@@ -34,13 +36,16 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
   const stamp = createStamp(options);
   const limiter = options.qps === undefined ? undefined : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
 
-  function* call<T>(ctx: Context, verb: string, object: string, request: ApiRequest): Task<Result<T>> {
+  function* call<T>(ctx: Context, verb: string, object: string, request: ApiRequest, retries = 0): Task<Result<T>> {
     if (limiter !== undefined && !limiter.tryTake()) yield* limiter.take();
     const span = sim.trace.start('request', ctx, { object, verb });
     const sent = yield* transport.send(stamp(request), span);
     const result = resultOf<T>(sent);
     sim.trace.end(span, spanEndOf(sent, result));
-    return result;
+    const waitMs = sent.ok && retries < MOST_RETRIES ? throttledMs(sent.value) : undefined;
+    if (waitMs === undefined) return result;
+    yield* sleep(sim, waitMs, ctx.background);
+    return yield* call(ctx, verb, object, request, retries + 1);
   }
 
   return {

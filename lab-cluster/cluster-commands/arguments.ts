@@ -1,4 +1,5 @@
 // Parses the arguments of the commands that act on a running cluster.
+import type { FaultRequest } from '../faults/requests.ts';
 import type { MachineChange } from '../lab/faults.ts';
 import { readCommandLine, type Values, wholeNumber } from './command-line.ts';
 
@@ -35,7 +36,14 @@ export interface ComponentArguments extends ClusterArguments {
   readonly isRunning: boolean;
 }
 
-export type ClusterCommand = WhyArguments | PacketArguments | MachineArguments | ComponentArguments;
+export interface FaultArguments extends ClusterArguments {
+  readonly command: 'fault';
+  readonly request: FaultRequest;
+}
+
+export type ClusterCommand = WhyArguments | PacketArguments | MachineArguments | ComponentArguments | FaultArguments;
+
+export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report'];
 
 export const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
   ['off', 'switchOff'],
@@ -54,6 +62,7 @@ const COMMANDS = {
   packet: { flags: ['--from', '--port', '--namespace', '-n'], parse: packetArguments },
   machine: { flags: [], parse: machineArguments },
   component: { flags: [], parse: componentArguments },
+  fault: { flags: [], parse: faultArguments },
 } as const;
 
 export function isClusterCommand(word: string): word is ClusterCommand['command'] {
@@ -63,7 +72,9 @@ export function isClusterCommand(word: string): word is ClusterCommand['command'
 /** Returns a sentence if the arguments have an error. */
 export function parseClusterCommand(command: ClusterCommand['command'], args: readonly string[]): ClusterCommand | string {
   const { flags, parse } = COMMANDS[command];
-  const line = readCommandLine(args, new Set([...flags, ...CLUSTER_FLAGS]));
+  // Only the cluster knows the parameters of its faults.
+  const parameters = command === 'fault' ? args.flatMap((word) => /^--[a-z-]+/.exec(word) ?? []) : [];
+  const line = readCommandLine(args, new Set([...flags, ...parameters, ...CLUSTER_FLAGS]));
   return typeof line === 'string' ? line : parse(line.words, line.values);
 }
 
@@ -101,6 +112,20 @@ function componentArguments([process, action, other]: readonly string[], values:
   if (other !== undefined) return `name one component and one action, not also "${other}"`;
   if (action !== 'stop' && action !== 'start') return `the action after the component is stop or start, not "${action}"`;
   return { command: 'component', process, isRunning: action === 'start', ...clusterArguments(values) };
+}
+
+function faultArguments([word = 'list', fault, target, other]: readonly string[], values: Values): FaultArguments | string {
+  const action = FAULT_WORDS.find((each) => each === word);
+  if (action === undefined) return `the word after "fault" is one of ${FAULT_WORDS.join(', ')}, not "${word}"`;
+  if (other !== undefined) return `name one fault and one target, not also "${other}"`;
+  if (fault === undefined && action === 'repair') return 'name the number or the name of an active fault, or all';
+  const takesFlags = action === 'forecast' || action === 'apply';
+  if (fault === undefined && takesFlags) return `name a fault, for example: ${action} switch-off node-1. "kubelab fault list" has all`;
+  const flags = [...values].filter(([flag]) => !CLUSTER_FLAGS.includes(flag));
+  if (flags.length > 0 && !takesFlags) return `unknown flag: ${flags[0]?.[0]}`;
+  const parameters = Object.fromEntries(flags.map(([flag, value]) => [flag.slice(2), value]));
+  const request = { action, ...(fault === undefined ? {} : { fault }), ...(target === undefined ? {} : { target }), parameters };
+  return { command: 'fault', request, ...clusterArguments(values) };
 }
 
 function clusterArguments(values: Values): ClusterArguments {

@@ -1,6 +1,7 @@
 // The commands of `kubelab` that act on a running cluster.
 import type { ClusterCommand } from './arguments.ts';
 import { component } from './component.ts';
+import { fault } from './fault.ts';
 import { machine } from './machine.ts';
 import { packet } from './packet.ts';
 import type { Asking, Printed } from './questions.ts';
@@ -14,6 +15,8 @@ export function beginCommand(args: ClusterCommand): Asking<Printed> {
       return packet(args);
     case 'machine':
       return machine(args);
+    case 'fault':
+      return fault(args);
     case 'component':
       return component(args);
   }

@@ -1,6 +1,7 @@
 // What a command asks of a cluster. Commands are generators that yield questions. So the same code runs in `kubelab`, which asks over
 // HTTPS, and in the simulated shell of the user's computer.
 import type { Status } from '../api/shared/errors/status.ts';
+import type { FaultAnswer, FaultRequest } from '../faults/requests.ts';
 import type { ComponentOutcome } from '../lab/components.ts';
 import type { MachineChange } from '../lab/faults.ts';
 import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
@@ -14,6 +15,7 @@ interface Methods {
     readonly params: { readonly machine: string; readonly change: MachineChange };
     readonly result: { readonly isChanged: boolean };
   };
+  readonly setFault: { readonly params: FaultRequest; readonly result: FaultAnswer };
   readonly setComponent: { readonly params: { readonly process: string; readonly isRunning: boolean }; readonly result: ComponentOutcome };
 }
 

@@ -51,4 +51,28 @@ ${CLUSTER_FLAGS}
 If the component runs in a container, the kubelet restarts it by itself.
 Exits with 0 if the component is in that state afterwards, otherwise with 1.`;
 
-export const CLUSTER_USAGE = { why: WHY_USAGE, packet: PACKET_USAGE, machine: MACHINE_USAGE, component: COMPONENT_USAGE } as const;
+const FAULT_USAGE = `kubelab fault ACTION [FAULT [TARGET]] [--PARAMETER VALUE…] [--kubeconfig FILE] [--context NAME]
+
+Breaks a part of the cluster and repairs it. Each fault says beforehand what will happen, and afterwards what did.
+
+  list [FAULT]             all faults and the active ones, or the targets and parameters of one
+  forecast FAULT [TARGET]  says what would happen, and changes nothing
+  apply FAULT [TARGET]     begins the fault, which gets a number. With --for 30s it repairs itself
+  report [NUMBER]          says what has happened since the fault began (default: the newest; also FAULT [TARGET], or all)
+  repair NUMBER            ends the fault (also FAULT [TARGET], or all)
+${CLUSTER_FLAGS}
+
+Examples:
+  kubelab fault forecast switch-off node-1
+  kubelab fault apply cut-link node-1 --to control-plane
+  kubelab fault repair all
+
+Exits with 0 if it could do that, otherwise with 1.`;
+
+export const CLUSTER_USAGE = {
+  why: WHY_USAGE,
+  packet: PACKET_USAGE,
+  machine: MACHINE_USAGE,
+  component: COMPONENT_USAGE,
+  fault: FAULT_USAGE,
+} as const;

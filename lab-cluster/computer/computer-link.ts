@@ -2,7 +2,7 @@
 import type { ClusterLink, SessionLink, SessionReceiver } from '../kubectl/cluster-link.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import type { Action, Cluster } from '../lab/cluster-types.ts';
-import type { Fault } from '../lab/components.ts';
+import type { FaultInput } from '../lab/components.ts';
 import { ADMIN } from '../lab/kubectl-process.ts';
 import type { Login } from '../lab/logins.ts';
 import type { AnyVisit, Visit } from '../lab/visits.ts';
@@ -15,7 +15,7 @@ export interface ComputerLink extends ClusterLink {
   /** `done` gets an error if the cluster is replaced before the action has its result. */
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */
-  applyFault(fault: Fault): boolean;
+  applyFault(fault: FaultInput): boolean;
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
 }

@@ -4,6 +4,7 @@ import type { ClusterNetwork } from '../network/walk-types.ts';
 import { answerOf } from '../node/runtime/port-answer.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
+import { isOut } from '../sim/outages.ts';
 import { isListeningAt, isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
 import type { PacketWalk } from '../view/picture-types.ts';
 import { instanceName, type Machines } from './machines.ts';
@@ -40,6 +41,14 @@ export function clusterNetwork({ kernel, machines }: NetworkSources): ClusterNet
     nowUs: kernel.nowUs,
     isRunning: isUp,
     isUp: (machine) => kernel.isOn(machine) && kernel.isPlugged(machine),
+    link(a, b) {
+      const { links } = kernel;
+      // The connections of a machine that is off have been closed.
+      const isCut = !kernel.connects(a, b) && kernel.isOn(a) && kernel.isOn(b);
+      if (!isCut && links.areSound) return undefined;
+      return { isCut, loss: links.loss(a.name, b.name), lateUs: (rng) => links.lateUs(a.name, b.name, rng) };
+    },
+    isOut: (service) => isOut(kernel, service),
     unchangedUs: (machine) => kernel.unchangedUs(machine),
     answers: (machine, question) => {
       const server = question.ip === machine.address && question.port === API_SERVER_PORT ? serverOn(machine) : undefined;

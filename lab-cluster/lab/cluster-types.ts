@@ -10,6 +10,8 @@ import type { RuntimeName } from '../node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
+import type { FaultBoard } from '../faults/board.ts';
+import type { FaultOrder } from '../faults/order.ts';
 import type { MachineChange } from './faults.ts';
 import type { Why } from '../view/why/why.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
@@ -92,6 +94,9 @@ export type Input =
   /** What the client of a session sends. */
   | { readonly type: 'send'; readonly session: number; readonly messages: readonly ClientMessage[] }
   | { readonly type: 'disconnect'; readonly session: number }
+  /** A fault of `faults/registry.ts`. */
+  | { readonly type: 'fault'; readonly order: FaultOrder }
+  | { readonly type: 'repair'; readonly id: number | 'all' }
   /** With SIGTERM, a process can finish its work first. The default is SIGKILL. */
   | { readonly type: 'kill'; readonly process: string; readonly signal?: 'SIGTERM' }
   | { readonly type: 'restart'; readonly process: string }
@@ -163,7 +168,7 @@ export interface Cluster {
   readonly idle: boolean;
   /** Newest etcd revision. */
   readonly revision: number;
-  /** How often a process was killed or restarted. A picture depends only on this number and on `revision`. */
+  /** How often a process or a fault began or ended. A picture depends only on this number and on `revision`. */
   readonly lifeCount: number;
   /** Rolling hash over the whole history: 16 hex digits. */
   readonly traceHash: string;
@@ -193,6 +198,8 @@ export interface Cluster {
 
   /** For lab methods that need more than the functions below. */
   readonly parts: ClusterParts;
+  /** The faults so far. Only inputs may change them. */
+  readonly faults: FaultBoard;
 
   /** Answers a GET at once from the stored objects, without running the simulation. Observers read the cluster with it. */
   read(request: ApiRequest): ApiResponse;

@@ -3,7 +3,7 @@ import { nearestName } from '../api/shared/names/nearest-name.ts';
 import type { Kernel, ProcessState } from '../sim/kernel.ts';
 import type { ClusterParts, Input } from './cluster-types.ts';
 
-export type Fault = Extract<Input, { readonly type: 'kill' | 'restart' | 'machine' }>;
+export type FaultInput = Extract<Input, { readonly type: 'fault' | 'repair' | 'kill' | 'restart' | 'machine' }>;
 
 export interface ComponentOutcome {
   /** False if the process was in the wanted state already. */
@@ -24,7 +24,7 @@ export function componentsOf(kernel: Kernel): readonly ProcessState[] {
 export function setComponent(
   { kernel }: ClusterParts,
   { process, isRunning }: { readonly process: string; readonly isRunning: boolean },
-  apply: (fault: Fault) => boolean,
+  apply: (fault: FaultInput) => boolean,
 ): ComponentOutcome {
   const components = componentsOf(kernel);
   const found = components.find(({ name }) => name === process);

@@ -1,4 +1,4 @@
-// What users do to processes and machines: kill, restart, switch off, unplug, fill a disk. The trace gets a step for each process.
+// The switches of processes and machines, which the faults in `faults/` use. The trace gets a step for each process.
 import { podNetworkOf } from '../network/cni.ts';
 import { setFilled } from '../node/disk-use.ts';
 import { restoreKubeletFile } from '../node/pod-volumes.ts';
@@ -25,16 +25,18 @@ export const machineChanges = {
 } as const;
 
 export type MachineChange = keyof typeof machineChanges;
-export type ProcessChange = 'SIGKILL' | 'SIGTERM' | 'restart';
+type ProcessChange = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT' | 'restart';
 
 const PROCESS_TEXTS: Readonly<Record<ProcessChange, string>> = {
   SIGKILL: 'ended at once, as by SIGKILL',
   SIGTERM: 'was asked to end, as by SIGTERM',
+  SIGSTOP: 'was paused, as by SIGSTOP',
+  SIGCONT: 'continued, as by SIGCONT',
   restart: "started again with nothing but its machine's disk",
 };
 
-export class Faults {
-  /** Grows when a process ends or starts. */
+export class Switches {
+  /** Grows when a process or a fault begins or ends. */
   lifeCount = 0;
   readonly #kernel: Kernel;
   readonly #pictures: PictureMaker;
@@ -50,6 +52,10 @@ export class Faults {
     const found = kernel.processes().find(({ name }) => name === process);
     const isStart = change === 'restart';
     if (found === undefined || process === 'kubectl' || found.up === isStart || !kernel.isOn(found.machine)) return false;
+    if (change === 'SIGSTOP' || change === 'SIGCONT') {
+      this.#note(change === 'SIGSTOP' ? 'pause' : 'continue', process, PROCESS_TEXTS[change], ctx, true);
+      return change === 'SIGSTOP' ? kernel.pause(process) : kernel.resume(process);
+    }
     const span = this.#note(isStart ? 'restart' : 'kill', process, PROCESS_TEXTS[change], ctx, found.isSupervised);
     if (change === 'SIGKILL') kernel.kill(process, span);
     else if (change === 'SIGTERM') kernel.terminate(process, span);
@@ -95,14 +101,14 @@ export class Faults {
   }
 
   /** The step is the cause of what a started process does, and of what is missing after the end of one. */
-  #note(verb: 'kill' | 'restart', process: string, text: string, ctx: Context, isSupervised = false): Context {
+  #note(verb: string, process: string, text: string, ctx: Context, isAlwaysShown = false): Context {
     const { trace, nowUs } = this.#kernel;
     const lane = new Lane(process, this.#pictures.hostOf(process));
     const span = trace.start(nowUs, lane, 'life', ctx, { verb, object: process });
     trace.end(nowUs, span, { wrote: `${process} ${text}` });
     this.lifeCount++;
     // Simplified: pictures of the past show that a process in a container ran, also while its container waited for its restart.
-    if (!isSupervised) this.#pictures.noteLife(process, verb === 'restart', nowUs);
+    if (!isAlwaysShown) this.#pictures.noteLife(process, verb === 'restart', nowUs);
     return span;
   }
 }
@@ -113,6 +119,6 @@ export function closeConnections(machine: Machine): void {
 }
 
 /** The user's computer, the cloud provider, the router and the internet are no nodes. */
-function isNode({ name }: Machine): boolean {
+export function isNode({ name }: Machine): boolean {
   return !['laptop', 'cloud', 'router', 'internet'].includes(name);
 }

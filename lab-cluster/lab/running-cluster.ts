@@ -10,7 +10,8 @@ import type { Server } from '../apiserver/server-state.ts';
 import { storeOf } from '../etcd/data.ts';
 import type { PacketLog } from './cluster-network.ts';
 import { EtcdCalls } from './etcd-calls.ts';
-import { Faults, machineChanges } from './faults.ts';
+import { FaultBoard } from '../faults/board.ts';
+import { Switches } from './faults.ts';
 import { InputLog } from './input-log.ts';
 import type { Machines } from './machines.ts';
 import { bootSteps } from './observe-boot.ts';
@@ -53,6 +54,7 @@ const MOST_EPISODES = 5_000;
 
 export class RunningCluster implements Cluster {
   readonly parts: ClusterParts;
+  readonly faults: FaultBoard;
   readonly #inputLog: InputLog;
   readonly #kernel: Kernel;
   readonly #machines: Machines;
@@ -70,7 +72,6 @@ export class RunningCluster implements Cluster {
   readonly #streams = new Map<number, Stream>();
   readonly #sessions: Sessions;
   readonly #etcdCalls: EtcdCalls;
-  readonly #faults: Faults;
   /** Created at its first use, because that takes long. */
   #signerCertificate: string | undefined;
 
@@ -89,7 +90,8 @@ export class RunningCluster implements Cluster {
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
     this.#pictures = new PictureMaker({ kernel, store, observer: this.#store, controllers });
-    this.#faults = new Faults(kernel, this.#pictures);
+    const world = { ...this.parts, switches: new Switches(kernel, this.#pictures), members: () => this.#pictures.members() };
+    this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
   }
 
   get nowUs(): Micros {
@@ -108,7 +110,7 @@ export class RunningCluster implements Cluster {
     return this.#store.revision;
   }
   get lifeCount(): number {
-    return this.#faults.lifeCount;
+    return this.faults.world.switches.lifeCount;
   }
   get signerCertificate(): string {
     return (this.#signerCertificate ??= createAuthority(this.#signerSeed).certificate);
@@ -178,16 +180,12 @@ export class RunningCluster implements Cluster {
         return this.#disconnect(input.session);
       case 'etcd':
         return this.#etcdCalls.apply(input, (event) => answer({ type: 'etcd', event }));
+      case 'fault':
+      case 'repair':
       case 'kill':
-        return this.#fault('kill', input.process, answer, (ctx) =>
-          this.#faults.changeProcess(input.signal ?? 'SIGKILL', input.process, ctx),
-        );
       case 'restart':
-        return this.#fault('restart', input.process, answer, (ctx) => this.#faults.changeProcess('restart', input.process, ctx));
       case 'machine':
-        return this.#fault(machineChanges[input.change], `nodes/${input.machine}`, answer, (ctx) =>
-          this.#faults.changeMachine(input.change, input.machine, ctx),
-        );
+        return answer({ type: 'process', ...this.faults.apply(input) });
       case 'clock':
         return this.#kernel.calendar.setForward(this.nowUs, input.forwardSeconds);
     }
@@ -250,7 +248,7 @@ export class RunningCluster implements Cluster {
   }
 
   picture(timeUs?: Micros): ClusterPicture {
-    return this.#pictures.at(timeUs);
+    return { ...this.#pictures.at(timeUs), faults: this.faults.marks(timeUs) };
   }
 
   boot(): readonly BootStep[] {
@@ -267,7 +265,12 @@ export class RunningCluster implements Cluster {
   }
 
   get #whyParts(): WhyParts {
-    return { kernel: this.#kernel, store: this.#store, isUp: (process, timeUs) => this.#pictures.isUp(process, timeUs) };
+    return {
+      kernel: this.#kernel,
+      store: this.#store,
+      isUp: (process, timeUs) => this.#pictures.isUp(process, timeUs),
+      faults: this.faults,
+    };
   }
 
   get newestEpisode(): SpanId {
@@ -405,12 +408,5 @@ export class RunningCluster implements Cluster {
     this.#streams.delete(number);
     for (const input of this.#waiting.keys()) if (input.type === 'open' && input.stream === number) this.#waiting.delete(input);
     this.#kernel.input('close', 'watch', () => stream.cancel());
-  }
-
-  #fault(verb: string, object: string, answer: (output: Output) => void, act: (ctx: Context) => boolean): void {
-    this.#kernel.input(verb, object, (ctx) => {
-      this.#roots.push(ctx.span);
-      answer({ type: 'process', changed: act(ctx), span: ctx.span });
-    });
   }
 }

@@ -3,6 +3,7 @@ import type { ContainerStatus, Pod } from '../api/core/pod/types.ts';
 import { findKind } from '../api/registry.ts';
 import type { Service } from '../api/core/service/types.ts';
 import { type KubeObject, keyOf } from '../api/shared/object/object.ts';
+import type { FaultBoard } from '../faults/board.ts';
 import type { PacketEnds } from '../network/packet-spans.ts';
 import { loggedBetween } from '../node/runtime/container-output.ts';
 import { containerTable } from '../node/runtime/container-table.ts';
@@ -16,6 +17,7 @@ import type { StoreObserver } from './observe-store.ts';
 export interface WhyParts {
   readonly kernel: Kernel;
   readonly store: StoreObserver;
+  readonly faults: FaultBoard;
   /** Whether a process ran at an instant (undefined: now). Undefined if the cluster has no such process. */
   readonly isUp: (process: string, timeUs: Micros | undefined) => boolean | undefined;
 }
@@ -25,7 +27,7 @@ const LOOK_BACK_SPANS = 5_000;
 const LAST_LINES = 3;
 
 /** `timeUs`: the instant to explain (default: now). */
-export function createWhySource({ kernel, store, isUp }: WhyParts, timeUs?: Micros): WhySource {
+export function createWhySource({ kernel, store, isUp, faults }: WhyParts, timeUs?: Micros): WhySource {
   const lists = new Map<string, readonly KubeObject[]>();
   const listAll = (plural: string): readonly KubeObject[] => {
     const known = lists.get(plural) ?? store.listAt(plural, timeUs);
@@ -41,6 +43,7 @@ export function createWhySource({ kernel, store, isUp }: WhyParts, timeUs?: Micr
     list: <T extends KubeObject>(plural: string, namespace?: string) =>
       listAll(plural).filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace) as unknown as readonly T[],
     lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
+    activeFaults: () => faults.causes(timeUs),
     isStopped: (process) => isUp(process, timeUs) === false,
     startError(process) {
       for (const span of recent()) {

@@ -13,6 +13,7 @@ import { gatewayOf, podNetworkOf } from './cni.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
 import type { DnsQuery, DnsResponse } from './dns-records.ts';
 import { kernelRules } from './kernel-rules.ts';
+import { linkGate } from './link-gate.ts';
 import { DNS_PORT, queryAddress } from './name-servers.ts';
 import { sendRecorded } from './packet-spans.ts';
 import { ROUTER_ADDRESS } from './router.ts';
@@ -126,7 +127,12 @@ export class PodNetwork implements Network {
     if (delivery === undefined) return { ok: false, error: yield* this.#failure(walk, address, cause) };
     const { machine, packet } = delivery;
     const server = yield* awaken(machine, packet.destination, packet.destinationPort);
-    return server.open(packet.destinationPort, { from: `${packet.source}:${packet.sourcePort}`, to, namespace: own });
+    const gate = machine === sim.machine ? undefined : linkGate(sim, machine, this.#options.cluster(), cause.background);
+    // The handshake passes the link twice.
+    for (let way = 0; way < 2; way++) yield* gate?.() ?? [];
+    const opened = server.open(packet.destinationPort, { from: `${packet.source}:${packet.sourcePort}`, to, namespace: own });
+    if (opened.ok) opened.value.gate = gate;
+    return opened;
   }
 
   /** The first datagram decides the way of all others, as connection tracking does. Simplified: DNS servers answer only `lookUp`. */

@@ -1,6 +1,8 @@
 // What a packet walk needs to know about the cluster: its machines, and which ports accept connections.
 import type { Machine } from '../sim/machine.ts';
 import type { PacketProtocol } from '../sim/netfilter.ts';
+import type { Outage } from '../sim/outages.ts';
+import type { Rng } from '../sim/sim.ts';
 
 /** Slot in the kernel state of the machine `cloud` that holds all load balancers. */
 export const LOAD_BALANCERS_SLOT = 'load-balancers';
@@ -33,6 +35,14 @@ export interface PortQuestion {
   readonly client: string;
 }
 
+export interface FaultyLink {
+  /** In one direction or in both. A connection needs both. */
+  readonly isCut: boolean;
+  /** The share of the packets that get lost in each direction. */
+  readonly loss: number;
+  readonly lateUs: (rng: Rng) => number;
+}
+
 export interface ClusterNetwork {
   readonly machines: readonly Machine[];
   /** The machine with the sites of the simulated internet. Without it, no route leads out of the cluster. */
@@ -41,6 +51,9 @@ export interface ClusterNetwork {
   isUp(machine: Machine): boolean;
   /** Whether a process runs, for what exists only as long as it does. Absent: all run. */
   readonly isRunning?: (process: string) => boolean;
+  /** Undefined if the link between two machines has no fault. */
+  readonly link?: (a: Machine, b: Machine) => FaultyLink | undefined;
+  readonly isOut?: (service: Outage) => boolean;
   /** How long the machine has been up, or down, in microseconds. */
   unchangedUs(machine: Machine): number;
   /** How the containers or processes on this machine answer a request to one of its addresses. */

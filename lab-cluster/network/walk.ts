@@ -213,6 +213,7 @@ class Walk {
     const { notes } = this;
     if (!this.#network.isUp(machine))
       return notes.end('unroutable', `${machine.name} is down: nothing at ${machine.address} receives the packet.`);
+    if (this.#isLostOnTheWayTo(machine)) return;
     if (this.#passages.length >= MOST_NODES) return notes.end('dropped', 'The packet was sent in circles until its time to live expired.');
     const passage = passNode({ network: this.#network, rng: this.#rng, notes }, machine, { ...packet, mark: 0 }, isOwn);
     this.#passages.push(passage);
@@ -228,11 +229,26 @@ class Walk {
     }
   }
 
+  /** Ends the walk if the link from the last machine drops the packet, or its reply. */
+  #isLostOnTheWayTo(machine: Machine): boolean {
+    const isFromOutside = this.#request.from.kind === 'internet';
+    const from = this.#passages.at(-1)?.at ?? (isFromOutside ? this.#network.internet : undefined);
+    const link = from && this.#network.link?.(from, machine);
+    if (link === undefined) return false;
+    const isLost = link.isCut || (link.loss > 0 && this.#rng.unit() >= (1 - link.loss) ** 2);
+    const state = link.isCut ? 'is cut' : `loses ${Math.round(link.loss * 100)}% of its packets`;
+    if (isLost) this.notes.end('dropped', `The link between ${from?.name} and ${machine.name} ${state}, so the packet is lost.`);
+    return isLost;
+  }
+
   /** Routers and firewalls drop what no site of the simulated internet expects. */
   #outside(machine: Machine, passage: NodePassage): void {
     const { notes } = this;
     const { packet } = passage;
     const { protocol, destination, destinationPort } = packet;
+    if (this.#isLostOnTheWayTo(machine)) return;
+    if (destinationPort === DNS_PORT && this.#network.isOut?.('upstream DNS') === true)
+      return notes.end('dropped', `The DNS server at ${destination} does not answer.`);
     const site = this.#network.isUp(machine) ? siteAt(destination) : undefined;
     if (site === undefined) return notes.end('dropped', `No site of the simulated internet has the address ${destination}.`);
     const port = protocol === 'icmp' ? 'ICMP' : `${protocol.toUpperCase()} port ${destinationPort}`;
@@ -256,6 +272,8 @@ class Walk {
     if (key !== undefined) notes.name(packet.destination, `pod ${key}`, `CNI on ${machine.name}, from ${podCidrOf(machine)}`);
     const { destination: ip, destinationPort: port, protocol } = packet;
     const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
+    if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)
+      return notes.end('dropped', `CoreDNS in pod ${key} does not answer.`);
     const answer = this.#network.answers(machine, question);
     if (answer.kind === 'open') {
       this.delivery = { machine, packet };

@@ -33,6 +33,7 @@ async function main(): Promise<number> {
     case 'packet':
     case 'machine':
     case 'component':
+    case 'fault':
       return runOnServedCluster(args, output);
     case 'lesson':
       return checkLessons(args, output);

@@ -1,4 +1,4 @@
-// Runs the commands `why`, `packet`, `machine` and `component` against a served cluster, over HTTPS.
+// Runs the commands `why`, `packet`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
 import { homedir } from 'node:os';
 import path from 'node:path';
 import type { ClusterCommand } from '../cluster-commands/arguments.ts';

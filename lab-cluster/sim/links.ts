@@ -17,16 +17,24 @@ export interface LinkDefect {
 const RETRANSMISSION_US = 200_000;
 /** Simplified: the attempt after these always arrives, 25 s late. */
 const MOST_RETRANSMISSIONS = 7;
+/** After this time, the connections over a link that is cut in one direction have ended, and no handshake succeeds. */
+const ONE_WAY_US = 45_000_000;
 
 export class Links {
-  readonly #defects = new Set<LinkDefect>();
+  /** With the time at which each began. */
+  readonly #defects = new Map<LinkDefect, Micros>();
+  readonly #now: () => Micros;
+
+  constructor(now: () => Micros) {
+    this.#now = now;
+  }
 
   get areSound(): boolean {
     return this.#defects.size === 0;
   }
 
   add(defect: LinkDefect): void {
-    this.#defects.add(defect);
+    this.#defects.set(defect, this.#now());
   }
 
   remove(defect: LinkDefect): void {
@@ -35,7 +43,11 @@ export class Links {
 
   /** Whether no packet gets from one machine to the other. */
   blocks(from: string, to: string): boolean {
-    return this.#between(from, to).some(({ machine, cuts }) => cuts === 'both' || cuts === (machine === from ? 'out' : 'in'));
+    return this.#between(from, to).some((defect) => {
+      const { machine, cuts } = defect;
+      if (cuts === 'both' || cuts === (machine === from ? 'out' : 'in')) return true;
+      return cuts !== undefined && this.#now() - (this.#defects.get(defect) ?? 0) >= ONE_WAY_US;
+    });
   }
 
   loss(a: string, b: string): number {
@@ -51,7 +63,7 @@ export class Links {
   }
 
   #between(a: string, b: string): readonly LinkDefect[] {
-    return [...this.#defects].filter((defect) => isBetween(defect, a, b));
+    return [...this.#defects.keys()].filter((defect) => isBetween(defect, a, b));
   }
 }
 

@@ -32,7 +32,7 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 const SILENCE_US = 45_000_000;
 
 export class Network implements ExchangeNetwork {
-  readonly links = new Links();
+  readonly links = new Links(() => this.#kernel.now());
   readonly #kernel: NetKernel;
   readonly #listeners = new Map<string, Listener>();
   readonly #repairs = new Map<string, () => void>();
@@ -193,10 +193,7 @@ export class Network implements ExchangeNetwork {
     return from !== to && (this.#isolated.has(from) || this.#isolated.has(to) || this.links.blocks(from.name, to.name));
   }
 
-  /**
-   * Whether messages for `to` wait. Simplified: on a link that is cut in one direction, messages in the other one keep arriving. Real
-   * TCP stops sending them after a while, because it gets no acknowledgements.
-   */
+  /** Whether messages for `to` wait. */
   #isCut({ client, server }: Ends, to: Life | undefined): boolean {
     if (this.links.areSound && this.#isolated.size === 0) return false;
     if (server === undefined) return this.#isolated.has(client.machine);

@@ -41,6 +41,8 @@ export interface Connection extends OpenFile {
   close(): void;
   /** The process that uses it, for `ss` and `netstat`. */
   pid: number;
+  /** On the client's end of a connection between machines. Data in both directions waits for the task that it returns, if any. */
+  gate?: (() => Task<void> | undefined) | undefined;
 }
 
 /** A listening socket. It is an open file, too: the ports close when no process has a descriptor for it. */

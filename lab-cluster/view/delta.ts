@@ -43,6 +43,7 @@ export function createPictureDiffer(): PictureDiffer {
         ...(nodeChanges.gone.length === 0 ? {} : { nodesGone: nodeChanges.gone }),
         ...(isSame(before.loops, picture.loops, Object.is) ? {} : { loops: picture.loops }),
         ...(isSame(before.services, picture.services, Object.is) ? {} : { services: picture.services }),
+        ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id) ? {} : { faults: picture.faults ?? [] }),
       };
     },
   };

@@ -111,6 +111,20 @@ export interface ServiceRow {
   readonly readyEndpoints: number;
 }
 
+/** An active fault, and where it is. One without machines and processes is outside the cluster. */
+export interface FaultMark {
+  readonly id: number;
+  /** Its name in the registry. */
+  readonly fault: string;
+  /** A clause: `node-1 is switched off`. */
+  readonly title: string;
+  /** One or two words. */
+  readonly badge: string;
+  readonly repair: string;
+  readonly machines: readonly string[];
+  readonly processes: readonly string[];
+}
+
 /** The complete picture at one point in the history. */
 export interface ClusterPicture {
   readonly revision: number;
@@ -122,6 +136,7 @@ export interface ClusterPicture {
   readonly pods: readonly PodRow[];
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
+  readonly faults?: readonly FaultMark[];
 }
 
 /** The changes since the picture that was sent before. Changed rows are complete, and replace the row with the same uid or key. */
@@ -139,6 +154,7 @@ export interface PictureDelta {
   readonly nodesGone?: readonly string[];
   readonly loops?: readonly LoopRow[];
   readonly services?: readonly ServiceRow[];
+  readonly faults?: readonly FaultMark[];
 }
 
 /** One step of the trace, with all texts filled in. */

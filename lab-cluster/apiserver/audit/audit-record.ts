@@ -60,6 +60,8 @@ export interface AuditLog {
 export interface Arrival {
   readonly timeUs: Micros;
   readonly address: string;
+  /** The client's process, for requests over the network. */
+  readonly from?: string;
 }
 
 /** The data collected about one request until its answer. */

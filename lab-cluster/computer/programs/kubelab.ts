@@ -1,8 +1,10 @@
 // The program `kubelab` of the simulated shell: the commands that act on a running cluster.
-import { isClusterCommand, MACHINE_ACTIONS, parseClusterCommand } from '../../cluster-commands/arguments.ts';
+import { FAULT_WORDS, isClusterCommand, MACHINE_ACTIONS, parseClusterCommand } from '../../cluster-commands/arguments.ts';
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
+import { answerFaults } from '../../faults/requests.ts';
+import { faultKinds } from '../../faults/registry.ts';
 import { checkMachineName, componentsOf, setComponent } from '../../lab/components.ts';
 import { packetAction } from '../../lab/packet-action.ts';
 import type { Task } from '../../sim/sim.ts';
@@ -20,6 +22,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab packet KIND/NAME           sends a packet to a Service or pod, and prints its path
   kubelab machine NODE ACTION        switches a machine off, unplugs it or fills its disk, and brings it back
   kubelab component NAME stop|start  stops a component, such as kube-scheduler, or starts it again
+  kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
 
 "kubelab COMMAND --help" has the details.`;
 
@@ -57,6 +60,7 @@ export function createKubelab(link: ComputerLink): Tool {
 function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
   const { kernel, machines, store } = cluster.parts;
   if (command === undefined) return Object.keys(CLUSTER_USAGE);
+  if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (more.length > 0) return [];
   if (command === 'machine') return first === undefined ? machines.nodes.map(({ name }) => name) : [...MACHINE_ACTIONS.keys()];
   if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
@@ -67,6 +71,12 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
       .filter(({ metadata }) => first === undefined && (metadata.namespace ?? 'default') === 'default')
       .map(({ metadata }) => `${kind}/${metadata.name}`),
   );
+}
+
+function faultChoices({ faults }: ComputerLink['cluster'], action: string, [name, ...more]: readonly string[]): readonly string[] {
+  if (name !== undefined) return more.length > 0 ? [] : (faultKinds.find((kind) => kind.name === name)?.targets(faults.world) ?? []);
+  if (action !== 'repair' && action !== 'report') return faultKinds.map((kind) => kind.name);
+  return [...(action === 'repair' ? faults.active : faults.records).map(({ id }) => String(id)), 'all'];
 }
 
 /** No question passes the API server. So the commands work while it is down, and can start it again. */
@@ -81,6 +91,8 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
       return cluster.why(question.params.object);
     case 'setComponent':
       return setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault));
+    case 'setFault':
+      return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
     case 'setMachine':
       checkMachineName(cluster.parts, question.params.machine);
       return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };

@@ -2,6 +2,7 @@
 import type { FieldReader } from '../../node/images/field-reader.ts';
 import type { Check, CheckKind, Verdict, World } from '../check.ts';
 import { can } from './can.ts';
+import { fault } from './fault.ts';
 import { printed, requested, sent } from './learner.ts';
 import { all, any, not } from './logic.ts';
 import { logs } from './logs.ts';
@@ -10,7 +11,23 @@ import { reach } from './reach.ts';
 import { running } from './running.ts';
 import { always, holds, once } from './time.ts';
 
-const checkKinds: readonly CheckKind[] = [object, logs, reach, can, running, requested, printed, sent, not, any, all, once, always, holds];
+const checkKinds: readonly CheckKind[] = [
+  object,
+  logs,
+  reach,
+  can,
+  running,
+  fault,
+  requested,
+  printed,
+  sent,
+  not,
+  any,
+  all,
+  once,
+  always,
+  holds,
+];
 
 export function readCheck(reader: FieldReader): Check {
   const [kind, second] = checkKinds.filter(({ key }) => reader.has(key));

@@ -23,6 +23,7 @@ import { closeTerminal } from './close-terminal.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
 import { explain } from './explain.ts';
+import { fault } from './fault.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
 import { keep } from './keep.ts';
@@ -38,6 +39,7 @@ import { rewind } from './rewind.ts';
 import { runToIdle } from './run-to-idle.ts';
 import { serve } from './serve.ts';
 import { setComponent } from './set-component.ts';
+import { setFault } from './set-fault.ts';
 import { setMachine } from './set-machine.ts';
 import { skip } from './skip.ts';
 import { spans } from './spans.ts';
@@ -82,6 +84,8 @@ export const methods = [
   changeMachine,
   setMachine,
   setComponent,
+  fault,
+  setFault,
   follow,
   picture,
   episodes,

@@ -5,6 +5,8 @@ import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ServerMessage } from '../../api/shared/requests/session.ts';
 import type { NetFault, Task } from '../../sim/sim.ts';
+import { TLS_FAILURE } from '../../api/shared/requests/request.ts';
+import { MOST_RETRIES, throttledMs } from '../../api/shared/requests/throttling.ts';
 import { Promised } from '../../sim/task.ts';
 import { atExit } from '../../unix/at-exit.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
@@ -165,7 +167,11 @@ export class Context {
     );
   }
 
-  *#exchange(request: ApiRequest, start: (whole: ApiRequest, done: (result: RequestResult) => void) => void): Task<ApiResponse> {
+  *#exchange(
+    request: ApiRequest,
+    start: (whole: ApiRequest, done: (result: RequestResult) => void) => void,
+    retries = 0,
+  ): Task<ApiResponse> {
     const { server } = this.config;
     const timeoutMs = this.#timeoutMs;
     if (server.replace(/\/$/, '') !== SERVER) throw faultError('refused', server, request);
@@ -184,6 +190,14 @@ export class Context {
     timer?.cancel();
     if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
     if (typeof result === 'string') throw faultError(result, server, request);
+    if (result.code === TLS_FAILURE) throw connectionError(statusOf(result).message ?? '', server, request);
+    const waitMs = retries < MOST_RETRIES ? throttledMs(result) : undefined;
+    if (waitMs !== undefined) {
+      const waited = new Promised<void>();
+      this.process.system.after(waitMs, () => waited.settle());
+      yield* waited.wait();
+      return yield* this.#exchange(request, start, retries + 1);
+    }
     for (const text of result.warnings ?? []) {
       if (!this.warnings.has(text)) yield* this.warn(text);
       this.warnings.add(text);
@@ -222,10 +236,21 @@ function faultError(fault: NetFault, server: string, request: ApiRequest): Kubec
   const cause = { refused: `dial tcp ${host}: connect: connection refused`, reset: 'unexpected EOF', timeout: 'context deadline exceeded' }[
     fault
   ];
-  const printed =
-    fault === 'refused'
-      ? `The connection to the server ${host} was refused - did you specify the right host or port?`
-      : `Unable to connect to the server: ${cause}`;
+  if (fault !== 'refused') return connectionError(cause, server, request);
+  return connectionError(
+    cause,
+    server,
+    request,
+    `The connection to the server ${host} was refused - did you specify the right host or port?`,
+  );
+}
+
+function connectionError(
+  cause: string,
+  server: string,
+  request: ApiRequest,
+  printed = `Unable to connect to the server: ${cause}`,
+): KubectlError {
   return new KubectlError(`${request.method.charAt(0)}${request.method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${cause}`, {
     printed,
   });

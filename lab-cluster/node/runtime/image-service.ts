@@ -1,11 +1,14 @@
 // Pulls images to the node's disk. The catalogue replaces all registries, and a pull takes as long as the download would.
 // Models containerd's internal/cri/server/images.
+import { isOut } from '../../sim/outages.ts';
 import type { Context } from '../../sim/sim.ts';
 import type { CriImage, CriReply } from './cri.ts';
 import { aboutUs, type Daemon } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { shortImageName } from './products/image-names.ts';
 import type { RuntimeProduct } from './products/product.ts';
+
+const REGISTRY_ADDRESS = '192.0.2.80:443';
 
 export function imageStatus(daemon: Daemon, name: string): CriImage | undefined {
   const found = daemon.catalogue.find(name);
@@ -25,9 +28,11 @@ export function pullImage(daemon: Daemon, name: string, ctx: Context, done: (rep
   const { sim, times } = daemon;
   const span = sim.trace.start('runtime', ctx, { verb: 'pull', object: name });
   sim.clock.after(aboutUs(sim, times.resolveMs), ctx.background, () => {
-    const resolved = resolveImage(daemon, name);
+    const outage = registryOutage(daemon, name);
+    const resolved = outage ?? resolveImage(daemon, name);
     if (!resolved.ok) {
-      sim.trace.end(span, { saw: 'The registry has no such image', decided: resolved.error.message, code: 404 });
+      const saw = outage === undefined ? 'The registry has no such image' : 'The registry cannot be reached';
+      sim.trace.end(span, { saw, decided: resolved.error.message, code: 404 });
       return done(resolved, span);
     }
     const image = resolved.value;
@@ -48,6 +53,16 @@ export function pullImage(daemon: Daemon, name: string, ctx: Context, done: (rep
 type Resolved =
   | { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number }
   | Extract<CriReply<never>, { readonly ok: false }>;
+
+/** Each runtime words a failed connection like an unknown host, up to the error of the socket. */
+function registryOutage({ sim, catalogue, product }: Daemon, name: string): Resolved | undefined {
+  const hasNoDns = isOut(sim, 'upstream DNS');
+  const found = hasNoDns || isOut(sim, 'registry') ? catalogue.find(name) : undefined;
+  if (found === undefined) return undefined;
+  const { code, message } = product.pullError(found, 'host');
+  const socket = hasNoDns ? 'lookup $1: i/o timeout' : `${REGISTRY_ADDRESS}: connect: connection refused`;
+  return { ok: false, error: { code, message: message.replace(/lookup (\S+): no such host/g, socket) } };
+}
 
 /** Resolves an image name as a registry would. */
 export function resolveImage({ catalogue, product }: Pick<Daemon, 'catalogue' | 'product'>, name: string): Resolved {

@@ -21,6 +21,7 @@ export class ConnectionEnd implements Connection {
   /** For a client it is the address to which it connected, not that of the pod behind it. */
   remote: Bytes;
   pid = 0;
+  gate: Connection['gate'];
   readonly #input: OpenFile;
   readonly #source: OpenFile;
   readonly #output: OpenFile;
@@ -39,10 +40,17 @@ export class ConnectionEnd implements Connection {
   }
 
   read(maxBytes?: number): Task<Bytes> {
-    return this.#input.read(maxBytes);
+    return this.gate === undefined ? this.#input.read(maxBytes) : this.#readThroughGate(maxBytes);
+  }
+
+  *#readThroughGate(maxBytes?: number): Task<Bytes> {
+    const bytes = yield* this.#input.read(maxBytes);
+    yield* this.gate?.() ?? [];
+    return bytes;
   }
 
   *write(bytes: Bytes): Task<Attempt<number>> {
+    yield* this.gate?.() ?? [];
     if (this.#hasEnded) return { ok: false, error: 'EPIPE' };
     return yield* this.#output.write(bytes);
   }

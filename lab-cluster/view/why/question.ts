@@ -22,6 +22,7 @@ export interface WhySource {
   list<T extends KubeObject>(plural: string, namespace?: string): readonly T[];
   /** The last lines that a container printed before it ended last. Empty if nobody knows them. */
   lastWords(pod: Pod, container: string): readonly string[];
+  readonly activeFaults?: () => readonly ActiveFault[];
   /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
   isStopped(process: string): boolean;
   /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded. */
@@ -38,6 +39,17 @@ export interface WhySource {
   lostRequestOf(pod: Pod): LostPacket | undefined;
   /** The newest request for an address, also through a Service, if it got no answer. */
   lostRequestAt(address: string): LostPacket | undefined;
+}
+
+/** What a fault breaks: everything, one node with its pods, or a task of the cluster. */
+export type Concern = 'all' | `node/${string}` | 'scheduling' | 'controllers' | 'schedules' | 'pulls' | 'traffic' | 'storage';
+
+export interface ActiveFault {
+  readonly id: number;
+  /** A clause. */
+  readonly title: string;
+  readonly repair: string;
+  readonly concerns: readonly Concern[];
 }
 
 export interface LostPacket {

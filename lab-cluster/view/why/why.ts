@@ -1,6 +1,7 @@
 // Says why an object is in its state: one sentence, the facts behind it, and what the user can do.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { objectTexts } from '../object-texts.ts';
+import { faultsOf } from './active-faults.ts';
 import type { Finding, WhySource } from './question.ts';
 import { questions } from './registry.ts';
 import { sentence } from './words.ts';
@@ -22,19 +23,26 @@ const DEEPEST = 4;
 
 export function whyOf(source: WhySource, object: KubeObject): Why {
   const name = `${object.kind} ${object.metadata.name}`;
-  const finding = findingOf(source, object, 0);
+  const troubled: KubeObject[] = [];
+  const finding = findingOf(source, object, 0, troubled);
+  const faults = faultsOf(source, object, troubled);
+  const named = faults.map(({ id, title }) => `Fault ${id} is active: ${title}.`);
   if (finding === undefined)
-    return { isProblem: false, text: `${name} has no known problem.`, because: '', steps: [objectTexts(object).state], next: '' };
+    return { isProblem: false, text: `${name} has no known problem.`, because: '', steps: [objectTexts(object).state, ...named], next: '' };
   const { state, because, steps = [], next = '' } = finding;
-  return { isProblem: true, text: sentence(`${name} ${state}: ${because}`), because, steps: steps.map(sentence), next };
+  const text = sentence(`${name} ${state}: ${because}`);
+  return { isProblem: true, text, because, steps: [...steps.map(sentence), ...named], next: faults.at(-1)?.repair ?? next };
 }
 
-function findingOf(source: WhySource, object: KubeObject, depth: number): Finding | undefined {
+/** Adds the objects that have a problem to `troubled`. */
+function findingOf(source: WhySource, object: KubeObject, depth: number, troubled: KubeObject[]): Finding | undefined {
   if (depth > DEEPEST) return undefined;
   for (const { kinds, answer } of questions) {
     if (kinds !== undefined && !kinds.includes(object.kind)) continue;
-    const finding = answer(object, source, (other) => findingOf(source, other, depth + 1));
-    if (finding !== undefined) return finding;
+    const finding = answer(object, source, (other) => findingOf(source, other, depth + 1, troubled));
+    if (finding === undefined) continue;
+    troubled.push(object);
+    return finding;
   }
   return undefined;
 }

@@ -36,6 +36,9 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
+/** The code of a response that stands for a failed TLS handshake. No HTTP is spoken then; the Status has the client's error. */
+export const TLS_FAILURE = 495;
+
 export interface ApiResponse {
   readonly code: number;
   /** An object, a list, a Table or a Status. For a watch it is undefined, and frames follow. */

@@ -1,0 +1,51 @@
+// `kubelab fault`: lists, forecasts, applies and repairs faults, and reports what followed.
+import type { FaultKindRow, FaultRequest, FaultRow } from '../faults/requests.ts';
+import type { FaultArguments } from './arguments.ts';
+import { type Asking, call, type Printed } from './questions.ts';
+
+const MOST_TARGETS = 30;
+
+export function* fault({ request }: FaultArguments): Asking<Printed> {
+  const { kinds, faults } = yield* call('setFault', request);
+  const lines = request.action === 'list' ? listLines(request, kinds, faults) : faults.flatMap((row) => faultLines(request, row));
+  const none =
+    request.action === 'repair' ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.` : 'The cluster has had no fault.';
+  return { lines: lines.length === 0 ? [none] : lines, exitCode: 0 };
+}
+
+function faultLines({ action }: FaultRequest, { id, title, repair, state, seconds, forecast, report }: FaultRow): readonly string[] {
+  const head = `Fault ${id}: ${title}`;
+  const coming = forecast.map((text) => `  - ${text}`);
+  if (action === 'forecast') return [`If ${title}:`, ...coming, `The reverse: ${repair}.`];
+  if (action === 'apply') {
+    const next = `See what happens with: kubelab fault report ${id}`;
+    return [`${head}. What will happen:`, ...coming, next, ...(state === 'active' ? [`Repair it with: kubelab fault repair ${id}`] : [])];
+  }
+  const past = report.map((line) => `  ${line}`);
+  if (action === 'repair') return [`Fault ${id} is repaired after ${seconds} s (${title}). What happened:`, ...past];
+  return [`${head} (${state === 'active' ? 'active for' : 'over after'} ${seconds} s). What happened:`, ...past];
+}
+
+function listLines({ fault: name }: FaultRequest, kinds: readonly FaultKindRow[], faults: readonly FaultRow[]): readonly string[] {
+  if (name !== undefined) return kinds.flatMap(kindLines);
+  const active = faults.filter(({ state }) => state === 'active');
+  const width = Math.max(...kinds.map((kind) => kind.name.length));
+  return [
+    'Faults ("kubelab fault list NAME" has their targets and flags):',
+    ...kinds.map((kind) => `  ${kind.name.padEnd(width)}  ${kind.summary}`),
+    '',
+    active.length === 0 ? 'No fault is active.' : 'Active:',
+    ...active.map(({ id, title, seconds }) => `  ${id}  ${title}, for ${seconds} s`),
+  ];
+}
+
+function kindLines({ name, summary, targets, parameters }: FaultKindRow): readonly string[] {
+  const some = (names: readonly string[]): string =>
+    `${names.slice(0, MOST_TARGETS).join(', ')}${names.length > MOST_TARGETS ? ' and more' : ''}`;
+  return [
+    `${name}: ${summary}`,
+    `  Targets: ${some(targets) || 'none'}`,
+    ...parameters.map((each) => `  --${each.name}: ${each.summary}. Takes ${each.rule || some(each.choices)} (default: ${each.default})`),
+    '  --for: repairs the fault after this time, such as 30s',
+  ];
+}

@@ -1,0 +1,24 @@
+// `fault`: a fault is active, or has been repaired.
+import { unknownFault } from '../../faults/order.ts';
+import { faultKinds } from '../../faults/registry.ts';
+import { listed } from '../../view/why/words.ts';
+import { defineCheck } from '../check.ts';
+
+export const fault = defineCheck({
+  key: 'fault',
+  read(reader) {
+    const name = reader.requiredText('fault') ?? 'any';
+    if (name !== 'any' && !faultKinds.some((kind) => kind.name === name)) reader.addProblem('fault', `is wrong: ${unknownFault(name)}`);
+    return { name, target: reader.text('target'), state: reader.choice('is', ['active', 'repaired']) ?? 'active' };
+  },
+  test({ name, target, state }, { cluster }) {
+    const records = cluster.faults.records.filter(
+      (each) => ['any', each.kind.name].includes(name) && (target ?? each.target) === each.target,
+    );
+    const active = records.filter(({ endedUs }) => endedUs === undefined);
+    if (active.length > 0) return { holds: state === 'active', text: `Active: ${listed(active.map(({ plan }) => plan.title))}.` };
+    const words = `${name === 'any' ? 'fault' : `fault ${name}`}${target === undefined ? '' : ` on ${target}`}`;
+    if (records.length === 0) return { holds: false, text: `The cluster has had no ${words}.` };
+    return { holds: state === 'repaired', text: `The ${words} is repaired.` };
+  },
+});

@@ -1,0 +1,61 @@
+// Lets the certificate of the API server, or of one of its clients, expire.
+import { connectsAfter, failedHandshake, hinder, observeRejections, rejectedClient, WITH_CERTIFICATE, x509Error } from '../certificates.ts';
+import { defineFault, type Prediction, type World } from '../fault.ts';
+import { consequences } from '../forecast/consequences.ts';
+import { instancesOf, namesOf, processNamed, programOf } from '../targets.ts';
+
+/** The target for the certificate in the user's kubeconfig. */
+const ADMIN = 'admin';
+
+export const expireCertificate = defineFault({
+  name: 'expire-certificate',
+  title: 'Let a certificate expire',
+  summary: 'Ends the validity of the certificate of the API server, a kubelet, the scheduler, the controller manager or the administrator.',
+  target: 'process',
+  targets: (world) =>
+    namesOf(['kube-apiserver', ...WITH_CERTIFICATE].flatMap((program) => instancesOf(world, program))).map((name) =>
+      name === 'kubectl' ? ADMIN : name,
+    ),
+  plan(world, name) {
+    const { kernel } = world;
+    const process = name === ADMIN ? 'kubectl' : name;
+    const isServer = programOf(name) === 'kube-apiserver';
+    const owner = name === ADMIN ? 'the administrator' : name;
+    return {
+      title: `the certificate of ${owner} has expired`,
+      badge: 'expired',
+      repair: `Renew the certificate of ${owner}`,
+      action: ['expire the certificate of', name],
+      reverse: ['renew the certificate of', name],
+      processes: [process],
+      forecast: () => (isServer ? serverForecast(world, name) : clientForecast(world, process, owner)),
+      begin() {
+        const sinceUs = kernel.nowUs;
+        const validity = { fromUs: Number.NEGATIVE_INFINITY, untilUs: kernel.calendar.dateUs(sinceUs) - 1_000_000 };
+        return hinder(world, ({ from, server, user, hasCertificate }) => {
+          if (isServer) {
+            if (server.name !== name || !connectsAfter(world, from, name, sinceUs)) return undefined;
+            return failedHandshake(x509Error(world, processNamed(world, from)?.machine ?? server.machine, validity));
+          }
+          // Controllers get their tokens with the certificate of their manager. Simplified: these tokens end with it.
+          const isIts = from === process && (name !== ADMIN || (hasCertificate && user.name === 'kubernetes-admin'));
+          return isIts ? rejectedClient(x509Error(world, server.machine, validity)) : undefined;
+        });
+      },
+      observe: (window) => observeRejections(world, window),
+    };
+  },
+});
+
+function serverForecast(world: World, name: string): readonly Prediction[] {
+  const share = instancesOf(world, 'kube-apiserver').length > 1 ? ` when the load balancer picks ${name}` : '';
+  return [
+    { text: `kubectl and programs in pods fail with "x509: certificate has expired or is not yet valid"${share}.`, concerns: ['all'] },
+    { text: `Components check the certificate only when they connect. They keep working until they or ${name} restart.` },
+  ];
+}
+
+function clientForecast(world: World, process: string, owner: string): readonly Prediction[] {
+  const text = `The API server answers ${owner} with 401 Unauthorized. Only its trace names the reason, "x509: certificate has expired".`;
+  return [{ text, ...(process === 'kubectl' ? {} : { sign: 'certificateRejected' }) }, ...consequences(world, { locksOut: [process] })];
+}

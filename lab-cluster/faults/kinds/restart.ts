@@ -1,0 +1,37 @@
+// Ends a process and starts it again. It shows that components keep no state of their own.
+import { defineFault } from '../fault.ts';
+import { consequences } from '../forecast/consequences.ts';
+import { processNamed, processNames, startedAgainUs } from '../targets.ts';
+import { containerRestart } from './kill.ts';
+
+export const restart = defineFault({
+  name: 'restart',
+  title: 'Restart a process',
+  summary: "Ends a process and starts it again, with nothing but its machine's disk.",
+  target: 'process',
+  targets: processNames,
+  plan(world, name) {
+    const process = processNamed(world, name);
+    if (process?.up !== true) return `${name} is stopped. Repair the fault that stopped it`;
+    const { switches } = world;
+    return {
+      title: `${name} is restarted`,
+      badge: 'restarting',
+      repair: `Wait until the kubelet restarts ${name}`,
+      action: ['restart', name],
+      processes: [name],
+      forecast: () => [
+        process.isSupervised
+          ? containerRestart(world, process)
+          : { text: `${name} ends and starts again at once, without its memory.`, sign: 'processStarted', names: [name] },
+        ...consequences(world, { stops: [name], isBrief: true }),
+      ],
+      begin(ctx) {
+        switches.changeProcess('SIGKILL', name, ctx);
+        if (!process.isSupervised) switches.changeProcess('restart', name, ctx);
+        return () => {};
+      },
+      endedUs: () => startedAgainUs(world, process),
+    };
+  },
+});

@@ -1,0 +1,33 @@
+// Takes a machine off the network. Its processes and containers keep running.
+import { defineFault } from '../fault.ts';
+import { consequences } from '../forecast/consequences.ts';
+import { machineNamed, machineNames } from '../targets.ts';
+
+export const unplug = defineFault({
+  name: 'unplug',
+  title: 'Unplug a machine',
+  summary: 'Takes a machine off the network, while its processes and containers keep running.',
+  target: 'machine',
+  targets: machineNames,
+  plan(world, name) {
+    const { kernel, switches } = world;
+    const machine = machineNamed(world, name);
+    if (!kernel.isPlugged(machine)) return `${name} is unplugged already`;
+    return {
+      title: `${name} is unplugged`,
+      badge: 'unplugged',
+      repair: `Plug ${name} in`,
+      action: ['unplug', `nodes/${name}`],
+      reverse: ['plug in', `nodes/${name}`],
+      machines: [name],
+      forecast: () => [
+        { text: `Everything on ${name} keeps running, but no packet arrives there or leaves.`, concerns: [`node/${name}`] },
+        ...consequences(world, { separates: (a, b) => a === machine || b === machine }),
+      ],
+      begin(ctx) {
+        switches.changeMachine('unplug', name, ctx);
+        return (end) => void switches.changeMachine('plugIn', name, end);
+      },
+    };
+  },
+});

@@ -1,0 +1,47 @@
+// The parameters of faults. Users give them as texts, in flags, menus and lessons.
+import type { World } from './fault.ts';
+
+/** Checked texts, by the names of the parameters. */
+export type Values = Readonly<Record<string, string>>;
+
+export interface Parameter {
+  readonly name: string;
+  readonly summary: string;
+  readonly default: string;
+  /** Values that menus offer. Without `rule`, no others are valid. */
+  readonly choices: (world: World, target: string) => readonly string[];
+  readonly rule?: { readonly words: string; readonly holds: (text: string) => boolean };
+}
+
+const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** Reads `200ms`, `-10m` or `1h30m`. NaN for other texts. */
+export function millisOf(text = ''): number {
+  if (!/^[+-]?(\d{1,9}(\.\d{1,3})?(ms|s|m|h|d)){1,5}$/.test(text)) return Number.NaN;
+  const parts = [...text.matchAll(/([\d.]+)([a-z]+)/g)].map(([, count, unit = '']) => Number(count) * (UNITS_MS[unit] ?? 0));
+  return Math.round(parts.reduce((sum, part) => sum + part)) * (text.startsWith('-') ? -1 : 1);
+}
+
+/** Reads `30` or `30%` as 0.3. */
+export function shareOf(text = ''): number {
+  return /^\d{1,3}%?$/.test(text) ? Number.parseInt(text, 10) / 100 : Number.NaN;
+}
+
+/** The first example is the default. */
+export function duration(name: string, summary: string, [least, most]: readonly [string, string], examples: readonly string[]): Parameter {
+  const holds = (text: string): boolean => millisOf(text) >= millisOf(least) && millisOf(text) <= millisOf(most);
+  const rule = { words: `a duration from ${least} to ${most}, such as ${examples[0]}`, holds };
+  return { name, summary, default: examples[0] ?? '', choices: () => examples, rule };
+}
+
+export function percentage(name: string, summary: string, most: number, examples: readonly string[]): Parameter {
+  const holds = (text: string): boolean => shareOf(text) > 0 && shareOf(text) <= most / 100;
+  return { name, summary, default: examples[0] ?? '', choices: () => examples, rule: { words: `a percentage from 1% to ${most}%`, holds } };
+}
+
+export function choice(name: string, summary: string, choices: readonly string[]): Parameter {
+  return { name, summary, default: choices[0] ?? '', choices: () => choices };
+}
+
+/** Every fault takes it. Without it, the fault lasts until its repair. */
+export const FOR: Parameter = { ...duration('for', 'repairs the fault after this time', ['1s', '24h'], ['30s']), default: '' };

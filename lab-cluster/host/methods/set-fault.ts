@@ -1,0 +1,17 @@
+// The method `fault` for callers outside the editor, which reach the cluster through the port of its API server.
+import { answerFaults } from '../../faults/requests.ts';
+import { portOwner } from '../../lab/control-plane-programs.ts';
+import { faultParams } from './fault.ts';
+import { defineMethod } from './method.ts';
+
+export const setFault = defineMethod({
+  name: 'setFault',
+  params: faultParams,
+  run: (lab, request) =>
+    answerFaults(lab.cluster.faults, request, (input, planned) => {
+      const isLasting = planned?.values['for'] === '';
+      if (isLasting && planned.plan.ends?.includes(portOwner(lab.cluster.parts.machines)) === true)
+        throw new Error("this fault closes the API server's port, so this command could not repair it. Give it an end, such as --for 60s");
+      lab.applyFault(input);
+    }),
+});
