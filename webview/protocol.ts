@@ -55,6 +55,13 @@ export type ObjectCommand =
   | 'plugMachine'
   | 'fillMachine';
 
+/** The editor asks the user for the rest, and shows the forecast. */
+export interface FaultWish {
+  readonly fault?: string;
+  readonly target: string;
+  readonly parameters?: Readonly<Record<string, string>>;
+}
+
 /** What the strip says about the running lesson. */
 export interface LessonStrip {
   /** `Lesson 5, task 2 of 5`. */
@@ -75,6 +82,8 @@ export type FromView =
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
   /** Runs a command of the extension on an object. */
   | { readonly type: 'enter'; readonly object: string; readonly command: ObjectCommand }
+  | { readonly type: 'applyFault'; readonly wish: FaultWish }
+  | { readonly type: 'repairFault' | 'showFaultReport'; readonly id: number | 'all' }
   /** Opens the file that the object was applied from, at its line. */
   | { readonly type: 'openSource'; readonly object: string; readonly line: number }
   | { readonly type: 'copy'; readonly text: string }

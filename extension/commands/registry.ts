@@ -1,5 +1,9 @@
 // Lists all commands of the extension, by topic. A new command needs its own file and an entry here.
 import { applyDocument } from './apply-document.ts';
+import { applyFault } from './apply-fault.ts';
+import { repairAllFaults } from './repair-all-faults.ts';
+import { repairFault } from './repair-fault.ts';
+import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
 import { applySelection } from './apply-selection.ts';
 import { checkLesson } from './check-lesson.ts';
@@ -89,6 +93,10 @@ export const commands: readonly Command[] = [
   speed,
   skip,
   rewind,
+  applyFault,
+  repairFault,
+  repairAllFaults,
+  showFaultReport,
   killComponent,
   restartComponent,
   switchMachine,

@@ -282,6 +282,13 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         if (objectCommands.has(message.command))
           await vscode.commands.executeCommand(`kubelab.${message.command}`, parseRef(message.object));
         return;
+      case 'applyFault':
+        await vscode.commands.executeCommand('kubelab.applyFault', message.wish);
+        return;
+      case 'repairFault':
+      case 'showFaultReport':
+        await vscode.commands.executeCommand(`kubelab.${message.type}`, message.id);
+        return;
       case 'openSource':
         await this.#sources.open(message.object, message.line, await this.#columns.forFiles());
         return;

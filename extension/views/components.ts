@@ -35,6 +35,11 @@ export class Components {
     if (isVisible) this.#update();
   }
 
+  /** Call this when a fault has begun or ended. */
+  refresh(): void {
+    this.#update();
+  }
+
   dispose(): void {
     clearTimeout(this.#timer);
   }

@@ -9,6 +9,7 @@ import type { Health } from '../kube/summary.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
+import { ActiveFaults } from './active-faults.ts';
 import { Components } from './components.ts';
 import { RefreshQueue } from './refresh-queue.ts';
 import { watchedByTree } from './tree-groups.ts';
@@ -26,6 +27,8 @@ const colors: Readonly<Record<Health, string | undefined>> = { ok: undefined, pl
 /** Says whether the cluster view shows the past. The explorer always shows the present, and then says so in its title. */
 export interface Picture {
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
+  /** During a drill the learner must find the faults. */
+  readonly hidesCauses: boolean;
 }
 
 interface Sources {
@@ -38,6 +41,7 @@ interface Sources {
 
 export function createExplorer({ lab, store, picture, notes, addresses }: Sources): vscode.Disposable {
   const components = new Components(lab);
+  const faults = new ActiveFaults(lab);
   const model = new TreeModel(
     treeSource(
       store,
@@ -45,6 +49,7 @@ export function createExplorer({ lab, store, picture, notes, addresses }: Source
       (kind) => notes.of(kind),
       (service) => addresses.of(service),
     ),
+    () => (picture.hidesCauses ? [] : faults.marks),
   );
   const provider = new ExplorerProvider(
     model,
@@ -54,12 +59,16 @@ export function createExplorer({ lab, store, picture, notes, addresses }: Source
   );
   const view = vscode.window.createTreeView('kubelab.explorer', { treeDataProvider: provider, showCollapseAll: true });
   const title = view.title ?? '';
-  const watching = watchWhileVisible(view, store, components);
+  const watching = watchWhileVisible(view, store, [components, faults]);
   const subscriptions = [
     store.onChange((changes) => provider.refresh(model.affected(changes))),
     components.onChange(() =>
       provider.refresh(new Set([controlPlaneId, nodesId, ...store.list('nodes').map((node) => nodeId(node.metadata.name))])),
     ),
+    faults.onChange(() => {
+      provider.refreshAll();
+      components.refresh();
+    }),
     addresses.onChange(() => provider.refresh(new Set(store.list('services').map((service) => objectId(refOf('services', service)))))),
     picture.onShowsPast((showsPast) => {
       // The title changes without moving any row. The view often switches between past and present while it follows a request.
@@ -74,7 +83,7 @@ export function createExplorer({ lab, store, picture, notes, addresses }: Source
       if (state === null) provider.refreshAll();
     }),
   ];
-  return vscode.Disposable.from(view, provider, components, watching, ...subscriptions);
+  return vscode.Disposable.from(view, provider, components, faults, watching, ...subscriptions);
 }
 
 function untilListed(store: LiveStore): Promise<void> {
@@ -94,7 +103,11 @@ function untilListed(store: LiveStore): Promise<void> {
   });
 }
 
-function watchWhileVisible(view: vscode.TreeView<string>, store: LiveStore, components: Components): vscode.Disposable {
+function watchWhileVisible(
+  view: vscode.TreeView<string>,
+  store: LiveStore,
+  lists: readonly (Components | ActiveFaults)[],
+): vscode.Disposable {
   let held: Subscription | undefined;
   let timer: NodeJS.Timeout | undefined;
   const release = (): void => {
@@ -104,7 +117,7 @@ function watchWhileVisible(view: vscode.TreeView<string>, store: LiveStore, comp
   };
   const update = (visible: boolean): void => {
     clearTimeout(timer);
-    components.setVisible(visible);
+    for (const list of lists) list.setVisible(visible);
     if (visible) held ??= store.hold(...watchedByTree);
     else timer = setTimeout(release, lingerMs);
   };

@@ -1,5 +1,5 @@
 // Computes the rows of the explorer and their children from the watched objects, and which rows a change affects. Pure.
-import type { ComponentRow, KubeObject } from '../../lab-cluster/index.ts';
+import type { ComponentRow, FaultMark, KubeObject } from '../../lab-cluster/index.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
 import { keyText, ownerOf, ownersOf, refOf } from '../kube/owners.ts';
 import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
@@ -10,6 +10,8 @@ import {
   clusterWideId,
   componentId,
   controlPlaneId,
+  faultId,
+  faultsId,
   groupId,
   kindId,
   moreId,
@@ -26,6 +28,8 @@ import {
   componentRow,
   controlPlaneRow,
   eventRow,
+  faultRow,
+  faultsRow,
   groupRow,
   kindRow,
   moreRow,
@@ -35,6 +39,7 @@ import {
   nodesRow,
   objectRow,
   podRow,
+  withFaults,
 } from './tree-rows.ts';
 
 /** A row shows at most this many children, and then a row with the number of the others. */
@@ -90,14 +95,16 @@ export function treeSource(
 
 export class TreeModel {
   readonly #source: TreeSource;
+  readonly #faults: () => readonly FaultMark[];
 
-  constructor(source: TreeSource) {
+  constructor(source: TreeSource, faults: () => readonly FaultMark[] = () => []) {
+    this.#faults = faults;
     this.#source = source;
   }
 
   /** The ids of the rows below `id`. Without `id`, those of the top rows. */
   children(id?: string): readonly string[] {
-    if (id === undefined) return [controlPlaneId, nodesId, namespacesId, clusterWideId];
+    if (id === undefined) return [...(this.#faults().length > 0 ? [faultsId] : []), controlPlaneId, nodesId, namespacesId, clusterWideId];
     const node = parseNodeId(id);
     switch (node?.type) {
       case 'section':
@@ -122,6 +129,10 @@ export class TreeModel {
     switch (node?.type) {
       case 'section':
         return this.#sectionRow(node.section);
+      case 'fault':
+        return this.#faults()
+          .filter((fault) => faultId(fault.id) === id)
+          .map(faultRow)[0];
       case 'component':
         return this.#componentRow(node.name);
       case 'node':
@@ -202,6 +213,7 @@ export class TreeModel {
   }
 
   #section(section: string): readonly string[] {
+    if (section === 'faults') return this.#faults().map(({ id }) => faultId(id));
     if (section === 'control-plane') return this.#controlPlane().map((component) => componentId(component.name));
     if (section === 'nodes') return names(this.#source.list('nodes')).map(nodeId);
     if (section === 'cluster-wide') return clusterWidePlurals.filter((plural) => this.#source.list(plural).length > 0).map(kindId);
@@ -258,6 +270,7 @@ export class TreeModel {
   }
 
   #sectionRow(section: string): TreeNode {
+    if (section === 'faults') return faultsRow(this.#faults().length);
     if (section === 'control-plane') return controlPlaneRow(this.#controlPlane());
     if (section === 'cluster-wide') return clusterWideRow;
     return section === 'nodes' ? nodesRow(this.#source.list('nodes')) : namespacesRow;
@@ -265,12 +278,12 @@ export class TreeModel {
 
   #componentRow(name: string): TreeNode | undefined {
     const component = this.#source.components.find((candidate) => candidate.name === name);
-    return component && componentRow(component);
+    return component && withFaults(componentRow(component), name, this.#faults());
   }
 
   #nodeRow(name: string): TreeNode | undefined {
     const node = this.#source.get('nodes', name);
-    return node && nodeRow(node, this.#source.onNode(name).length);
+    return node && withFaults(nodeRow(node, this.#source.onNode(name).length), name, this.#faults());
   }
 
   #namespaceRow(name: string): TreeNode | undefined {

@@ -21,7 +21,8 @@ export interface TreeNode {
 
 /** The parts of a row's id. */
 export type NodeId =
-  | { readonly type: 'section'; readonly section: 'control-plane' | 'nodes' | 'namespaces' | 'cluster-wide' }
+  | { readonly type: 'section'; readonly section: 'control-plane' | 'nodes' | 'namespaces' | 'cluster-wide' | 'faults' }
+  | { readonly type: 'fault'; readonly name: string }
   | { readonly type: 'component'; readonly name: string }
   | { readonly type: 'node'; readonly name: string }
   | { readonly type: 'namespace'; readonly name: string }
@@ -30,6 +31,7 @@ export type NodeId =
   | { readonly type: 'object'; readonly ref: ObjectRef; readonly below: string }
   | { readonly type: 'more'; readonly below: string };
 
+export const faultsId = 'section:faults';
 export const controlPlaneId = 'section:control-plane';
 export const nodesId = 'section:nodes';
 export const namespacesId = 'section:namespaces';
@@ -43,6 +45,10 @@ export function kindId(plural: string): string {
 
 export function componentId(name: string): string {
   return `component:${name}`;
+}
+
+export function faultId(number: number): string {
+  return `fault:${number}`;
 }
 
 export function nodeId(name: string): string {
@@ -71,6 +77,7 @@ export function parseNodeId(id: string): NodeId | undefined {
   switch (type) {
     case 'section':
       return { type, section: rest as 'control-plane' };
+    case 'fault':
     case 'component':
     case 'node':
     case 'namespace':

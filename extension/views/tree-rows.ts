@@ -1,6 +1,6 @@
 // Creates the rows of the explorer from their objects. The texts are short, with the important part first, because the side bar is narrow.
 // Pure.
-import { type ComponentRow, controllerOf, type KubeObject } from '../../lab-cluster/index.ts';
+import { type ComponentRow, controllerOf, type FaultMark, type KubeObject } from '../../lab-cluster/index.ts';
 import { type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
 import { portOf } from '../lab/service-addresses.ts';
@@ -63,6 +63,33 @@ export function controlPlaneRow(components: readonly ComponentRow[]): TreeNode {
   const down = components.filter((component) => !component.up).length;
   const state = down === 0 ? plainRow : ({ ...plainRow, description: `${countOf(down, 'component')} down`, health: 'bad' } as const);
   return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context: 'section' };
+}
+
+export function faultsRow(count: number): TreeNode {
+  return { ...plainRow, label: 'Active faults', description: String(count), icon: 'zap', health: 'bad', open: 'open', context: 'faults' };
+}
+
+export function faultRow({ id, title, repair }: FaultMark): TreeNode {
+  return {
+    ...plainRow,
+    label: title,
+    tooltip: `Fault ${id}: ${title}\nThe reverse: ${repair}`,
+    icon: 'zap',
+    health: 'bad',
+    context: 'fault',
+  };
+}
+
+/** The row of a machine or process begins with its faults. */
+export function withFaults(row: TreeNode, name: string, faults: readonly FaultMark[]): TreeNode {
+  // The row of a killed process says that it is down.
+  const own = faults.filter(({ fault, machines, processes }) => fault !== 'kill' && [...machines, ...processes].includes(name));
+  if (own.length === 0) return row;
+  return {
+    ...row,
+    description: [...own.map(({ badge }) => badge), row.description].filter((part) => part !== '').join(', '),
+    health: 'bad',
+  };
 }
 
 export function nodesRow(nodes: readonly KubeObject[]): TreeNode {

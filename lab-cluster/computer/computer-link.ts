@@ -2,7 +2,7 @@
 import type { ClusterLink, SessionLink, SessionReceiver } from '../kubectl/cluster-link.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import type { Action, Cluster } from '../lab/cluster-types.ts';
-import type { FaultInput } from '../lab/components.ts';
+import type { FaultInput } from '../faults/board.ts';
 import { ADMIN } from '../lab/kubectl-process.ts';
 import type { Login } from '../lab/logins.ts';
 import type { AnyVisit, Visit } from '../lab/visits.ts';

@@ -1,12 +1,22 @@
 // Applies and repairs faults, and remembers them. The inputs `kill`, `restart` and `machine` are faults and repairs, too.
-import type { FaultInput } from '../lab/components.ts';
 import { type MachineChange, machineChanges } from '../lab/faults.ts';
+import { viewEtcd } from '../lab/observe-etcd.ts';
 import type { Context, Micros, SpanId } from '../sim/sim.ts';
 import type { FaultMark } from '../view/picture-types.ts';
 import type { ActiveFault } from '../view/why/question.ts';
 import type { Prediction, World } from './fault.ts';
-import { forecastOf, type Planned, planOrder } from './order.ts';
+import { type FaultOrder, forecastOf, type Planned, planOrder } from './order.ts';
 import { millisOf } from './parameters.ts';
+
+export type FaultInput =
+  /** A fault of `faults/registry.ts`. */
+  | { readonly type: 'fault'; readonly order: FaultOrder }
+  | { readonly type: 'repair'; readonly id: number | 'all' }
+  /** With SIGTERM, a process can finish its work first. The default is SIGKILL. */
+  | { readonly type: 'kill'; readonly process: string; readonly signal?: 'SIGTERM' }
+  | { readonly type: 'restart'; readonly process: string }
+  /** `machine`: the name of a node, or `control-plane`. */
+  | { readonly type: 'machine'; readonly machine: string; readonly change: MachineChange };
 
 export interface FaultRecord extends Planned {
   /** From 1 upwards. */
@@ -18,7 +28,7 @@ export interface FaultRecord extends Planned {
   endedUs: Micros | undefined;
 }
 
-export interface Outcome {
+interface Outcome {
   readonly changed: boolean;
   readonly span: SpanId;
 }
@@ -124,8 +134,8 @@ export class FaultBoard {
   }
 
   #begin(planned: Planned, ctx: Context): true {
-    const { kernel, switches, members } = this.world;
-    const etcdLeader = members().find(({ role }) => role === 'leader')?.name;
+    const { kernel, switches } = this.world;
+    const etcdLeader = viewEtcd(this.world).leader;
     const record = { ...planned, id: ++this.#count, beganUs: kernel.nowUs, forecast: forecastOf(planned), etcdLeader, endedUs: undefined };
     const oldest = this.#records.length < MOST_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
     this.#records = [...this.#records.filter((each) => each !== oldest), record];

@@ -1,14 +1,13 @@
 // Defines a kind of fault: its targets, parameters, effect, reverse and forecast. Its file in `kinds/` stands in `registry.ts`.
-import type { ClusterParts } from '../lab/cluster-types.ts';
+import type { NetworkSources } from '../lab/cluster-network.ts';
 import type { Switches } from '../lab/faults.ts';
+import type { StoreObserver } from '../lab/observe-store.ts';
 import type { Context, Micros } from '../sim/sim.ts';
-import type { EtcdMemberRow } from '../view/picture-types.ts';
 import type { Concern } from '../view/why/question.ts';
-import type { Parameter, Values } from './parameters.ts';
 
-export interface World extends ClusterParts {
+export interface World extends NetworkSources {
+  readonly store: StoreObserver;
   readonly switches: Switches;
-  readonly members: () => readonly EtcdMemberRow[];
 }
 
 export interface FaultKind {
@@ -25,6 +24,18 @@ export interface FaultKind {
   readonly parameters?: readonly Parameter[];
   /** Only reads the cluster. Returns a sentence if the fault is impossible now. */
   readonly plan: (world: World, target: string, values: Values) => Plan | string;
+}
+
+/** Checked texts, by the names of the parameters. */
+export type Values = Readonly<Record<string, string>>;
+
+export interface Parameter {
+  readonly name: string;
+  readonly summary: string;
+  readonly default: string;
+  /** Values that menus offer. Without `rule`, no others are valid. */
+  readonly choices: (world: World, target: string) => readonly string[];
+  readonly rule?: { readonly words: string; readonly holds: (text: string) => boolean };
 }
 
 /** A fault with its target and parameters. */

@@ -1,9 +1,8 @@
 // What the faults of links share: the other end, the words for the link, and who uses it.
 import { isBetween, type LinkDefect } from '../sim/links.ts';
 import type { Machine } from '../sim/machine.ts';
-import type { Plan, World } from './fault.ts';
+import type { Parameter, Plan, Values, World } from './fault.ts';
 import { podsOn } from './forecast/nodes.ts';
-import type { Parameter, Values } from './parameters.ts';
 import { instancesOf, machineNames, namesOf } from './targets.ts';
 
 export const PEER: Parameter = {

@@ -1,8 +1,8 @@
 // Checks a user's order for a fault against the cluster, and turns it into a plan.
 import { nearestName } from '../api/shared/names/nearest-name.ts';
 import { listed } from '../view/why/words.ts';
-import type { FaultKind, Plan, Prediction, World } from './fault.ts';
-import { FOR, millisOf, type Values } from './parameters.ts';
+import type { FaultKind, Plan, Prediction, Values, World } from './fault.ts';
+import { FOR, millisOf } from './parameters.ts';
 import { faultKinds } from './registry.ts';
 
 /** Plain data, because it is part of an input. */

@@ -1,17 +1,5 @@
 // The parameters of faults. Users give them as texts, in flags, menus and lessons.
-import type { World } from './fault.ts';
-
-/** Checked texts, by the names of the parameters. */
-export type Values = Readonly<Record<string, string>>;
-
-export interface Parameter {
-  readonly name: string;
-  readonly summary: string;
-  readonly default: string;
-  /** Values that menus offer. Without `rule`, no others are valid. */
-  readonly choices: (world: World, target: string) => readonly string[];
-  readonly rule?: { readonly words: string; readonly holds: (text: string) => boolean };
-}
+import type { Parameter } from './fault.ts';
 
 const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 

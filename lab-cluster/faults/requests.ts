@@ -1,7 +1,6 @@
 // Answers what the editor, `kubelab fault` and lessons ask about faults. Questions and answers are plain data.
-import type { FaultInput } from '../lab/components.ts';
 import { listed } from '../view/why/words.ts';
-import type { FaultBoard, FaultRecord } from './board.ts';
+import type { FaultBoard, FaultInput, FaultRecord } from './board.ts';
 import type { FaultKind } from './fault.ts';
 import { type FaultOrder, forecastOf, type Planned, planOrder, unknownFault } from './order.ts';
 import { faultKinds } from './registry.ts';

@@ -1,6 +1,5 @@
 // Finds the processes and machines that faults can hit.
-import { componentsOf } from '../lab/components.ts';
-import { isNode } from '../lab/faults.ts';
+import { componentsOf, isNode } from '../lab/faults.ts';
 import type { ProcessState } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { World } from './fault.ts';

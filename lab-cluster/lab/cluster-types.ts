@@ -10,9 +10,7 @@ import type { RuntimeName } from '../node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
-import type { FaultBoard } from '../faults/board.ts';
-import type { FaultOrder } from '../faults/order.ts';
-import type { MachineChange } from './faults.ts';
+import type { FaultBoard, FaultInput } from '../faults/board.ts';
 import type { Why } from '../view/why/why.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
 import type { KubectlProcess } from './kubectl-process.ts';
@@ -94,14 +92,7 @@ export type Input =
   /** What the client of a session sends. */
   | { readonly type: 'send'; readonly session: number; readonly messages: readonly ClientMessage[] }
   | { readonly type: 'disconnect'; readonly session: number }
-  /** A fault of `faults/registry.ts`. */
-  | { readonly type: 'fault'; readonly order: FaultOrder }
-  | { readonly type: 'repair'; readonly id: number | 'all' }
-  /** With SIGTERM, a process can finish its work first. The default is SIGKILL. */
-  | { readonly type: 'kill'; readonly process: string; readonly signal?: 'SIGTERM' }
-  | { readonly type: 'restart'; readonly process: string }
-  /** `machine`: the name of a node, or `control-plane`. */
-  | { readonly type: 'machine'; readonly machine: string; readonly change: MachineChange }
+  | FaultInput
   /** Sets the cluster's calendar forward. No virtual time passes. */
   | { readonly type: 'clock'; readonly forwardSeconds: number }
   | EtcdInput

@@ -62,10 +62,6 @@ export class PictureMaker {
     return instances.some(({ name, up }) => (timeUs === undefined ? up : this.#lifeAt(name, timeUs).up));
   }
 
-  members(): readonly EtcdMemberRow[] {
-    return this.#etcd(undefined, this.#sources.kernel.isRunning('etcd-0'));
-  }
-
   /** Undefined means now. */
   at(timeUs: Micros | undefined): ClusterPicture {
     const { kernel, observer } = this.#sources;

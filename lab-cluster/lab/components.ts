@@ -1,9 +1,8 @@
 // Stops and starts components and machines by the names that users type, and explains a wrong name.
 import { nearestName } from '../api/shared/names/nearest-name.ts';
-import type { Kernel, ProcessState } from '../sim/kernel.ts';
-import type { ClusterParts, Input } from './cluster-types.ts';
-
-export type FaultInput = Extract<Input, { readonly type: 'fault' | 'repair' | 'kill' | 'restart' | 'machine' }>;
+import type { FaultInput } from '../faults/board.ts';
+import type { ClusterParts } from './cluster-types.ts';
+import { componentsOf } from './faults.ts';
 
 export interface ComponentOutcome {
   /** False if the process was in the wanted state already. */
@@ -12,13 +11,7 @@ export interface ComponentOutcome {
   readonly isSupervised: boolean;
 }
 
-/** These processes simulate the world around the cluster. */
-const NO_COMPONENTS: readonly string[] = ['kubectl', 'internet'];
 const MOST_LISTED = 12;
-
-export function componentsOf(kernel: Kernel): readonly ProcessState[] {
-  return kernel.processes().filter(({ name }) => !NO_COMPONENTS.includes(name));
-}
 
 /** Throws an error if the process does not exist, or cannot be started. */
 export function setComponent(

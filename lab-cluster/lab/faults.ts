@@ -3,7 +3,7 @@ import { podNetworkOf } from '../network/cni.ts';
 import { setFilled } from '../node/disk-use.ts';
 import { restoreKubeletFile } from '../node/pod-volumes.ts';
 import { keepThroughReboot } from '../node/runtime/reboot.ts';
-import type { Kernel } from '../sim/kernel.ts';
+import type { Kernel, ProcessState } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Context } from '../sim/sim.ts';
 import { closeSockets } from '../unix/sockets/machine-sockets.ts';
@@ -116,6 +116,13 @@ export class Switches {
 /** Simplified: the other ends notice at once that a machine is off. In a real network they wait for a timeout. */
 export function closeConnections(machine: Machine): void {
   for (const address of [...podNetworkOf(machine).keys(), machine.address]) closeSockets(machine, address);
+}
+
+/** These processes simulate the world around the cluster. */
+const NO_COMPONENTS: readonly string[] = ['kubectl', 'internet'];
+
+export function componentsOf(kernel: Kernel): readonly ProcessState[] {
+  return kernel.processes().filter(({ name }) => !NO_COMPONENTS.includes(name));
 }
 
 /** The user's computer, the cloud provider, the router and the internet are no nodes. */

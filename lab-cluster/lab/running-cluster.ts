@@ -90,7 +90,7 @@ export class RunningCluster implements Cluster {
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
     this.#pictures = new PictureMaker({ kernel, store, observer: this.#store, controllers });
-    const world = { ...this.parts, switches: new Switches(kernel, this.#pictures), members: () => this.#pictures.members() };
+    const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
   }
 

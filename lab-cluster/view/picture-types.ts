@@ -74,6 +74,8 @@ export interface PodRow {
   readonly workload: string;
   /** Whether the pod has the current template of its workload. Absent while all pods of the workload have it. */
   readonly version?: 'old' | 'new';
+  /** Only the cluster view sets it: the pod's machine is off, or its node is not ready. */
+  readonly lost?: 'machine' | 'node';
   /** One line that explains a problem, for example the scheduler's message. Otherwise empty. */
   readonly reason: string;
 }

@@ -170,6 +170,9 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'kill':
         await lab.call('kill', { process: argument });
         break;
+      case 'fault':
+        await lab.call('fault', { action: 'apply', fault: argument.split('@')[0] ?? '', target: argument.split('@')[1] ?? '' });
+        break;
       case 'packet':
         lab.send({ type: 'showPacket', walk: await lab.call('packet', { service: 'default/web' }) });
         break;

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 const running = 'state=lab&do=deploy,service,idle,pause';
 const scaledDown = 'state=lab&do=deploy,idle,scale~2,idle,pause';
 const failing = 'state=lab&do=typo,skip~20000,pause';
+const faulty = 'state=lab&do=deploy,idle,fault~switch-off@node-1,fault~slow-link@node-2,fault~pause@kube-scheduler,skip~60000,pause';
 const rolling = (pods) => `state=lab&do=deploy~${pods},idle,roll,skip~30000,pause`;
 const pod = '[data-object^="pods/default/web-"]';
 
@@ -46,6 +47,7 @@ export const states = [
   { name: 'all-steps', hash: 'state=lab&do=deploy,idle,pause&all=1&step=9&trace=1' },
   { name: 'component', hash: `${running}&select=kube-controller-manager&open=1` },
   { name: 'text', hash: running, prepare: (page) => page.evaluate(() => globalThis.view.conductor.setTextView(true)) },
+  { name: 'faults', hash: faulty },
   { name: 'rollout', hash: rolling(4) },
   { name: 'rollout-glyphs', hash: rolling(24) },
   { name: 'rollout-tiles', hash: `${rolling(300)}&workers=12` },

@@ -41,6 +41,10 @@ function processActions({ picture, goal }: ViewData, component: string, actions:
   const act = up
     ? button({ label: 'Kill this process', act: () => actions.kill(component), secondary: true })
     : button({ label: 'Restart this process', act: () => actions.restart(component) });
+  const more = button({ label: 'More faults…', act: () => actions.applyFault({ target: component }), secondary: true });
   const times = `restarted ${restarts === 1 ? 'once' : `${restarts} times`}`;
-  return section('', html`<div class="actions">${act}${restarts > 0 ? html`<span class="muted">${times}</span>` : nothing}</div>`);
+  return section(
+    '',
+    html`<div class="actions">${act}${up && component !== 'kubectl' ? more : nothing}${restarts > 0 ? html`<span class="muted">${times}</span>` : nothing}</div>`,
+  );
 }

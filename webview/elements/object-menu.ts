@@ -1,7 +1,8 @@
-// The menu of an object in the picture. A right click opens it, and so do the menu key and M while the object has the focus.
+// The menu of an object or a component in the picture. A right click opens it, and so do the menu key and M while it has the focus.
 import { nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Conductor } from '../store/conductor.ts';
+import { componentChoices } from '../store/fault-choices.ts';
 import { nameOf } from '../store/format.ts';
 import { objectChoices } from '../store/object-choices.ts';
 import type { ViewStore } from '../store/view-store.ts';
@@ -10,7 +11,7 @@ import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
 import { ViewElement } from './view-element.ts';
 
 interface Opened {
-  readonly object: string;
+  readonly name: string;
   readonly items: readonly MenuItem[];
   /** Gets the focus back. */
   readonly opener: HTMLElement;
@@ -37,7 +38,7 @@ export class ObjectMenu extends ViewElement {
 
   protected override render() {
     const { opened } = this;
-    return opened === undefined ? nothing : menuList(nameOf(opened.object), opened.items, () => this.#close());
+    return opened === undefined ? nothing : menuList(opened.name, opened.items, () => this.#close());
   }
 
   protected override updated(): void {
@@ -51,16 +52,21 @@ export class ObjectMenu extends ViewElement {
   }
 
   #open(event: Event, pointer?: { readonly x: number; readonly y: number }): void {
-    const opener = (event.target as Element).closest<HTMLElement>('[data-object],[data-pointed]');
+    const opener = (event.target as Element).closest<HTMLElement>('[data-object],[data-pointed],[data-component]');
+    const component = opener?.dataset['component'];
     const object = opener?.dataset['object'] ?? opener?.dataset['pointed'] ?? '';
-    if (opener === null || object === '') {
+    const items = component === undefined ? this.#itemsOf(object) : componentChoices(this.store.state, component, this.conductor);
+    if (opener === null || items.length === 0) {
       return;
     }
     event.preventDefault();
     const { left, bottom } = opener.getBoundingClientRect();
+    this.opened = { name: component ?? nameOf(object), items, opener, ...(pointer ?? { x: left, y: bottom }) };
+  }
+
+  #itemsOf(object: string): readonly MenuItem[] {
     const explain = { label: 'Explain', act: () => this.conductor.explain(object) };
-    const items = [explain, ...objectChoices(this.store.state, object, this.conductor)];
-    this.opened = { object, items, opener, ...(pointer ?? { x: left, y: bottom }) };
+    return object === '' ? [] : [explain, ...objectChoices(this.store.state, object, this.conductor)];
   }
 
   #hide(): void {

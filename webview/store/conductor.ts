@@ -3,7 +3,7 @@ import type { Analogy, Episode, Micros, PacketOrder, PacketWalk, PastRequest, Sp
 import type { LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Selection } from '../subjects/registry.ts';
-import type { ObjectCommand, ToView } from '../protocol.ts';
+import type { FaultWish, ObjectCommand, ToView } from '../protocol.ts';
 import { CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
 import { episodeAbout, mostEventful, spanLimit, stepOfRoot } from './episodes.ts';
@@ -315,6 +315,9 @@ export class Conductor implements UserActions {
   readonly answerLesson = (choice: number): void => this.#host.send({ type: 'answerLesson', choice });
   readonly copy = (text: string): void => this.#host.send({ type: 'copy', text });
   readonly startCluster = (): void => this.#host.send({ type: 'startCluster' });
+  readonly applyFault = (wish: FaultWish): void => this.#host.send({ type: 'applyFault', wish });
+  readonly repairFault = (id: number | 'all'): void => this.#host.send({ type: 'repairFault', id });
+  readonly reportFault = (id: number): void => this.#host.send({ type: 'showFaultReport', id });
   readonly enter = (object: string, command: ObjectCommand): void => this.#host.send({ type: 'enter', object, command });
   readonly openSample = (): void => this.#host.send({ type: 'openSample' });
 

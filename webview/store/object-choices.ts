@@ -1,14 +1,10 @@
 // What the user can do with an object. Its menu in the picture and its buttons in the explanation both offer this list.
 import type { ObjectCommand } from '../protocol.ts';
+import { repairChoices } from './fault-choices.ts';
 import { nameOf } from './format.ts';
 import { podObject } from './pods.ts';
-import type { UserActions } from './user-actions.ts';
+import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
-
-export interface ObjectChoice {
-  readonly label: string;
-  readonly act: () => void;
-}
 
 type Offered = readonly [label: string, command: ObjectCommand, plurals: readonly string[]];
 
@@ -38,7 +34,8 @@ export function objectChoices(view: ViewData, object: string, actions: UserActio
   ];
 }
 
-function liveChoices({ picture }: ViewData, object: string, actions: UserActions): readonly ObjectChoice[] {
+function liveChoices(view: ViewData, object: string, actions: UserActions): readonly ObjectChoice[] {
+  const { picture } = view;
   const [plural, namespace, name] = object.split('/');
   const workload = plural === 'pods' ? [...picture.pods.values()].find((pod) => podObject(pod) === object)?.workload : object;
   if (workload === undefined) {
@@ -52,11 +49,17 @@ function liveChoices({ picture }: ViewData, object: string, actions: UserActions
     label: plural === 'services' ? 'Send a packet' : `Send a packet to Service ${name}`,
     act: () => actions.sendPacket({ service: `${namespace}/${name}` }),
   };
+  // The choices above repair a machine that is off, unplugged or full.
+  const faults = () => [
+    ...repairChoices(view, nameOf(object), actions).filter(({ label }) => !/^(Switch|Plug|Free) /.test(label)),
+    { label: 'More faults…', act: () => actions.applyFault({ target: nameOf(object) }) },
+  ];
   const isOff = picture.components.every(({ host, up }) => host !== nameOf(object) || !up);
   return [
     ...(hasService ? [packet] : []),
     ...(plural === 'nodes' ? [run(isOff ? 'Switch on' : 'Switch off', 'switchMachine')] : []),
     ...offered(commands, object).map(([label, command]) => run(label, command)),
+    ...(plural === 'nodes' ? faults() : []),
     ...offered(workloadCommands, workload).map(([label, command]) => run(`${label} ${nameOf(workload)}`, command, workload)),
     run('Edit', 'editObject'),
   ];

@@ -1,5 +1,15 @@
 // The data of the picture. Lists that did not change stay identical, so that only changed parts render again.
-import type { ComponentRow, EtcdMemberRow, LoopRow, Micros, NodeRow, PictureDelta, PodRow, ServiceRow } from '../../lab-cluster/index.ts';
+import type {
+  ComponentRow,
+  EtcdMemberRow,
+  FaultMark,
+  LoopRow,
+  Micros,
+  NodeRow,
+  PictureDelta,
+  PodRow,
+  ServiceRow,
+} from '../../lab-cluster/index.ts';
 import { isSystem } from './loops.ts';
 
 export interface Picture {
@@ -15,6 +25,7 @@ export interface Picture {
   readonly podsByNode: ReadonlyMap<string, readonly PodRow[]>;
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
+  readonly faults?: readonly FaultMark[] | undefined;
 }
 
 export const emptyPicture: Picture = {
@@ -51,6 +62,7 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     podsByNode: delta.reset ? keepIdentical(before.podsByNode, pods.byNode) : pods.byNode,
     loops: delta.loops ?? base.loops,
     services: delta.services ?? base.services,
+    faults: delta.faults ?? base.faults,
   };
 }
 

@@ -8,6 +8,9 @@ export function podLook(pod: PodRow): PodLook {
   if (pod.terminating) {
     return 'terminating';
   }
+  if (pod.lost === 'machine') {
+    return 'notReady';
+  }
   if (pod.health === 'broken') {
     return 'broken';
   }
@@ -31,7 +34,7 @@ export function podWords(pod: PodRow): string {
     case 'terminating':
       return 'Terminating';
     case 'notReady':
-      return pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
+      return pod.lost === 'machine' ? 'Machine off' : pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
     case 'starting':
       return pod.status === 'Pending' ? 'Bound, not started' : pod.status;
     case 'broken':
@@ -50,7 +53,7 @@ export function podShortWords(pod: PodRow): string {
     case 'starting':
       return pod.status === 'Pending' ? 'bound' : pod.status === 'ContainerCreating' ? 'starting' : pod.status;
     case 'notReady':
-      return isWarmingUp(pod) ? 'starting' : 'not ready';
+      return pod.lost === 'machine' ? 'off' : isWarmingUp(pod) ? 'starting' : 'not ready';
     case 'ready':
     case 'terminating':
     case 'pending':
@@ -68,8 +71,8 @@ export function podLabel(pod: PodRow): string {
 }
 
 /** A part of the cluster that starts normally, such as the metrics server in its first 20 s. It must not draw the user's eye. */
-export function isWarmingUp(part: Pick<PodRow, 'namespace' | 'health'>): boolean {
-  return isSystem(part) && part.health === 'waiting';
+export function isWarmingUp(part: Pick<PodRow, 'namespace' | 'health' | 'lost'>): boolean {
+  return part.lost === undefined && isSystem(part) && part.health === 'waiting';
 }
 
 /** `2 old, 1 new` for each workload in a rollout. */

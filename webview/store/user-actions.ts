@@ -1,6 +1,12 @@
 // What the user can do from the explanation of a subject. The conductor does it.
 import type { Analogy, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
-import type { ObjectCommand } from '../protocol.ts';
+import type { FaultWish, ObjectCommand } from '../protocol.ts';
+
+/** An item of a menu, or a button. */
+export interface ObjectChoice {
+  readonly label: string;
+  readonly act: () => void;
+}
 
 export interface UserActions {
   /** `plural/namespace/name` or `plural/name`. */
@@ -17,6 +23,9 @@ export interface UserActions {
   openYaml(object: string): void;
   /** Runs a command of the extension on the object. */
   enter(object: string, command: ObjectCommand): void;
+  applyFault(wish: FaultWish): void;
+  repairFault(id: number | 'all'): void;
+  reportFault(id: number): void;
   openSample(): void;
   copy(text: string): void;
   sendPacket(order: PacketOrder): void;

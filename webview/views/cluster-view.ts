@@ -4,6 +4,7 @@ import { customElement, query, state } from 'lit/decorators.js';
 import '../elements/activity-view.ts';
 import type { ClusterStage } from '../elements/cluster-stage.ts';
 import '../elements/cluster-stage.ts';
+import { faultStrip, outlineFaults } from '../elements/fault-strip.ts';
 import '../elements/flow-card.ts';
 import { ghostStage } from '../elements/ghost-stage.ts';
 import '../elements/inspector.ts';
@@ -22,6 +23,7 @@ import { answerLines, extraFactLines } from '../layout/answer-room.ts';
 import type { Font } from '../layout/font.ts';
 import { answerShapeOf, type Form, layoutPanel, type PanelLayout } from '../layout/panel.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { withFaults } from '../store/faults.ts';
 import { memo } from '../store/memo.ts';
 import { followedPod } from '../store/touched-places.ts';
 import { messageMs } from '../store/player.ts';
@@ -67,6 +69,7 @@ export class ClusterView extends ViewElement {
       font: Font,
     ) => this.#model({ picture, trace, steps, step, packet, form, width, height, font }),
   );
+  readonly #withFaults = memo(withFaults);
   #canExplain = false;
   #wasUpright = false;
   #shownStep = '';
@@ -127,13 +130,15 @@ export class ClusterView extends ViewElement {
     this.#wasUpright = panel.form === 'upright';
     // Elsewhere the explanation is always on screen.
     this.#canExplain = !panel.side && panel.belowHeight === 0;
-    // The first row also holds the strip of a lesson.
-    const rows = view.lesson === undefined ? panel.rows : panel.rows.replace(/^\S+/, 'max-content');
+    const faults = running ? shownFaults(view) : noFaults;
+    outlineFaults(view.picture, faults);
+    // The first row also holds the strips of a lesson and of faults.
+    const rows = view.lesson === undefined && faults.length === 0 ? panel.rows : panel.rows.replace(/^\S+/, 'max-content');
     const style = `width:${this.width}px;grid-template-columns:${panel.columns};grid-template-rows:${rows}`;
     return html`<main class="panel" .style=${style} @click=${this.#click} @dblclick=${this.#open} @scrub=${this.#scrub}
       @pick-object=${this.#pickObject} @open-object=${this.#openObject}>
       <h1 class="screen-reader">Cluster</h1>
-      <div class="full">${this.#transport(view, running && isPast(view))}<div class="lesson-room">${lessonStrip(view.lesson, this.conductor)}</div></div>
+      <div class="full">${this.#transport(view, running && isPast(view))}<div class="lesson-room">${lessonStrip(view.lesson, this.conductor)}${faultStrip(faults, view.goal.at === 'live', this.conductor)}</div></div>
       ${!running ? this.#starting(view, panel) : view.requests.isOpen ? this.#requests(view) : this.#running(view, panel, tiles)}
       <kl-flow .conductor=${this.conductor} .store=${this.store} .flows=${view.flows}></kl-flow>
       <kl-object-menu .conductor=${this.conductor} .store=${this.store}></kl-object-menu>
@@ -191,7 +196,7 @@ export class ClusterView extends ViewElement {
 
   #running(view: ViewState, panel: PanelLayout, tiles: boolean) {
     const selected = selectedName(view);
-    const loops = html`<kl-loops .loops=${view.picture.loops} .pods=${view.picture.pods} .tall=${panel.form === 'upright'} .width=${panel.stageWidth}
+    const loops = html`<kl-loops .loops=${this.#withFaults(view.picture, shownFaults(view)).loops} .pods=${view.picture.pods} .tall=${panel.form === 'upright'} .width=${panel.stageWidth}
       .selected=${selected} .font=${measuredFont()}></kl-loops>`;
     const line = html`<kl-trace-line .state=${view} .conductor=${this.conductor} .width=${panel.stageWidth}></kl-trace-line>`;
     return html`${panel.answerHeight > 0 ? this.#explanation(view, panel, false) : nothing}
@@ -216,7 +221,8 @@ export class ClusterView extends ViewElement {
     if (view.textView) {
       return html`<kl-text .state=${view} .conductor=${this.conductor}></kl-text>`;
     }
-    const { picture, trace, activity, lab } = view;
+    const { trace, activity, lab } = view;
+    const picture = this.#withFaults(view.picture, shownFaults(view));
     const { step, walk } = pictureOf(view);
     const model = this.#modelOnce(
       picture,
@@ -340,6 +346,13 @@ export class ClusterView extends ViewElement {
       this.conductor.openYaml(object);
     }
   }
+}
+
+const noFaults: NonNullable<ViewState['picture']['faults']> = [];
+
+/** During a drill the learner must find the faults. */
+function shownFaults({ lesson, picture }: ViewState): typeof noFaults {
+  return lesson?.hidesCauses === true ? noFaults : (picture.faults ?? noFaults);
 }
 
 function errorMessage(text: string, close: () => void) {

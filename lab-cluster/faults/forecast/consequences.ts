@@ -1,13 +1,14 @@
 // Forecasts what follows when processes stop or machines are separated, from etcd up to the pods.
 import type { Lease } from '../../api/coordination/lease/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { viewEtcd } from '../../lab/observe-etcd.ts';
 import type { ProcessState } from '../../sim/kernel.ts';
 import { counted, listed } from '../../view/why/words.ts';
 import type { Prediction, World } from '../fault.ts';
 import { instancesOf, namesOf, programOf } from '../targets.ts';
 import { helperLoss } from './helpers.ts';
 import { silentNodes } from './nodes.ts';
-import { type Loss, majorityOf, Reach } from './reach.ts';
+import { type Loss, Reach } from './reach.ts';
 
 /** The duration of a leader's Lease, and the time until a candidate looks at it again. */
 const TAKEOVER_S = 18;
@@ -44,17 +45,14 @@ export function consequences(world: World, loss: Loss): readonly Prediction[] {
 
 function etcdLoss(world: World, { before, after }: Change): readonly Prediction[] {
   if (after.quorum.length === before.quorum.length) return [];
-  const members = world.members();
-  const needed = majorityOf(world);
+  const { voters, quorum: needed, leader } = viewEtcd(world);
   if (after.quorum.length === 0) {
-    const lost =
-      members.length === 1 ? 'etcd has no other member' : `etcd loses its quorum: it needs ${needed} of ${members.length} members`;
+    const lost = voters === 1 ? 'etcd has no other member' : `etcd loses its quorum: it needs ${needed} of ${voters} members`;
     return [{ text: `${lost}. It commits no write, and loses none that it has acknowledged.` }];
   }
   const spare = after.quorum.length - needed;
-  const left = `etcd keeps its quorum with ${after.quorum.length} of ${members.length} members`;
+  const left = `etcd keeps its quorum with ${after.quorum.length} of ${voters} members`;
   const kept = { text: `${left}. ${spare === 0 ? 'One more failure stops all writes' : `It can lose ${spare} more`}.` };
-  const leader = members.find(({ role }) => role === 'leader')?.name;
   if (leader === undefined || after.quorum.includes(leader)) return [kept];
   const text = `${leader} is its leader. ${listed(after.quorum)} elect another one in about 2 s; writes wait until then.`;
   return [kept, { text, sign: 'etcdLeaderChanged', afterS: 2 }];
@@ -83,7 +81,7 @@ function apiLoss(world: World, { before, after }: Change, { isBrief = false }: L
 
 /** A single controller manager with a single member of etcd does not end when it cannot renew its Lease (`client/leader-election.ts`). */
 function isAlone(world: World): boolean {
-  return world.members().length === 1 && instancesOf(world, 'kube-controller-manager').length === 1;
+  return viewEtcd(world).voters === 1 && instancesOf(world, 'kube-controller-manager').length === 1;
 }
 
 function leaderLoss(world: World, program: keyof typeof WITHOUT_LEADER, { before, after }: Change, loss: Loss): readonly Prediction[] {

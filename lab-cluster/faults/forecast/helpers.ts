@@ -43,7 +43,9 @@ export function helperLoss(world: World, lost: readonly ProcessState[], after: R
     ...own.flatMap(({ name, machine }): readonly Prediction[] => {
       const stale = STALE[programOf(name)];
       if (stale !== undefined) return [{ text: `${machine.name} ${stale}.`, concerns: ['traffic'] }];
-      return RUNTIMES.includes(programOf(name)) ? runtimeLoss(world, machine.name, isSilent === true ? RUNTIME_SILENT_S : RUNTIME_DOWN_S) : [];
+      return RUNTIMES.includes(programOf(name))
+        ? runtimeLoss(world, machine.name, isSilent === true ? RUNTIME_SILENT_S : RUNTIME_DOWN_S)
+        : [];
     }),
     ...programs.flatMap((program) => (instancesOf(world, program).some((each) => after.hasApi(each)) ? [] : (WITHOUT[program] ?? []))),
     ...dnsLoss(world, lost, after),
@@ -54,11 +56,7 @@ function runtimeLoss(world: World, node: string, afterS: number): readonly Predi
   const goesOn = { text: `The containers on ${node} keep running, but none starts or stops.`, concerns: [`node/${node}` as const] };
   if (!readyNodes(world).includes(node)) return [goesOn];
   const text = `After about ${afterS} s the kubelet reports ${node} as NotReady.`;
-  return [
-    goesOn,
-    { text, sign: 'nodeNotReady', names: [node], afterS },
-    ...evictions(world, [node], 'not-ready', afterS),
-  ];
+  return [goesOn, { text, sign: 'nodeNotReady', names: [node], afterS }, ...evictions(world, [node], 'not-ready', afterS)];
 }
 
 function dnsLoss(world: World, lost: readonly ProcessState[], after: Reach): readonly Prediction[] {

@@ -1,4 +1,5 @@
 // Computes which parts of the control plane can work, now or after a loss: the quorum of etcd, the API servers, and their clients.
+import { viewEtcd } from '../../lab/observe-etcd.ts';
 import type { ProcessState } from '../../sim/kernel.ts';
 import type { Machine } from '../../sim/machine.ts';
 import type { World } from '../fault.ts';
@@ -29,9 +30,11 @@ export class Reach {
   constructor(world: World, loss: Loss = {}) {
     this.#world = world;
     this.#loss = loss;
-    const working = instancesOf(world, 'etcd').filter((member) => this.works(member));
+    const { members, quorum } = viewEtcd(world);
+    const votes = ({ name }: ProcessState): boolean => members.some((member) => member.name === name && member.isVoter);
+    const working = instancesOf(world, 'etcd').filter((member) => votes(member) && this.works(member));
     const groups = working.map(({ machine }) => working.filter((other) => this.connects(machine, other.machine)));
-    const group = groups.sort((a, b) => b.length - a.length).find(({ length }) => length >= majorityOf(world)) ?? [];
+    const group = groups.sort((a, b) => b.length - a.length).find(({ length }) => length >= quorum) ?? [];
     this.quorum = group.map(({ name }) => name);
     this.apiServers = instancesOf(world, 'kube-apiserver').filter(
       (server) => this.works(server) && group.some(({ machine }) => this.connects(server.machine, machine)),
@@ -57,8 +60,4 @@ export class Reach {
       return this.apiServers.some(({ machine }) => machine === process.machine);
     return this.#balancers.some((each) => this.works(each) && this.connects(process.machine, each.machine) && reachesServer(each.machine));
   }
-}
-
-export function majorityOf({ members }: World): number {
-  return (members().length >> 1) + 1;
 }

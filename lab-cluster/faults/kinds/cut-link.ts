@@ -23,7 +23,9 @@ export const cutLink = defineFault({
       forecast() {
         const pods = podEnds(world, link);
         return [
-          { text: `Requests that pass there time out.${cuts === 'both' ? '' : ' The other direction delivers for 45 s more, until its connections have ended.'}` },
+          {
+            text: `Requests that pass there time out.${cuts === 'both' ? '' : ' The other direction delivers for 45 s more, until its connections have ended.'}`,
+          },
           ...(pods === undefined ? [] : [{ text: `Connections between ${pods} hang.`, concerns: ['traffic' as const] }]),
           ...consequences(world, { separates: link.joins }),
         ];

@@ -13,9 +13,9 @@ import {
   WITH_CERTIFICATE,
   x509Error,
 } from '../certificates.ts';
-import { defineFault, type Observation, type Prediction, type Window, type World } from '../fault.ts';
+import { defineFault, type Observation, type Parameter, type Prediction, type Window, type World } from '../fault.ts';
 import { consequences, leaderOf } from '../forecast/consequences.ts';
-import { duration, millisOf, type Parameter } from '../parameters.ts';
+import { duration, millisOf } from '../parameters.ts';
 import { instancesOf, machineNamed, machineNames, namesOf, processesOn, processNamed, programOf } from '../targets.ts';
 
 /** kubeadm dates certificates 5 minutes back. Simplified: they are renewed all the time, so they always have a year left. */

@@ -69,7 +69,9 @@ function podChanges(before: Pod | undefined, after: Pod): ReturnType<Detect<Pod>
   const isRejected = before.status.startTime === undefined && after.status.reason === 'Evicted';
   const isStaying = after.metadata.deletionTimestamp === undefined && after.status.phase === 'Running';
   return [
-    !isEvicted(before) && isEvicted(after) && (isRejected ? { sign: 'rejected', words: 'rejected by the kubelet' } : { sign: 'evicted', words: 'evicted' }),
+    !isEvicted(before) &&
+      isEvicted(after) &&
+      (isRejected ? { sign: 'rejected', words: 'rejected by the kubelet' } : { sign: 'evicted', words: 'evicted' }),
     isStaying && isPodReady(before) && !isPodReady(after) && { sign: 'podNotReady', words: 'no longer ready' },
     restarts(after) > restarts(before) && { sign: 'containerRestarted', words: 'with a restarted container' },
     isStaying && !isPodReady(before) && isPodReady(after) && { sign: 'podReady', words: 'ready' },

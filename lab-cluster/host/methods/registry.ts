@@ -1,4 +1,5 @@
 // Lists the lab methods. The protocol, the check of requests and the types of all callers are derived from this list.
+import { activeFaults } from './active-faults.ts';
 import { activity } from './activity.ts';
 import { api } from './api.ts';
 import { changeMachine } from './change-machine.ts';
@@ -86,6 +87,7 @@ export const methods = [
   setComponent,
   fault,
   setFault,
+  activeFaults,
   follow,
   picture,
   episodes,

@@ -31,7 +31,9 @@ export function whyOf(source: WhySource, object: KubeObject): Why {
     return { isProblem: false, text: `${name} has no known problem.`, because: '', steps: [objectTexts(object).state, ...named], next: '' };
   const { state, because, steps = [], next = '' } = finding;
   const text = sentence(`${name} ${state}: ${because}`);
-  return { isProblem: true, text, because, steps: [...steps.map(sentence), ...named], next: faults.at(-1)?.repair ?? next };
+  const repair = faults.at(-1)?.repair;
+  const advice = repair === undefined || next.includes(repair) ? next : repair;
+  return { isProblem: true, text, because, steps: [...steps.map(sentence), ...named], next: advice };
 }
 
 /** Adds the objects that have a problem to `troubled`. */

@@ -1,0 +1,87 @@
+// Asks the user for a fault, its target and its parameters, shows the forecast, and applies the fault.
+import { vscode } from '../vscode.ts';
+import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
+import type { App } from '../app.ts';
+import { parseNodeId } from '../views/tree-node.ts';
+import { showReport } from './report.ts';
+
+type Kind = LabMethods['fault']['result']['kinds'][number];
+type Parameter = Kind['parameters'][number];
+
+/** What the caller has chosen already. With `parameters`, the user is asked for no others. */
+interface Wish {
+  readonly fault?: string;
+  readonly target?: string;
+  readonly parameters?: Readonly<Record<string, string>>;
+}
+
+const reportButton = 'Show What Happens';
+const otherValue = 'Another value…';
+
+export async function askAndApply(app: App, argument: unknown): Promise<void> {
+  const wish = wishOf(argument);
+  const { kinds } = await app.lab.call('fault', { action: 'list', ...(wish.fault === undefined ? {} : { fault: wish.fault }) });
+  const kind = wish.fault === undefined ? await pickKind(kinds, wish.target) : kinds[0];
+  const target = kind && (await pickTarget(kind, wish));
+  if (kind === undefined || target === undefined) return;
+  const parameters = wish.parameters ?? (await pickParameters(app, kind, target));
+  if (parameters === undefined) return;
+  const order = { fault: kind.name, target, parameters };
+  const [planned] = (await app.lab.call('fault', { action: 'forecast', ...order })).faults;
+  if (planned === undefined) return;
+  const detail = [...planned.forecast.map((text) => `• ${text}`), '', `The reverse: ${planned.repair}.`].join('\n');
+  if (!(await app.confirm({ message: `What will happen if ${planned.title}`, detail, action: 'Apply the Fault' }))) return;
+  const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
+  if (applied === undefined) return;
+  void vscode.window
+    .showInformationMessage(`Fault ${applied.id}: ${applied.title}.`, reportButton)
+    .then((picked) => picked && showReport(app, applied.id));
+}
+
+/** The argument is a row of the explorer, or a wish from the cluster view or a key binding. */
+function wishOf(argument: unknown): Wish {
+  if (typeof argument !== 'string') return typeof argument === 'object' && argument !== null ? argument : {};
+  const row = parseNodeId(argument);
+  return row?.type === 'component' || row?.type === 'node' ? { target: row.name } : {};
+}
+
+/** A member of etcd also offers the faults of all etcd, and a part of the cluster those of its task. */
+function isFor({ name, target: sort, targets }: Kind, target: string): boolean {
+  const program = target.replace(/\/.*/, '');
+  if (targets.includes(target) || (sort === 'service' && targets.includes(program))) return true;
+  return /^etcd(-\d+)?$/.test(target) ? sort === 'etcd' || sort === 'backup' : program === 'coredns' && name === 'stop-dns';
+}
+
+async function pickKind(kinds: readonly Kind[], target: string | undefined): Promise<Kind | undefined> {
+  const offered = kinds.filter((kind) => target === undefined || isFor(kind, target));
+  if (offered.length === 0) throw new Error(`No fault can hit ${target}.`);
+  const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: kind.summary, fault: kind }));
+  const title = target === undefined ? 'Apply a fault' : `Apply a fault to ${target}`;
+  const placeHolder = 'Which fault? You see its forecast before it begins.';
+  return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.fault;
+}
+
+async function pickTarget({ title, target: sort, targets }: Kind, wish: Wish): Promise<string | undefined> {
+  // The cluster explains a wrong name.
+  if (wish.target !== undefined && (targets.includes(wish.target) || wish.fault !== undefined)) return wish.target;
+  if (targets.length <= 1) return targets[0] ?? '';
+  return vscode.window.showQuickPick([...targets], { title, placeHolder: `Which ${sort}?` });
+}
+
+async function pickParameters(app: App, { name, title }: Kind, target: string): Promise<Record<string, string> | undefined> {
+  const [kind] = (await app.lab.call('fault', { action: 'list', fault: name, target })).kinds;
+  const values: Record<string, string> = {};
+  for (const parameter of kind?.parameters ?? []) {
+    const value = await pickValue(`${title}: ${target}`, parameter);
+    if (value === undefined) return undefined;
+    values[parameter.name] = value;
+  }
+  return values;
+}
+
+async function pickValue(title: string, { name, summary, choices, rule, default: usual }: Parameter): Promise<string | undefined> {
+  const placeHolder = `${name}: ${summary}`;
+  const picked = await vscode.window.showQuickPick([...choices, ...(rule === '' ? [] : [otherValue])], { title, placeHolder });
+  if (picked !== otherValue) return picked;
+  return (await vscode.window.showInputBox({ title, prompt: `${placeHolder}. Type ${rule}.`, value: usual }))?.trim();
+}

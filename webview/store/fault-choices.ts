@@ -1,0 +1,34 @@
+// The faults and repairs that the menus of machines, components and etcd offer. The editor shows the forecast before a fault begins.
+import { faultsAt } from './faults.ts';
+import type { ObjectChoice, UserActions } from './user-actions.ts';
+import type { ViewData } from './view-data.ts';
+
+export function repairChoices({ picture, lesson }: ViewData, place: string, actions: UserActions): readonly ObjectChoice[] {
+  const faults = lesson?.hidesCauses === true ? [] : faultsAt(picture, place);
+  return faults.map(({ id, repair }) => ({ label: repair, act: () => actions.repairFault(id) }));
+}
+
+/** Empty for a part of the picture that is no process. A controller stands for its manager. */
+export function componentChoices(view: ViewData, component: string, actions: UserActions): readonly ObjectChoice[] {
+  const { components } = view.picture;
+  const row =
+    components.find(({ name }) => name === component) ??
+    components.find(({ name, controllers }) => name.startsWith(`${component}/`) || controllers.some((each) => each.name === component));
+  if (row === undefined || row.name === 'kubectl' || view.goal.at !== 'live') {
+    return [];
+  }
+  const { name, host, up } = row;
+  const offer = (label: string, fault: string) => ({ label, act: () => actions.applyFault({ fault, target: name, parameters: {} }) });
+  const more = (label: string, target: string) => ({ label, act: () => actions.applyFault({ target }) });
+  const own = [
+    offer(`Kill ${name}`, 'kill'),
+    offer(`Pause ${name}`, 'pause'),
+    offer(`Restart ${name}`, 'restart'),
+    more('More faults…', name),
+  ];
+  return [
+    ...repairChoices(view, name, actions),
+    ...(up ? own : []),
+    ...(host === 'cloud' || host === 'router' ? [] : [more(`Faults of the machine ${host}…`, host)]),
+  ];
+}
