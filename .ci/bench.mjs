@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
+import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
@@ -20,6 +21,7 @@ Measures this version of kubelab, and prints a table.
                   containers  1,000 running pods: CPU time of a virtual minute
                   webernetes  the same pods in webernetes, another simulator
                   idle        a cluster without work
+                  etcd        three members beside one: CPU time, and writes per second
                   growth      memory over many hours and writes
                   https       kubelab serve: start, memory, lists, writes, watches
                   forward     HTTP requests through kubectl port-forward, beside a bare Node server
@@ -48,6 +50,7 @@ const parts = {
   containers: () => measureContainers({ quick, say, other }),
   webernetes: () => measureWebernetes({ quick, say }),
   idle: () => measureIdle({ quick, say, other }),
+  etcd: () => measureEtcd({ quick, say }),
   growth: () => measureGrowth({ say }),
   https: () => measureHttps({ quick, say }),
   forward: () => measurePortForward({ quick, say }),

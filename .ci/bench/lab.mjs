@@ -175,7 +175,7 @@ async function measurePods({ pods, nodes }, say, checkout) {
 }
 
 /** Runs a benchmark in a separate process and parses its last line of output as JSON. */
-async function measureJson(args) {
+export async function measureJson(args) {
   const { output } = await mustRun(process.execPath, args);
   return JSON.parse(output.trimEnd().split('\n').at(-1));
 }

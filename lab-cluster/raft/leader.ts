@@ -83,7 +83,8 @@ export class Leader<V, S> {
       log.push({ index: log.lastIndex + 1, term: this.#term, value });
       return 'accepted';
     }
-    if (log.commit < Math.max(this.#firstIndex, log.lastChangeIndex)) return 'changePending';
+    // The host checks a change against its state machine, which must therefore contain the previous one.
+    if (log.applied < Math.max(this.#firstIndex, log.lastChangeIndex)) return 'changePending';
     const membership = changeMembership(log.membership, change);
     if (typeof membership === 'string') return membership;
     log.push({ index: log.lastIndex + 1, term: this.#term, value, membership });

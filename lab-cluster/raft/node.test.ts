@@ -101,6 +101,13 @@ class Group {
   }
 }
 
+/** Member 2 of 3, just restarted with the uncommitted entries 2 and 3. */
+function followerWithEntries(options: Options = {}): Member['node'] {
+  const group = new Group(3, options);
+  group.add(2, { ...foundingState([1, 2, 3]), entries: [2, 3].map((index) => ({ index, term: 1, value: 'old' })) });
+  return group.node(2);
+}
+
 describe('a single voter', () => {
   test('commits and reads without ticks or messages, but only what is on its disk', () => {
     const group = new Group(1);
@@ -241,6 +248,19 @@ describe('replication', () => {
     expect(group.member(3).values).toEqual(['a']);
   });
 
+  test('keeps the entries after a late snapshot that the log already contains', () => {
+    const node = followerWithEntries();
+    const snapshot = { index: 2, term: 1, membership: node.membership, data: [] };
+    node.step({ type: 'snapshot', from: 1, to: 2, term: 1, snapshot });
+    expect([node.commit, node.lastIndex]).toEqual([2, 3]);
+  });
+
+  test('commits only the entries that an append has shown to match', () => {
+    const node = followerWithEntries();
+    node.step({ type: 'append', from: 1, to: 2, term: 2, prevIndex: 2, prevTerm: 1, entries: [], commit: 3 });
+    expect(node.commit).toBe(2);
+  });
+
   test('commits an entry of an earlier term only together with one of the current term', () => {
     const group = new Group(2, { maxMessageSize: 1 });
     group.isolate(2);
@@ -317,6 +337,27 @@ describe('reads', () => {
     group.stalledDisks.clear();
     group.settle();
     expect(group.member(3)).toMatchObject({ reads: [7], values: ['a'] });
+  });
+
+  test('under a lease are safe from a follower that restarts, because it waits before it votes', () => {
+    const node = followerWithEntries({ readMode: 'lease', random: (limit) => limit - 1 });
+    const request = { type: 'vote', from: 3, to: 2, term: 5, lastIndex: 9, lastTerm: 4, forced: false } as const;
+    node.step(request);
+    expect(node.status().vote).toBe(0);
+    node.tick(10);
+    node.step(request);
+    expect(node.status().vote).toBe(3);
+  });
+
+  test('on a follower ignore the reply to a read from before its restart', () => {
+    const group = new Group(3);
+    group.node(2).read(1);
+    group.settle();
+    group.add(2, { ...foundingState([1, 2, 3]), hardState: group.node(2).status() });
+    group.tick(2);
+    for (const reply of group.sentTo(2, 'readReply')) group.node(2).step(reply);
+    group.settle();
+    expect([group.sentTo(2, 'readReply').length, group.member(2).reads]).toEqual([1, []]);
   });
 
   test('need no message under a lease, which ends before the followers may vote', () => {

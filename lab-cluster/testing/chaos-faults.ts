@@ -25,8 +25,10 @@ const DELAYS_US = [50_000, 500_000, 3_000_000];
 
 export function randomFault(cluster: Cluster, rng: Rng): Fault {
   const kind = pick(rng, ['killed processes', 'killed processes', ...FAULT_KINDS] as const);
-  const machine = pick(rng, [...WORKERS, CONTROL_PLANE]);
-  const other = pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud'] : [CONTROL_PLANE]);
+  const members = cluster.parts.machines.etcd.map(({ name }) => name).filter((name) => name !== CONTROL_PLANE);
+  const machine = pick(rng, [...WORKERS, CONTROL_PLANE, ...members]);
+  const peers = members.includes(machine) ? members.filter((name) => name !== machine) : [];
+  const other = pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud', ...members] : [CONTROL_PLANE, ...peers]);
   const link = (verb: string, change: (kernel: Kernel) => void): Input => ({
     type: 'action',
     title: `${verb} a link`,

@@ -67,7 +67,9 @@ export function runChaos(seed: number): ChaosResult {
 
 function randomOptions(rng: Rng): ClusterOptions {
   const preset = pick(rng, ['managed', 'managed', 'kubeadm']);
-  return { preset, runtime: pick(rng, ['containerd', 'cri-o', 'docker']), standby: preset === 'managed' && rng.below(3) === 0 };
+  const runtime = pick(rng, ['containerd', 'cri-o', 'docker'] as const);
+  const options = { preset, runtime, standby: preset === 'managed' && rng.below(3) === 0 };
+  return rng.below(3) === 0 ? { ...options, etcdMembers: 3 } : options;
 }
 
 function takesEffect(cluster: Cluster, input: Input): boolean {

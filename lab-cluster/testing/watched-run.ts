@@ -20,8 +20,7 @@ export class WatchedRun {
 
   runUntil(untilUs: number): void {
     for (let next = this.cluster.nextUs(); next !== undefined && next <= untilUs; next = this.cluster.nextUs()) {
-      this.cluster.step();
-      this.#checkWrites();
+      this.#step();
     }
     this.cluster.runUntil(untilUs);
   }
@@ -32,8 +31,7 @@ export class WatchedRun {
     while (!this.cluster.idle) {
       const next = this.cluster.nextUs();
       if (next === undefined || next > limitUs) return false;
-      this.cluster.step();
-      this.#checkWrites();
+      this.#step();
     }
     return true;
   }
@@ -56,6 +54,13 @@ export class WatchedRun {
     this.settled();
   }
 
+  #step(): void {
+    const world = { cluster: this.cluster, objects: this.#objects };
+    this.cluster.step();
+    this.#report((checker) => checker.onStep?.(world));
+    this.#checkWrites();
+  }
+
   #checkWrites(): void {
     if (this.cluster.revision === this.#revision) return;
     for (const { object, plural, revision, next } of this.cluster.changesSince(this.#revision)) {
@@ -71,10 +76,10 @@ export class WatchedRun {
     this.#revision = this.cluster.revision;
   }
 
-  #report(ask: (checker: Checker) => readonly string[]): void {
+  #report(ask: (checker: Checker) => readonly string[] | undefined): void {
     for (const checker of this.#checkers) {
       const broken = ask(checker);
-      if (broken.length > 0) throw new Error(`${checker.name}, at ${this.cluster.nowUs} us: ${broken.join('; ')}`);
+      if (broken !== undefined && broken.length > 0) throw new Error(`${checker.name}, at ${this.cluster.nowUs} us: ${broken.join('; ')}`);
     }
   }
 }

@@ -20,6 +20,8 @@ export interface World {
 /** A checker may keep state between calls, so each run creates new checkers. */
 export interface Checker {
   readonly name: string;
+  /** Called after each event of the simulation, so it must be fast. Returns the violations. */
+  onStep?(world: World): readonly string[];
   /** Called after each write, in revision order. Returns the violations. */
   onChange?(change: Change, world: World): readonly string[];
   /** Called when the cluster is idle after all killed processes were restarted. Returns the violations. */

@@ -10,11 +10,13 @@ import { jobCounts } from './job-counts.ts';
 import { machines } from './machines.ts';
 import { owners } from './owners.ts';
 import { quotas } from './quotas.ts';
+import { raft } from './raft.ts';
 import { readyEndpoints } from './ready-endpoints.ts';
 import { revisions } from './revisions.ts';
 import { workloadPods } from './workload-pods.ts';
 
 export const checkers: readonly CheckerFactory[] = [
+  raft,
   revisions,
   identity,
   owners,

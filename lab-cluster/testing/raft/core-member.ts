@@ -31,6 +31,8 @@ export interface World {
   readonly tally: Tally;
   readonly safety: SafetyChecker;
   readonly history: History;
+  /** Reads that missed a committed entry. A client notices that only if the entry changed its key. */
+  readonly staleReads: string[];
   readonly options: Omit<RaftOptions<Command, Store>, 'id' | 'random' | 'snapshot'>;
   readonly snapshotEvery: number;
   readonly createNode: CreateNode;
@@ -39,6 +41,12 @@ export interface World {
   send(message: CoreMessage): void;
   /** Lets faults strike at the instants that matter most. */
   onMilestone(member: CoreMember): void;
+}
+
+interface PendingRead {
+  readonly call: Call;
+  /** The highest commit index when the read started. */
+  readonly commit: number;
 }
 
 export class CoreMember {
@@ -52,6 +60,8 @@ export class CoreMember {
   #store: Store = { values: {}, digest: 0 };
   #writing: Write<Command, Store> | undefined;
   #waiting = new Map<number, Call>();
+  /** The position is the token, so tokens repeat after a restart. */
+  #reads: (PendingRead | undefined)[] = [];
   #tickedAtMs = 0;
   #pausedUntilMs = 0;
   #timer: Timer | undefined;
@@ -86,6 +96,7 @@ export class CoreMember {
     }
     this.node = this.#writing = undefined;
     this.#waiting = new Map();
+    this.#reads = [];
     this.#pausedUntilMs = 0;
     this.#timer?.cancel();
     this.#timerAtMs = Infinity;
@@ -102,12 +113,12 @@ export class CoreMember {
     const { request, start: id } = call;
     if (this.node === undefined) return this.#world.history.reject(call);
     this.run((node) => {
+      const read = { call, commit: this.#world.safety.lastCommitted };
       if (request.type === 'get' && node.canReadNow) {
-        this.#world.tally.reached(node.membership.voters.length > 1 ? 'lease reads' : 'reads of a single voter');
-        return this.#world.history.finish(call, { found: this.#store.values[request.key] ?? null });
+        return this.#answer(read, node.membership.voters.length > 1 ? 'lease reads' : 'reads of a single voter');
       }
-      this.#waiting.set(id, call);
-      const result = request.type === 'get' ? node.read(id) : node.propose({ id, request });
+      if (request.type !== 'get') this.#waiting.set(id, call);
+      const result = request.type === 'get' ? node.read(this.#reads.push(read) - 1) : node.propose({ id, request });
       if (result === 'overloaded') this.#world.tally.reached('proposals over the limit');
       if (result !== true && result !== 'accepted') this.#world.history.reject(call);
     });
@@ -143,7 +154,10 @@ export class CoreMember {
       this.#writing = write;
       world.after(1 + world.rng.below(8 + this.diskDelayMs), () => this.node === node && this.run(() => this.#synced(node, write)));
     }
-    for (const message of messages) world.send(message);
+    for (const message of messages) {
+      this.#checkPromise(message);
+      world.send(message);
+    }
     if (restore !== undefined) {
       world.tally.reached('snapshots installed');
       this.#store = restore.data;
@@ -152,11 +166,28 @@ export class CoreMember {
     }
     for (const entry of committed) this.#apply(entry);
     for (const token of reads) {
-      const call = this.#take(token);
-      if (call === undefined) continue;
-      world.tally.reached(node.role === 'leader' ? 'index reads on a leader' : 'index reads on a follower');
-      world.history.finish(call, { found: this.#store.values[call.request.key] ?? null });
+      const read = this.#reads[token];
+      this.#reads[token] = undefined;
+      if (read !== undefined) this.#answer(read, node.role === 'leader' ? 'index reads on a leader' : 'index reads on a follower');
     }
+  }
+
+  #answer({ call, commit }: PendingRead, kind: string): void {
+    const { tally, history, staleReads } = this.#world;
+    tally.reached(kind);
+    history.finish(call, { found: this.#store.values[call.request.key] ?? null });
+    if (this.applied < commit) staleReads.push(`member ${this.id} read at entry ${this.applied}, after ${commit} was committed`);
+  }
+
+  /** A crash rarely strikes just between a message and its write, so this looks at the disk with each message. */
+  #checkPromise(message: CoreMessage): void {
+    const { hardState, snapshot, entries } = this.#disk;
+    const { type, term, to } = message;
+    if (hardState.term > term) return;
+    const vote = type === 'vote' ? this.id : type === 'voteReply' && message.granted ? to : undefined;
+    const lacksVote = vote !== undefined && (hardState.term < term || hardState.vote !== vote);
+    const lacksEntry = type === 'appendReply' && snapshot.index + entries.length < message.index;
+    if (lacksVote || lacksEntry) throw new Error(`durability: member ${this.id} sent ${JSON.stringify(message)} before it was on disk`);
   }
 
   #synced(node: CoreNode, write: Write<Command, Store>): void {
@@ -187,15 +218,9 @@ export class CoreMember {
       digest: (Math.imul(digest, 31) + (command?.id ?? -1) + 2) | 0,
     };
     this.#world.safety.observeState(this.id, index, this.#store.digest);
-    const call = command === undefined ? undefined : this.#take(command.id);
+    const call = command && this.#waiting.get(command.id);
     if (call !== undefined)
       this.#world.history.finish(call, request?.type === 'swap' ? { found, swapped: found === request.expected } : {});
-  }
-
-  #take(id: number): Call | undefined {
-    const call = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    return call;
   }
 
   #snapshotIfDue(node: CoreNode): void {

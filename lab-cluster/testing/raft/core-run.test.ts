@@ -67,12 +67,9 @@ const BUGS: readonly (readonly [bug: string, property: string, createNode: Creat
     }),
   ],
   [
-    'a leader reads without asking a quorum',
+    'a follower reads without asking the leader',
     'linearizability',
-    planted((node) => {
-      const isCurrent = (): boolean => node.role === 'leader' && node.entryAt(node.status().applied)?.term === node.term;
-      Object.defineProperty(node, 'canReadNow', { get: isCurrent });
-    }),
+    planted((node) => Object.defineProperty(node, 'canReadNow', { get: () => node.role === 'follower' })),
   ],
   [
     'a follower reads before it has applied the read index',

@@ -34,6 +34,7 @@ class CoreRun implements World {
   readonly tally: Tally;
   readonly safety = new SafetyChecker();
   readonly history = new History();
+  readonly staleReads: string[] = [];
   readonly options: World['options'];
   readonly snapshotEvery: number;
   readonly createNode: CreateNode;
@@ -84,6 +85,7 @@ class CoreRun implements World {
     this.#runFor(FAULTS_END_MS + Math.max(...DURATIONS_MS));
     this.#recover();
     history.check();
+    if (this.staleReads.length > 0) throw new Error(`stale read: ${this.staleReads[0]}`);
     tally.steps += safety.steps;
     tally.operations += history.operations;
     tally.answered += history.answered;

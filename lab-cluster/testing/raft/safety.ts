@@ -2,7 +2,10 @@
 import type { RaftNode } from '../../raft/node.ts';
 import type { Entry, MemberId } from '../../raft/types.ts';
 
-export type ObservedNode = Pick<RaftNode<unknown, unknown>, 'term' | 'role' | 'commit' | 'lastIndex' | 'membership' | 'entryAt'>;
+export type ObservedNode = Pick<
+  RaftNode<unknown, unknown>,
+  'term' | 'role' | 'canReadNow' | 'commit' | 'lastIndex' | 'membership' | 'entryAt'
+>;
 
 interface Term {
   leader: MemberId;
@@ -15,6 +18,7 @@ interface Term {
 interface Seen {
   readonly node: ObservedNode;
   term: number;
+  leads: boolean;
   commit: number;
   last: Entry<unknown> | undefined;
 }
@@ -22,11 +26,13 @@ interface Seen {
 /** Each method throws an error that starts with the name of the violated property. */
 export class SafetyChecker {
   steps = 0;
+  /** The highest commit index that any member has had. */
+  lastCommitted = 0;
   readonly #terms = new Map<number, Term>();
   readonly #members = new Map<MemberId, Seen>();
   /** By index: the entry, and the term of the first member that knew it as committed. */
   readonly #committed = new Map<number, { readonly entry: Entry<unknown>; readonly inTerm: number }>();
-  #lastCommitted = 0;
+  #lastLedTerm = 0;
   readonly #states = new Map<number, string | number>();
 
   get leadersElected(): number {
@@ -38,14 +44,15 @@ export class SafetyChecker {
     let seen = this.#members.get(id);
     if (seen?.node !== node) {
       for (const [number, term] of this.#terms) if (term.tentative && term.leader === id) this.#terms.delete(number);
-      seen = { node, term: 0, commit: 0, last: undefined };
+      seen = { node, term: 0, leads: false, commit: 0, last: undefined };
       this.#members.set(id, seen);
     }
     if (node.term < seen.term) throw new Error(`election safety: member ${id} went back from term ${seen.term} to ${node.term}`);
-    if (node.role === 'leader') this.#checkLeader(id, node);
+    if (node.role === 'leader') this.#checkLeader(id, node, seen);
     this.#checkLog(id, node, seen);
     this.#checkCommitted(id, node, seen);
     seen.term = node.term;
+    seen.leads = node.role === 'leader';
   }
 
   /** `state` is a digest of the member's state machine after the entry at `index`. */
@@ -62,15 +69,23 @@ export class SafetyChecker {
     return term;
   }
 
-  #checkLeader(id: MemberId, node: ObservedNode): void {
+  #checkLeader(id: MemberId, node: ObservedNode, seen: Seen): void {
     const term = this.#termOf(node.term);
     if (term.leader === 0) {
       term.leader = id;
       term.tentative = node.membership.voters.length === 1;
     }
     if (term.leader !== id) throw new Error(`election safety: members ${term.leader} and ${id} both lead term ${node.term}`);
+    if (!term.tentative) this.#lastLedTerm = Math.max(this.#lastLedTerm, node.term);
+    if (node.term < this.#lastLedTerm && node.canReadNow) {
+      throw new Error(`election safety: member ${id} has a lease in term ${node.term}, but term ${this.#lastLedTerm} has a leader`);
+    }
+    // A later leader could lack such an entry, even if a majority has it (figure 8 of the Raft paper).
+    if (seen.leads && seen.term === node.term && node.commit > seen.commit && (node.entryAt(node.commit)?.term ?? node.term) < node.term) {
+      throw new Error(`leader completeness: member ${id} commits entry ${node.commit} of an earlier term without one of its own`);
+    }
     // By log matching, the newest such entry stands for all before it.
-    for (let index = this.#lastCommitted; index > node.commit; index--) {
+    for (let index = this.lastCommitted; index > node.commit; index--) {
       const committed = this.#committed.get(index);
       if (committed === undefined || committed.inTerm >= node.term) continue;
       if (node.entryAt(index)?.term === committed.entry.term) return;
@@ -120,7 +135,7 @@ export class SafetyChecker {
       }
     }
     seen.commit = node.commit;
-    this.#lastCommitted = Math.max(this.#lastCommitted, node.commit);
+    this.lastCommitted = Math.max(this.lastCommitted, node.commit);
   }
 }
 

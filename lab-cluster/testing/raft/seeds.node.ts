@@ -2,6 +2,7 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { runCore } from './core-run.ts';
+import { runMembers } from './members-run.ts';
 import { Tally } from './tally.ts';
 
 const USAGE = `npm run raft -- [--seeds N] [--from SEED] [--only core|members] [--verbose]
@@ -11,12 +12,13 @@ Runs Raft under random faults. Checks its safety at every step, and that the his
   --seeds N     the number of seeds (default 1000)
   --from SEED   the first seed (default 1)
   --only PART   core: the Raft core in a small host. members: the etcd members of the cluster, on the simulated network and disks
-  --verbose     print each fault, and each message of the core`;
+  --verbose     print each fault, each message of the core, and the logs of the members`;
 
 const SHOWN_FAILURES = 10;
 
 const PARTS: Readonly<Record<string, (seed: number, tally: Tally, options: { log?: (line: string) => void }) => void>> = {
   core: runCore,
+  members: runMembers,
 };
 
 const { seeds, from, parts, verbose } = readFlags();

@@ -1,0 +1,30 @@
+// Runs a slice of the random runs of etcd members, and shows that their checks find damage in a whole cluster.
+import { describe, expect, test } from 'vitest';
+import { dataOf, type EtcdData } from '../../etcd/data.ts';
+import { bootedCluster } from '../boot.ts';
+import { WatchedRun } from '../watched-run.ts';
+import { runMembers } from './members-run.ts';
+import { Tally } from './tally.ts';
+
+describe('random runs of etcd members', () => {
+  test('keep all properties in 100 seeds, which reach each fault', () => {
+    const tally = new Tally();
+    for (let seed = 1; seed <= 100; seed++) runMembers(seed, tally);
+    expect(tally.faults.size).toBe(17);
+    for (const feature of ['snapshots installed', 'logs repaired', 'members replaced', 'watch events']) {
+      expect(tally.features.get(feature), feature).toBeGreaterThan(0);
+    }
+  });
+
+  test('a watched cluster reports a member whose store has a write that is not in the log', () => {
+    const cluster = bootedCluster({ etcdMembers: 3, workers: 1 });
+    const run = new WatchedRun(cluster);
+    run.runUntil(cluster.nowUs + 10_000_000);
+    const { state } = cluster.parts.machines.etcd.map(dataOf)[2] as EtcdData;
+    state.apply({ op: 'txn', compare: [], success: [{ type: 'put', key: 'extra', value: '' }] }, cluster.nowUs, {
+      span: 0,
+      background: true,
+    });
+    expect(() => run.runUntil(cluster.nowUs + 30_000_000)).toThrow('state-machine safety');
+  });
+});
