@@ -24,3 +24,8 @@ test.each([
 ])('compares with %j', (wanted, difference) => {
   expect(differenceOf(object, wanted)).toBe(difference);
 });
+
+test('names no item of a list when another item is missing', () => {
+  expect(differenceOf({ rules: [{ host: 'a' }] }, { rules: [{ host: 'b' }] })).toBe('no host b in rules');
+  expect(differenceOf({ envFrom: [{ configMapRef: {} }] }, { envFrom: [{ secretRef: { name: 'b' } }] })).toBe('no secretRef in envFrom');
+});

@@ -4,6 +4,8 @@ import { compareQuantities, isQuantity } from '../api/shared/quantities/quantity
 
 /** Fields below these names hold quantities, which have several spellings. */
 const QUANTITIES = /(?:^|\.)(?:requests|limits|hard|used|capacity|allocatable|max|min|default|defaultRequest|sizeLimit)(?:\.|$)/;
+/** Fields that tell the items of a list apart. */
+const IDENTITIES = ['name', 'host'];
 const LONGEST_VALUE = 60;
 
 /** Returns the first difference, to follow "has": `spec.replicas 2, not 3`. Undefined if `actual` contains `wanted`. */
@@ -27,13 +29,23 @@ export function differenceOf(actual: unknown, wanted: unknown, path = ''): strin
 function listDifference(actual: readonly unknown[], wanted: readonly unknown[], path: string): string | undefined {
   for (const part of wanted) {
     if (actual.some((item) => differenceOf(item, part, path) === undefined)) continue;
-    // The difference inside an item says more, if it is clear which item the author means.
-    const name = isPlainObject(part) ? part['name'] : undefined;
-    const index = actual.length === 1 ? 0 : actual.findIndex((item) => name !== undefined && isPlainObject(item) && item['name'] === name);
-    if (index >= 0 && isPlainObject(part)) return differenceOf(actual[index], part, `${path}[${index}]`);
-    return actual.length === 0 ? `no ${path}` : `no ${shown(part)} in ${path}`;
+    if (actual.length === 0) return `no ${path}`;
+    return (isPlainObject(part) ? itemDifference(actual, part, path) : undefined) ?? `no ${shown(part)} in ${path}`;
   }
   return undefined;
+}
+
+/** Names an item only if it is clear which one the author means. Otherwise learners would change it instead of adding one. */
+function itemDifference(items: readonly unknown[], part: Readonly<Record<string, unknown>>, path: string): string | undefined {
+  const has = (item: unknown, key: string): item is Readonly<Record<string, unknown>> => isPlainObject(item) && Object.hasOwn(item, key);
+  const identity = IDENTITIES.find((key) => has(part, key));
+  if (identity !== undefined) {
+    const index = items.findIndex((item) => has(item, identity) && item[identity] === part[identity]);
+    return index < 0 ? `no ${identity} ${shown(part[identity])} in ${path}` : differenceOf(items[index], part, `${path}[${index}]`);
+  }
+  const missing = Object.keys(part).find((key) => isPlainObject(part[key]) && !items.some((item) => has(item, key)));
+  if (missing !== undefined) return `no ${missing} in ${path}`;
+  return items.length === 1 ? differenceOf(items[0], part, `${path}[0]`) : undefined;
 }
 
 function isSame(actual: unknown, wanted: unknown, path: string): boolean {

@@ -66,8 +66,10 @@ function newestWrite(trace: TraceReader, { kind: name, metadata }: KubeObject): 
 function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly TraceStep[] {
   const steps: TraceStep[] = [];
   let reporter: string | undefined;
+  let request: SpanRow | undefined;
   for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
-    const text = textOf(row, user, steps.length === 0);
+    if (row.kind === 'request') request = row;
+    const text = textOf(row, user, steps.length === 0 ? request : undefined, steps.length === 0);
     if (text === '' || text === steps[0]?.text) continue;
     // A component that reports on its own deed takes no second step.
     if (steps.length === 1 && row.component === reporter) steps.pop();
@@ -78,10 +80,18 @@ function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly Tra
 }
 
 /** Empty for a step that only passes something on. A report of a status counts only as the last step. */
-function textOf({ kind, component, verb, object, did, wrote, decided }: SpanRow, user: string, isLast: boolean): string {
+function textOf(
+  { kind, component, verb, object, did, wrote, decided }: SpanRow,
+  user: string,
+  request: SpanRow | undefined,
+  isLast: boolean,
+): string {
   if (kind === 'input') return phrase(verb, object) && `${user} ${phrase(verb, object)}`;
   if (!ACTING.has(kind)) return '';
   if (did !== '') return `${actorTitle(component)} ${did}`;
   const report = (wrote || decided).replace(/\.$/, '');
-  return isLast && report !== '' ? `${actorTitle(component)}: ${report}` : '';
+  if (isLast && report !== '') return `${actorTitle(component)}: ${report}`;
+  // The goal was met by the write, before its step could end and say what it did.
+  const deed = request === undefined ? '' : phrase(request.verb, request.object);
+  return deed && `${actorTitle(component)} ${deed}`;
 }

@@ -1,6 +1,6 @@
 // Tests that the text of a lesson cannot put markup, images or commands on the page.
 import { expect, test } from 'vitest';
-import { blockHtml, inlineHtml } from './markdown.ts';
+import { blockHtml, inlineHtml, lastLook } from './markdown.ts';
 
 const block = (text: string): string => blockHtml(text, { canRun: true });
 
@@ -22,4 +22,11 @@ test('gives only `sh` blocks a button, and only while they can run', () => {
   expect(block('```yaml\na: 1\n```')).not.toContain('<button');
   expect(blockHtml('```sh\nls\n```', { canRun: false })).not.toContain('<button');
   expect(blockHtml('```sh\nls\n```', { canRun: false, waitsForAnswer: true })).toContain('Answer first');
+});
+
+test('offers the last command again only if it changes nothing', () => {
+  const [look, change] = ['```sh\nkubectl get pods\n```', '```sh\nkubectl delete pod web\n```'];
+  expect(lastLook(`${change}\n\nThen look:\n\n${look}`)).toBe(look);
+  expect(lastLook(`${look}\n\n${change}`)).toBe('');
+  expect(lastLook('```sh\nkubectl get pods\nkubectl delete pod web\n```')).toBe('');
 });

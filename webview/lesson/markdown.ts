@@ -34,6 +34,15 @@ export function codeHtml(text: string): string {
   return escapeHtml(text.trimEnd()).replace(/\S+/g, (word) => (word.includes('-') ? `<span>${word}</span>` : word));
 }
 
+/** Commands that only show something. */
+const LOOKING = /^kubectl (?:get|logs|describe|top)\b.*\n$/;
+
+/** The last `sh` block of a text as Markdown, if it only shows something. Otherwise empty. */
+export function lastLook(text: string): string {
+  const block = parser.parse(text, {}).findLast(({ type, info }) => type === 'fence' && info.trim() === 'sh');
+  return block !== undefined && LOOKING.test(block.content) ? `${block.markup}sh\n${block.content}${block.markup}` : '';
+}
+
 export function inlineHtml(text: string): string {
   return parser.renderInline(text);
 }

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
 import { roleText } from '../role-text.ts';
+import { lastLook } from './markdown.ts';
 import {
   banner,
   button,
@@ -112,7 +113,7 @@ function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, 
   const isSkipped = progress.status === 'skipped';
   const solution = task.solution.trim() === '' ? nothing : code(task.solution);
   return html`${isSkipped ? html`<p class="muted">The lesson solved this task for you.</p>${solution}` : nothing}
-    ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}
+    ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}${lookAgain(task, send)}
     ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}
     ${button(next === undefined ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: shown + 1 }))}
     ${trace(progress, shown, send)}${analogy(page, send)}
@@ -130,6 +131,11 @@ function outcome({ question, goals, explanation }: LessonTask, progress: TaskSta
   return html`${isNews ? answeredQuestion(question, progress) : nothing}${text(explanation)}`;
 }
 
+/** A task can pass before the learner has looked at its result. Not if looking is a goal. */
+function lookAgain({ text: markdown, goals }: LessonTask, send: Send): Part {
+  return goals.some(({ check }) => check.key === 'printed' || check.key === 'requested') ? nothing : text(lastLook(markdown), send);
+}
+
 function trace({ trace: steps }: TaskState, task: number, send: Send): Part {
   return steps.length === 0 ? nothing : html`<h2>The steps that led here</h2>${traceSteps(steps, task, send)}`;
 }
@@ -141,7 +147,7 @@ function passPage(page: RunningPage, send: Send): TemplateResult {
   const progress = state.tasks[last];
   const hasTask = task !== undefined && progress !== undefined;
   return html`${banner(resultText(page), skipped === 0 ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
-    ${hasTask ? outcome(task, progress) : nothing}${nextCard(page.next, send)}${review(lesson.review)}
+    ${hasTask ? html`${outcome(task, progress)}${lookAgain(task, send)}` : nothing}${nextCard(page.next, send)}${review(lesson.review)}
     ${hasTask ? html`${trace(progress, last, send)}${analogy(page, send)}` : nothing}${whatIfPart(page, send)}
     ${fold(
       'The tasks',

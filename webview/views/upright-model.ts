@@ -69,7 +69,7 @@ export function uprightModel(input: UprightInput): UprightModel {
   const path = step === 0 || walk !== undefined ? nothingLit : litPath(steps, step, (place) => place);
   const touched = walk === undefined ? undefined : touchedNodes(walk);
   const { nodes, rest } = withRoom(
-    nodeColumns({ picture, path, followed, selected, touched: touched?.nodes ?? [] }),
+    nodeColumns({ picture, path, followed, selected, touched: touched?.nodes ?? [], width }),
     touched?.nodes,
     width,
   );

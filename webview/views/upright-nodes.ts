@@ -46,9 +46,12 @@ export interface NodesInput {
   readonly selected: string;
   /** Nodes on the way of a packet. */
   readonly touched: readonly string[];
+  readonly width: number;
 }
 
 const mostColumns = 3;
+/** From this width on, a control plane and three workers all have a column. */
+const widthForFour = 500;
 /** The processes that the picture shows on a node, with their titles. */
 function agentsOf({ name, runtime }: NodeRow): readonly { readonly key: string; readonly title: string }[] {
   return [
@@ -84,8 +87,8 @@ export function nodeColumns(input: NodesInput): NodeColumns {
 
 /** If there are too many nodes, two of them are shown: first those that take part, then those with a problem. */
 function chosenNodes(input: NodesInput): readonly NodeRow[] {
-  const { picture, path, followed, selected, touched } = input;
-  if (picture.nodes.length <= mostColumns) {
+  const { picture, path, followed, selected, touched, width } = input;
+  if (picture.nodes.length <= (width < widthForFour ? mostColumns : 4)) {
     return picture.nodes;
   }
   const takesPart = (node: NodeRow) =>

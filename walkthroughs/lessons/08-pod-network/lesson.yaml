@@ -153,7 +153,7 @@ tasks:
     solution: |
       sed -i 's/change-me/localhost/' pair.yaml
       kubectl apply -f pair.yaml
-    explanation: Read the log again, and it ends with the answer of `whoami`. The containers of a pod share one address and one set of ports, and reach each other at `localhost`. For the same reason, two of them cannot listen on the same port.
+    explanation: Now the log ends with the answer of `whoami`. The containers of a pod share one address and one set of ports, and reach each other at `localhost`. For the same reason, two of them cannot listen on the same port.
     trace: { object: pods, labels: app=pair }
 review:
   - Nodes get their addresses from the machines' network, and a range for pods from the controller manager.

@@ -74,7 +74,7 @@ tasks:
       - say: Run the first command, and wait a few seconds for the pods.
     solution: kubectl apply -f metallb.yaml
     explanation: MetalLB watches Services through the API server, like a built-in controller. Yours is still pending, because MetalLB does not know which addresses it may use.
-    trace: { object: pods, namespace: metallb-system }
+    trace: { object: pods, namespace: metallb-system, labels: component=speaker }
 
   - title: Give it addresses
     open: pool.yaml
@@ -109,10 +109,10 @@ tasks:
     text: |
       To deliver a packet, the router asks all machines in its network: "Who has 10.0.250.1?" That question is **ARP**.
 
-      Send a packet from outside, and read the router's line:
+      Send a packet from outside. `grep` keeps only the lines of the router:
 
       ```sh
-      kubelab packet service/web
+      kubelab packet service/web | grep Router
       ```
     analogy: metallb-speaker
     question:
@@ -127,10 +127,10 @@ tasks:
           why: The speakers agree on one node for each address.
     goals:
       - title: You have followed a packet from outside
-        any: [{ printed: who has }, { sent: answered }]
+        printed: who has
     hints:
-      - say: Click **Run**, and read the line of the router.
-    solution: kubelab packet service/web
+      - say: Click **Run**, and read the first line.
+    solution: kubelab packet service/web | grep Router
     explanation: In this mode, named `layer2`, one node receives all requests for the address. From there, the rules of kube-proxy choose a pod as usual.
 
   - title: Switch that node off
@@ -140,7 +140,7 @@ tasks:
       Wait ten seconds, and send another packet:
 
       ```sh
-      kubelab packet service/web
+      kubelab packet service/web | grep Router
       ```
     goals:
       - title: The address was unreachable for a moment
@@ -149,8 +149,8 @@ tasks:
         all:
           - reach: service/web
           - any: [{ not: { running: kubelet/node-1 } }, { not: { running: kubelet/node-2 } }, { not: { running: kubelet/node-3 } }]
-      - title: You have seen a packet answered
-        any: [{ printed: "answered: " }, { sent: answered }]
+      - title: You have sent a packet that was answered
+        sent: answered
     hints:
       - when: { not: { running: kubelet/control-plane } }
         say: That machine runs the pod and the control plane. Bring it back with `kubelab machine control-plane on`, and choose the node that answered the router.
@@ -180,7 +180,7 @@ tasks:
       `bgp.yaml` names the router as a peer. Click **Apply**, wait a moment, and compare the router's line:
 
       ```sh
-      kubelab packet service/web
+      kubelab packet service/web | grep Router
       ```
     goals:
       - title: The pool uses BGP
@@ -188,7 +188,7 @@ tasks:
         namespace: metallb-system
         where: "object.data.config.contains('protocol: bgp')"
       - title: A packet has taken a route from BGP
-        printed: "(?s)answered: .*BGP"
+        printed: "Router: .*BGP"
     hints:
       - when:
           {

@@ -95,7 +95,7 @@ tasks:
         mistake: curl -sS shop.example
       - say: Click **Run**. `kubectl get ingress` shows the address.
     solution: "curl -sS -H 'Host: shop.example' 198.51.100.1"
-    explanation: The request passed the load balancer and a node, and reached the controller's pod. The controller read the host, and opened a second connection to a pod of `shop`.
+    explanation: Your own request, with the header, passed the load balancer and a node, and reached the controller's pod. The picture shows this connection. The controller read the host, and opened a second one to a pod of `shop`.
 
   - title: Route by path
     open: ingress.yaml

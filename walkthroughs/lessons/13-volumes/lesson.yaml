@@ -30,7 +30,6 @@ tasks:
       - say: Run the first command. `kill 1` ends the container's main process.
     solution: kubectl exec deployment/counter -- kill 1
     explanation: The log now says `Start number 2`. The container is new, but the pod is the same, and the volume belongs to the pod.
-    trace: { object: pods, labels: app=counter }
 
   - title: Replace the pod
     text: |
@@ -102,17 +101,17 @@ tasks:
   - title: Use the claim
     open: counter.yaml
     text: |
-      Replace the line `emptyDir: {}` with these two, in the same column:
+      Replace the line `emptyDir: {}` with these two. The first begins where `emptyDir` began, and the second two spaces further right:
 
       ```yaml
       persistentVolumeClaim:
         claimName: counter-data
       ```
 
-      Click **Apply**. When the pod runs, look at the claim and its **PersistentVolume**, the object for the disk:
+      Click **Apply**. When the pod runs, look at the claim. `VOLUME` names its **PersistentVolume**, the object for the disk:
 
       ```sh
-      kubectl get pvc,pv
+      kubectl get pvc
       ```
     analogy: PersistentVolume
     goals:
