@@ -251,7 +251,7 @@ function stateTitle(object: KubeObject, brokenPod?: Pod): string {
   const { text, health } = summarize(object, { brokenPod });
   const marks = { ok: '$(pass)', busy: '$(sync)', bad: '$(error)', plain: '$(circle-filled)' } as const;
   const isWorkload = withPods.has(`${object.kind.toLowerCase()}s`);
-  return `${marks[health]} ${isWorkload ? text.replace(/^(\d+\/\d+)/, '$1 ready') : text || 'in the cluster'}`;
+  return `${marks[health]} ${isWorkload ? text.replace(/^(\d+\/\d+)/, object.kind === 'Job' ? '$1 succeeded' : '$1 ready') : text || 'in the cluster'}`;
 }
 
 /** The CodeLenses that a manifest has only at times. */

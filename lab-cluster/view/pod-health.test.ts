@@ -89,3 +89,14 @@ test('a pod that waits for the pods it evicts is waiting', () => {
   const status: PodStatus = { ...unscheduled('Unschedulable'), nominatedNodeName: 'node-2' };
   expect(podHealth(pod(status, { nodeName: '' }))).toEqual({ health: 'waiting', healthReason: 'Pending' });
 });
+
+test('a server that keeps ending without an error is broken', () => {
+  const one = pod(notReady(0, { ...container({ terminated: { exitCode: 0, reason: 'Completed' } }), restartCount: 2 }));
+  expect(podHealth({ ...one, spec: { ...one.spec, restartPolicy: 'Always' } }).health).toBe('broken');
+});
+
+test('a failing startup probe breaks a pod only after it has given up', () => {
+  const probe = { message: 'Startup probe failed: connection refused', at: '2026-01-01T00:00:20Z' };
+  const after = (restartCount: number): string => podHealth(pod(notReady(5, { ...runsSince10, restartCount })), probe).health;
+  expect([after(0), after(1)]).toEqual(['waiting', 'broken']);
+});

@@ -25,6 +25,7 @@ export function podHealth(pod: Pod, failedProbe?: FailedProbe): PodHealth {
   if (unscheduled !== undefined) return broken(unscheduled);
   const failure = failureOf(pod);
   if (failure !== undefined) return broken(failure);
+  if (keepsEnding(pod)) return broken('CrashLoopBackOff');
   if (isPodReady(pod)) return { health: 'ready', healthReason: '' };
   if (hasLostReadiness(pod) || (failedProbe !== undefined && concernsNow(pod, failedProbe))) return broken(FAILED_PROBE);
   const word = printedStatus(pod);
@@ -60,6 +61,12 @@ function failureOf({ status }: Pod): string | undefined {
   return undefined;
 }
 
+/** A container that must always run has ended again, though without an error. `kubectl` prints Completed while the kubelet waits. */
+function keepsEnding({ spec, status }: Pod): boolean {
+  const hasEnded = ({ state, restartCount }: ContainerStatus): boolean => state?.terminated !== undefined && restartCount > 0;
+  return spec.restartPolicy === 'Always' && status.containerStatuses?.some(hasEnded) === true;
+}
+
 /** Undefined if the container runs, waits normally or has succeeded. */
 export function containerFailure({ state }: ContainerStatus): string | undefined {
   const { waiting, terminated } = state ?? {};
@@ -82,8 +89,10 @@ function hasLostReadiness(pod: Pod): boolean {
 }
 
 /** Whether the failed probe is about a running container. A container that started later has not been probed yet. */
-function concernsNow(pod: Pod, { at }: FailedProbe): boolean {
-  return (pod.status.containerStatuses ?? []).some(({ ready, state }) => {
+function concernsNow(pod: Pod, { at, message }: FailedProbe): boolean {
+  return (pod.status.containerStatuses ?? []).some(({ ready, state, restartCount }) => {
+    // A startup probe is meant to fail for a while. It has given up only when the container was restarted.
+    if (message.startsWith('Startup probe') && restartCount === 0) return false;
     const startedAt = state?.running?.startedAt;
     return !ready && startedAt !== undefined && dateOf(startedAt) <= dateOf(at);
   });

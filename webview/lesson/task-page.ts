@@ -77,7 +77,7 @@ export function fileLink({ open }: LessonTask, send: Send): Part {
 
 /** The CodeLens that the text names scrolls out of sight in a long file. */
 function applyButton({ open, text: instruction }: LessonTask, isAsking: boolean, send: Send): Part {
-  if (open === undefined || !/\.ya?ml$/.test(open) || !instruction.includes('**Apply**')) return nothing;
+  if (open === undefined || !/\.ya?ml$/.test(open) || !/\*\*Apply\*\*|\bapply (?:it|the file)\b/i.test(instruction)) return nothing;
   if (isAsking) return html`<p class="muted">Answer first. A button to apply the file then appears here.</p>`;
   return button(`Apply ${open}`, () => send({ type: 'applyFile', file: open }), 'second');
 }

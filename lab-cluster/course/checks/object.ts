@@ -9,6 +9,7 @@ import type { Cluster } from '../../lab/cluster-types.ts';
 import type { FieldReader } from '../../node/images/field-reader.ts';
 import { objectTexts } from '../../view/object-texts.ts';
 import { type CountedWorkload, workloadCounts } from '../../view/workload-counts.ts';
+import { dateOf } from '../../sim/calendar.ts';
 import { defineCheck, type Verdict } from '../check.ts';
 import { noneText, readSelection, type Selection, selected } from '../selection.ts';
 import { differenceOf } from '../subset.ts';
@@ -59,7 +60,10 @@ export const object = defineCheck<ObjectCheck>({
     if (isCounted && !holds) return { holds, text: groupText(matching, selection, together ?? '') };
     // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the learner.
     const picks = selection.name === '' && selection.labels === '' ? check.where : undefined;
-    const flaw = flaws.find((each, index) => each !== undefined && (picks === undefined || isTrue(picks, all[index])))?.();
+    const flawed = all.filter((each, index) => flaws[index] !== undefined && (picks === undefined || isTrue(picks, each)));
+    // During a rollout, the newest pod shows what the learner has just changed.
+    const [newest] = flawed.toSorted((a, b) => dateOf(b.metadata.creationTimestamp) - dateOf(a.metadata.creationTimestamp));
+    const flaw = newest === undefined ? undefined : flaws[all.indexOf(newest)]?.();
     if (flaw === undefined && matching.length === 0) return { holds, text: `No ${selection.kind} meets this goal.` };
     if (all.length === 1 && least <= 1) return { holds, text: flaw ?? `${selection.kind} ${all[0]?.metadata.name} exists.` };
     const count = `${matching.length} of ${all.length} ${selection.plural} ${matching.length === 1 ? 'matches' : 'match'}.`;

@@ -101,7 +101,6 @@ tasks:
       - say: Run the first command, and wait about 15 seconds.
     solution: kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
     explanation: The kubelet reported the pod as not ready, its endpoint was marked, and kube-proxy removed its rule. Users get good answers again, but the pod stays broken.
-    trace: { object: pods, labels: app=web }
 
   - title: Let it heal itself
     open: web.yaml
@@ -112,6 +111,10 @@ tasks:
 
       ```sh
       kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
+      ```
+
+      ```sh
+      kubectl get pods
       ```
     goals:
       - title: The Deployment has both probes
@@ -143,14 +146,13 @@ tasks:
       sleep 5
       kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html
     explanation: The pod kept its name and address, and `RESTARTS` went up. The new container began with the files of the image, so the page is back.
-    trace: { object: pods, labels: app=web }
 
   - title: Protect a slow starter
     open: search.yaml
     text: |
       The program `search` needs 15 seconds to start. Click **Apply**, and watch it for a while.
 
-      A **startup probe** holds back the other probes until it has passed once. Copy the liveness probe, rename the copy to `startupProbe`, and give it `failureThreshold: 15`. That allows 15 failures, or 30 seconds. Apply the file again.
+      A **startup probe** holds back the other probes until it has passed once. Copy the liveness probe, rename the copy to `startupProbe`, and give it `failureThreshold: 15`. That allows 15 failures, or 30 seconds. Apply the file again, and wait for the start.
     question:
       ask: The liveness probe runs every 2 seconds, and allows 3 failures. What happens without a startup probe?
       choices:

@@ -11,7 +11,7 @@ tasks:
     text: |
       Programs that collect logs or set up the network must run on every node. A **DaemonSet** does that, so it has no `replicas`.
 
-      This cluster has three nodes: two workers and `control-plane`. After your answer, `agent.yaml` is applied.
+      This cluster has three nodes: two workers, and `control-plane`, which is reserved for the parts of Kubernetes. After your answer, `agent.yaml` is applied.
     question:
       ask: How many pods will the DaemonSet get?
       choices:
@@ -112,7 +112,7 @@ tasks:
         count: 0
     hints:
       - say: "`kubectl get nodes -l gpu` lists the nodes that still have the label."
-    explanation: The controller keeps exactly one pod on each fitting node, and none elsewhere. kube-proxy runs in this way, too, in the namespace `kube-system`.
+    explanation: The controller keeps exactly one pod on each fitting node, and none elsewhere. kube-proxy runs in this way, too, in the namespace `kube-system`. The picture counts it as a part of its node.
     trace: { object: daemonset/gpu-driver }
 review:
   - A DaemonSet runs one pod on each node that fits.
