@@ -34,6 +34,8 @@ export class Elections {
   #cause: Context | undefined;
   #timer: Timer | undefined;
   #lastStep: Context;
+  /** A fault explains one election. Members with slow disks may hold many more, which are background work. */
+  #explainedBy = 0;
 
   constructor(sim: Sim, data: EtcdData, node: MemberNode, log: ServerLog) {
     this.#sim = sim;
@@ -134,7 +136,9 @@ export class Elections {
     const { trace } = this.#sim;
     const known = this.#data.roster.members.flatMap((member) => trace.endOf(nameOf(member)) ?? trace.cutOf(nameOf(member)) ?? []);
     const newest = known.filter(({ background }) => !background).sort((one, other) => other.span - one.span)[0];
-    return newest ?? { span: event.span || this.#lastStep.span, background: true };
+    if (newest === undefined || newest.span <= this.#explainedBy) return { span: event.span || this.#lastStep.span, background: true };
+    this.#explainedBy = newest.span;
+    return newest;
   }
 
   #step(verb: string, cause: Context, texts: SpanEnd): Context {

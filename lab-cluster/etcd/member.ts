@@ -1,7 +1,7 @@
 // An etcd member as a process: it opens or creates its data, listens for clients and peers, and passes their requests on.
 import { diskCondition, setDiskCondition } from '../sim/disk.ts';
-import type { Exchange, Sim, Task } from '../sim/sim.ts';
-import type { EtcdRequest } from './api.ts';
+import type { Context, Exchange, Sim, Task } from '../sim/sim.ts';
+import type { EtcdReply, EtcdRequest } from './api.ts';
 import { clusterFailure } from './cluster-api.ts';
 import { dataOf, type EtcdData, foundData, installSnapshot, setData, wipedOf } from './data.ts';
 import { join, type RosterRequest } from './join.ts';
@@ -9,7 +9,7 @@ import { serveMemberRequest } from './member-changes.ts';
 import type { Stamp } from './mvcc.ts';
 import type { Greeting } from './peers.ts';
 import { Replica } from './replica.ts';
-import { foundRoster, memberOf, PEER_PORT, published } from './roster.ts';
+import { foundRoster, type Member, memberOf, PEER_PORT, published } from './roster.ts';
 import { ServerLog } from './server-log.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -111,14 +111,15 @@ function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quot
   for (const host of new Set([name, machine.name, machine.address])) net.listen(`${host}:${PEER_PORT}`, servePeer);
   net.listen(address, serve, onlyFrom);
   replica.start();
-  publish(sim, replica, data);
+  const own = memberOf(data.roster, data.raftId);
+  if (own?.name === '') publish(sim, replica, own, sim.startedBy);
 }
 
 /** A new member tells the others its name, and retries until that is committed. */
-function publish(sim: Sim, replica: Replica, data: EtcdData, cause = sim.startedBy): void {
-  const own = memberOf(data.roster, data.raftId);
-  if (own === undefined || own.name !== '') return;
-  const retry = (): void => publish(sim, replica, data, { span: cause.span, background: true });
+function publish(sim: Sim, replica: Replica, own: Member, cause: Context): void {
+  const retry = (reply: EtcdReply<unknown>): void => {
+    if (!reply.ok) publish(sim, replica, own, { span: cause.span, background: true });
+  };
   replica.propose(
     { op: 'memberPublish', member: published(own, sim.name) },
     cause,

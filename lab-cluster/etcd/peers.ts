@@ -64,6 +64,12 @@ export class Peers {
     peer.stream?.write(message, ctx);
   }
 
+  /** A learner sends nothing by itself. This way it still learns that it was removed. */
+  connectAll(): void {
+    const { roster, raftId } = this.#data;
+    for (const { raftId: id } of roster.members) if (id !== raftId && this.#peer(id).stream === undefined) this.#connect(id, this.#peer(id));
+  }
+
   accept(exchange: Exchange): void {
     const { clusterId, from, address } = exchange.request as Greeting;
     const { roster } = this.#data;

@@ -232,7 +232,11 @@ export class Replica implements Replication {
     const { role, leader, term } = this.node;
     if (role !== 'leader') this.#setLeading(false);
     if (leader === 0) {
-      const missing = (): void => this.service.leaderMissing({ span: ctx.span, background: true });
+      const missing = (): void => {
+        this.service.leaderMissing({ span: ctx.span, background: true });
+        this.peers.connectAll();
+        this.#missingTimer = this.#sim.clock.after(LEADER_MISSING_US, true, missing);
+      };
       this.#missingTimer ??= this.#sim.clock.after(LEADER_MISSING_US, true, missing);
       return ctx;
     }

@@ -36,6 +36,6 @@ export interface Service {
   stateReplaced(revision: number): void;
   /** This member began or ceased to lead. */
   leadershipChanged(): void;
-  /** The member has had no leader for three election timeouts. */
+  /** The member has had no leader for three more election timeouts. */
   leaderMissing(cause: Context): void;
 }

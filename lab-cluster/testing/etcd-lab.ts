@@ -34,7 +34,9 @@ export class EtcdLab {
   start(name: string): void {
     const machine = this.kernel.machine(name, `10.0.0.${20 + this.machines.length}`);
     this.machines.push(machine);
-    const options = { address: `${name}:2379`, stamp: () => {}, initialCluster: this.#founders };
+    const joins = !this.#founders.includes(name);
+    const initialCluster = joins ? this.machines.map((each) => each.name) : this.#founders;
+    const options = { address: `${name}:2379`, stamp: () => {}, initialCluster, joins };
     this.kernel.start(machine, { name, run: (sim) => startEtcdMember(sim, options) });
   }
 
