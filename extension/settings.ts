@@ -26,6 +26,18 @@ export const settings = {
     enumDescriptions: ['containerd with runc', 'CRI-O with crun', 'Docker Engine through cri-dockerd'],
     description: 'Container runtime of the nodes of a new cluster.',
   },
+  'kubelab.etcdMembers': {
+    type: 'integer',
+    default: 0,
+    enum: [0, 1, 3, 5],
+    enumDescriptions: [
+      'As many as the preset has',
+      'One member',
+      'Three members, of which one may fail',
+      'Five members, of which two may fail',
+    ],
+    description: 'Members of etcd in a new cluster, each on a machine of its own.',
+  },
   'kubelab.standby': {
     type: 'boolean',
     default: false,

@@ -122,6 +122,7 @@ function options(): LabOptions {
     ...(readSetting(configuration, 'kubelab.maxWorkers') === 0 ? {} : { maxWorkers: readSetting(configuration, 'kubelab.maxWorkers') }),
     preset: presetNamed(readSetting(configuration, 'kubelab.preset'))?.name ?? DEFAULT_PRESET.name,
     runtime: readSetting(configuration, 'kubelab.runtime'),
+    ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && { etcdMembers: readSetting(configuration, 'kubelab.etcdMembers') }),
     ...(readSetting(configuration, 'kubelab.standby') && { standby: true }),
     speed: readSetting(configuration, 'kubelab.speed'),
   };

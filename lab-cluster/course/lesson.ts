@@ -35,6 +35,7 @@ export interface LessonCluster {
   readonly workers?: number;
   readonly maxWorkers?: number;
   readonly runtime?: string;
+  readonly etcdMembers?: number;
   readonly standby?: boolean;
 }
 

@@ -79,7 +79,11 @@ function clusterOf(cluster: FieldReader): LessonCluster {
   if (maxWorkers !== undefined && !(presetNamed(preset) ?? DEFAULT_PRESET).hasCloud)
     cluster.addProblem('maxWorkers', `needs a cloud provider, which the preset ${preset} does not have`);
   const [runtime, standby] = [cluster.choice('runtime', runtimeNames), cluster.flag('standby')];
-  return Object.fromEntries(Object.entries({ preset, workers, maxWorkers, runtime, standby }).filter(([, value]) => value !== undefined));
+  const etcdMembers = wholeNumber(cluster, 'etcdMembers', 1, 5);
+  if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
+  return Object.fromEntries(
+    Object.entries({ preset, workers, maxWorkers, runtime, etcdMembers, standby }).filter(([, value]) => value !== undefined),
+  );
 }
 
 function taskOf(reader: FieldReader, files: Lesson['files']): LessonTask {

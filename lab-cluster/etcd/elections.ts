@@ -12,6 +12,9 @@ const ELECTION_US = 4_000_000;
 /** Enough for the next heartbeats, which bring a member up to date. */
 const CATCH_UP_US = 250_000;
 
+/** With disks slower than the election timeout, each election causes the next one. */
+const MOST_FOREGROUND_ELECTIONS = 3;
+
 const ROLE_NAMES: Readonly<Record<Role, string>> = {
   follower: 'follower',
   preCandidate: 'pre-candidate',
@@ -30,6 +33,8 @@ export class Elections {
   #lastLeader: MemberId = 0;
   /** Later attempts of a member without a quorum get no span. */
   #hasCampaigned = false;
+  /** The elections that this member has started since it last had a leader. */
+  #elections = 0;
   /** The step after which an election is expected. While it is set, its timer keeps the cluster from being idle. */
   #cause: Context | undefined;
   #timer: Timer | undefined;
@@ -69,6 +74,7 @@ export class Elections {
     if (leader === 0) return ctx;
     this.#lastLeader = leader;
     this.#hasCampaigned = false;
+    this.#elections = 0;
     if (this.#cause !== undefined) this.expect(this.#cause, CATCH_UP_US);
     return ctx;
   }
@@ -103,7 +109,9 @@ export class Elections {
     }
     if (role === 'candidate' && isNew) {
       const isAsked = before.role === 'follower';
-      return this.#step('run for leader', this.#causeOf(event), {
+      const { span, background } = this.#causeOf(event);
+      const cause = { span, background: ++this.#elections > MOST_FOREGROUND_ELECTIONS || background };
+      return this.#step('run for leader', cause, {
         did: `started the election of term ${term}`,
         saw: isAsked ? 'The leader asks this member to take over.' : `At least ${majority} would vote for it.`,
         decided: `Start term ${term}, vote for itself, and ask the others for their votes.`,

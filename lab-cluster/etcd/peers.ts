@@ -67,7 +67,8 @@ export class Peers {
   /** A learner sends nothing by itself. This way it still learns that it was removed. */
   connectAll(): void {
     const { roster, raftId } = this.#data;
-    for (const { raftId: id } of roster.members) if (id !== raftId && this.#peer(id).stream === undefined) this.#connect(id, this.#peer(id));
+    for (const { raftId: id } of roster.members)
+      if (id !== raftId && this.#peer(id).stream === undefined) this.#connect(id, this.#peer(id));
   }
 
   accept(exchange: Exchange): void {

@@ -15,6 +15,8 @@ export interface RunArguments {
   readonly nodes: number;
   /** Undefined: there is no autoscaler. */
   readonly maxNodes: number | undefined;
+  /** Undefined: as the preset or the saved cluster has them. */
+  readonly etcdMembers: number | undefined;
   readonly preset: string;
   readonly runtime: RuntimeName;
   readonly tracePath: string | undefined;
@@ -32,6 +34,8 @@ export interface ServeArguments {
   readonly nodes: number | undefined;
   /** Undefined: there is no autoscaler. */
   readonly maxNodes: number | undefined;
+  /** Undefined: as the preset or the saved cluster has them. */
+  readonly etcdMembers: number | undefined;
   /** Undefined: the preset of the cluster in the data directory, or the default. */
   readonly preset: string | undefined;
   /** Undefined: the value saved in the data directory, or containerd. */
@@ -69,7 +73,7 @@ interface Wrong {
 }
 
 const VALUE_FLAGS = {
-  run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--preset', '--runtime', '--images', '--trace']),
+  run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--etcd-members', '--preset', '--runtime', '--images', '--trace']),
   check: new Set(['--format']),
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
@@ -80,6 +84,7 @@ const VALUE_FLAGS = {
     '--kubeconfig',
     '--nodes',
     '--max-nodes',
+    '--etcd-members',
     '--preset',
     '--runtime',
     '--speed',
@@ -129,6 +134,8 @@ function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
   if (presetNamed(preset) === undefined) return `--preset takes ${presets.map(({ name }) => name).join(' or ')}, not "${preset}"`;
   if (values.has('--max-nodes') && presetNamed(preset)?.hasCloud === false)
     return `--max-nodes needs a cloud provider, which the preset ${preset} does not have`;
+  if (!['1', '3', '5'].includes(values.get('--etcd-members') ?? '1'))
+    return `--etcd-members takes 1, 3 or 5, not "${values.get('--etcd-members')}"`;
   const runtime = values.get('--runtime') ?? DEFAULT_RUNTIME;
   if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
   const common = { seed, nodes, runtime };
@@ -155,6 +162,7 @@ function runArguments(files: readonly string[], values: Values, { seed, nodes, r
     seed,
     nodes,
     maxNodes: maxNodesOf(values),
+    etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
     preset: values.get('--preset') ?? DEFAULT_PRESET.name,
     runtime,
     tracePath: values.get('--trace'),
@@ -190,6 +198,7 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
     seed: values.has('--seed') ? seed : undefined,
     nodes: values.has('--nodes') ? nodes : undefined,
     maxNodes: maxNodesOf(values),
+    etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
     preset: values.get('--preset'),
     runtime: values.has('--runtime') ? runtime : undefined,
     kubeconfig: values.get('--kubeconfig'),

@@ -60,6 +60,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     runtime: args.runtime,
     images,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   });
   const isUp = createBootCheck(cluster);
   while (!isUp()) {

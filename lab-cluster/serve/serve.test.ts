@@ -243,6 +243,7 @@ describe('kubelab serve', () => {
       ['--speed', 'fast'],
       ['--nodes', '0'],
       ['--preset', 'x'],
+      ['--etcd-members', '2'],
       ['--preset', 'kubeadm', '--max-nodes', '9'],
       ['file.yaml'],
       ['--until', 'x'],

@@ -152,6 +152,7 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
   return {
     workers: nodes,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
     ...(args.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: args.etcdQuotaBytes }),
     ...choices,
     speed: args.speed,

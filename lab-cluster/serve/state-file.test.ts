@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { stateOf } from '../etcd/data.ts';
+import { restoreMembers } from '../etcd/restore.ts';
+import type { StateMachine } from '../etcd/state-machine.ts';
 import type { Cluster, KubeObject } from '../index.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { readStateFile } from './read-state-file.ts';
@@ -57,6 +60,27 @@ describe('a state file', () => {
     await state.close();
     content = readFileSync(file(), 'utf8');
     expect(readStateFile(file())?.state).toEqual(JSON.parse(JSON.stringify(cluster.save())));
+  });
+
+  test.each([1, 30])('holds a restored backup and the %i writes after it, and nothing that the restore undid', async (writes) => {
+    const cluster = bootedCluster({ workers: 1, etcdMembers: 3 });
+    const { etcd } = cluster.parts.machines;
+    const restored = path.join(folder, 'restored.jsonl');
+    const state = new StateFile(restored, options);
+    state.follow(cluster);
+    const backup = stateOf(etcd)?.copy() as StateMachine;
+    for (const index of [1, 2, 3, 4, 5, 6, 7, 8]) create(cluster, `undone-${index}`);
+    await saved(state);
+    const processes = ['etcd-0', 'etcd-1', 'etcd-2', 'kube-apiserver'];
+    for (const process of processes) cluster.apply({ type: 'kill', process });
+    restoreMembers(etcd, backup);
+    for (const process of processes) cluster.apply({ type: 'restart', process });
+    cluster.runUntil(cluster.nowUs + 2_000_000);
+    const names = Array.from({ length: writes }, (_, index) => `new-${index}`);
+    for (const name of names) create(cluster, name);
+    await saved(state);
+    expect(namesIn(readFileSync(restored)).filter((name) => name !== 'kube-root-ca.crt')).toEqual(names.toSorted());
+    await state.close();
   });
 
   test('loses only the last batch when a crash truncates it at any byte', () => {

@@ -76,6 +76,8 @@ export class StateFile implements Saver {
   afterSave(act: (problem: string | undefined) => void): void {
     // The revision is 0 before etcd has run.
     const { revision = 0 } = this.#cluster ?? {};
+    // A restored backup has an earlier revision.
+    if (revision < this.#savedRevision) this.touch();
     const waiting = { revision, touches: this.#touches, act };
     if (this.#waiting.length === 0 && (this.#isSaved(waiting) || this.#problem !== undefined)) return act(this.#problem);
     this.#waiting.push(waiting);
@@ -122,9 +124,11 @@ export class StateFile implements Saver {
     const { cluster, head, touches } = { cluster: this.#cluster, head: this.#head, touches: this.#touches };
     const log = this.#logged === cluster ? (this.#draft ?? this.#log) : undefined;
     try {
-      const state = cluster?.save(log?.revision);
+      const changes = cluster?.save(log?.revision);
+      const state = changes?.etcd.whole === false && log?.isContinuedBy(changes) === false ? cluster?.save() : changes;
       // Etcd has not run yet.
       if (state === undefined) return void (this.#savedTouches = touches);
+      for (const waiting of this.#waiting) waiting.revision = Math.min(waiting.revision, state.etcd.revision);
       if (log === undefined || state.etcd.whole) {
         await this.#rewriting;
         this.#take(await this.#create(head, state));

@@ -18,6 +18,7 @@ export class StateLog {
   #firstBytes = 0;
   #batches = 0;
   #revision = 0;
+  #generation: number | undefined;
   /** The leases and files in the last batch that had them, as JSON. */
   #leases = '';
   #files = '';
@@ -38,6 +39,7 @@ export class StateLog {
     }
     log.#firstBytes = log.#bytes;
     log.#revision = state.etcd.revision;
+    log.#generation = state.etcd.generation;
     return log;
   }
 
@@ -51,6 +53,11 @@ export class StateLog {
   /** All changes up to this etcd revision are on disk. */
   get revision(): number {
     return this.#revision;
+  }
+
+  /** False if etcd was restored from a backup since this log began. */
+  isContinuedBy({ etcd }: SavedState): boolean {
+    return etcd.generation === this.#generation;
   }
 
   /** True if most of the file is data that later changes have replaced. */

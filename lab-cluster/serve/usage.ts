@@ -19,7 +19,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
-  [--runtime NAME] [--images DIR] [--trace FILE]
+  [--runtime NAME] [--etcd-members N] [--images DIR] [--trace FILE]
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
 FILE is a YAML or JSON file, or - for standard input.
@@ -36,6 +36,7 @@ FILE is a YAML or JSON file, or - for standard input.
   --seed N           another seed gives another history; the same seed gives the same one (default 1)
   --nodes N          number of worker nodes, 1 to 5000 (default 3)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
+  --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them)
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
@@ -45,7 +46,7 @@ ${PRESET_LINES}
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
-  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--etcd-port N] [--etcd-quota-bytes N]
+  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
@@ -58,6 +59,8 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
   --nodes N          number of worker nodes, 1 to 5000 (default 3, or as saved in the data directory)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
                      needed for 10 minutes (default: the number of nodes stays the same)
+  --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them, or as saved
+                     in the data directory). With another number than the saved one, the data moves to new members
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)

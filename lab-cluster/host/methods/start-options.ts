@@ -9,6 +9,7 @@ const images = check<readonly ImageDefinition[]>(
 
 const preset = check<string>(presets.map(({ name }) => name).join(' or '), (value) => isText(value) && presetNamed(value) !== undefined);
 const runtime = check<RuntimeName>(`one of ${runtimeNames.join(', ')}`, isRuntimeName);
+const etcdMembers = check<number>('1, 3 or 5', (value) => value === 1 || value === 3 || value === 5);
 
 export const params = {
   seed: optional(whole),
@@ -26,6 +27,8 @@ export const params = {
   standby: optional(flag),
   /** The size of etcd's database at which it raises the alarm NOSPACE. */
   etcdQuotaBytes: optional(numberFrom(1, 1e12, 'a number of bytes')),
+  /** Members of etcd on machines of their own. Default: as the preset has them. */
+  etcdMembers: optional(etcdMembers),
   preset: optional(preset),
   /** The container runtime of the workers. */
   runtime: optional(runtime),
