@@ -21,7 +21,7 @@ import { ImageCatalogue } from './node/images/image-catalogue.ts';
 import { startKubeProxy } from './node/kube-proxy/kube-proxy.ts';
 import { copyFiles } from './node/saved-files.ts';
 import { startKubelet } from './node/kubelet/kubelet.ts';
-import { DEFAULT_RUNTIME, installRuntime, runtimeOf } from './node/runtime/products/registry.ts';
+import { DEFAULT_RUNTIME, installRuntime, type RuntimeName, runtimeOf } from './node/runtime/products/registry.ts';
 import { runtimeAddress, startRuntime } from './node/runtime/runtime.ts';
 import type { NetworkSources, PacketLog } from './lab/cluster-network.ts';
 import { componentHost } from './lab/component-host.ts';
@@ -35,6 +35,7 @@ import {
   type Signing,
 } from './lab/control-plane-programs.ts';
 import { closeConnections } from './lab/faults.ts';
+import { beginChange, continueChange, type InstallerTools } from './lab/installer.ts';
 import { nodeNetwork, podNetwork } from './lab/pod-network.ts';
 import { KubectlProcess } from './lab/kubectl-process.ts';
 import { RunningCluster } from './lab/running-cluster.ts';
@@ -98,13 +99,16 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   startControlPlane(kernel, machines, programs, preset);
   if (options.standby === true && !hasPeers) startStandby(kernel, signing);
   const catalogue = new ImageCatalogue(options.images);
-  const software: Software = { catalogue, addons, processes: options.processes, nodeCpus: options.nodeCpus, preset, programs };
-  for (const machine of machines.nodes) installRuntime(machine, options.runtime ?? DEFAULT_RUNTIME);
+  const { processes, nodeCpus, runtime = DEFAULT_RUNTIME } = options;
+  const software: Software = { catalogue, addons, processes, nodeCpus, runtime, preset, programs };
+  for (const machine of machines.nodes) installRuntime(machine, runtime);
   for (const machine of machines.nodes) startNode(sources, machine, software);
   if (machines.router !== undefined) kernel.start(machines.router, { name: 'router', run: startRouter });
   if (hasCloud) startProvider(sources, software, options);
   kernel.start(machines.laptop, { name: 'kubectl', run: (sim) => startLaptop(sim, kubectl, sources) });
   kernel.start(machines.internet, { name: 'internet', run: startInternet });
+  const installer: InstallerTools = { ...sources, startNode: (machine, cause) => startNewNode(sources, machine, software, cause) };
+  continueChange(installer);
   const watched = controllers.map((controller) => ({
     name: controller.name,
     watches: controller.watches.map((watch) => watch.kind.plural),
@@ -115,6 +119,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     kubectl,
     controllers: { 'kube-controller-manager': watched },
     apiServer: () => answeringServer(sources, servers),
+    changeControlPlane: (change, ctx) => beginChange(installer, change, ctx),
     audit,
     packets,
     starts,
@@ -208,21 +213,18 @@ interface Software {
   readonly addons: readonly Addon[];
   readonly processes: ClusterOptions['processes'];
   readonly nodeCpus: number | undefined;
+  readonly runtime: RuntimeName;
   readonly preset: Preset;
   readonly programs: (machine: Machine) => ControlPlanePrograms;
 }
 
 /** The cloud provider, and the autoscaler that orders machines from it. */
-function startProvider(sources: NetworkSources, software: Software, { workers, maxWorkers, runtime }: ClusterOptions): void {
+function startProvider(sources: NetworkSources, software: Software, { workers, maxWorkers }: ClusterOptions): void {
   const { kernel, machines } = sources;
   const fleet: Fleet = {
     machines: machines.workers,
     copyFiles,
-    add: (name, ctx) => {
-      const machine = machines.addWorker(name);
-      installRuntime(machine, runtime ?? DEFAULT_RUNTIME);
-      startNode(sources, machine, software, ctx);
-    },
+    add: (name, ctx) => startNewNode(sources, machines.addWorker(name), software, ctx),
     remove: (name) => {
       const machine = machines.workers.find((worker) => worker.name === name);
       if (machine === undefined) return;
@@ -235,6 +237,11 @@ function startProvider(sources: NetworkSources, software: Software, { workers, m
   if (limits.maximum <= limits.minimum) return;
   const run = program('cluster-autoscaler', (sim) => startAutoscaler(sim, limits));
   kernel.start(machines.controlPlane, { name: 'cluster-autoscaler', run });
+}
+
+function startNewNode(sources: NetworkSources, machine: Machine, software: Software, cause: Context): void {
+  installRuntime(machine, software.runtime);
+  startNode(sources, machine, software, cause);
 }
 
 function startNode(

@@ -1,4 +1,5 @@
 // Lists all commands of the extension, by topic. A new command needs its own file and an entry here.
+import { addControlPlane } from './add-control-plane.ts';
 import { applyDocument } from './apply-document.ts';
 import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
@@ -35,6 +36,7 @@ import { pause } from './pause.ts';
 import { plugMachine } from './plug-machine.ts';
 import { recordLesson } from './record-lesson.ts';
 import { recordNextTask } from './record-next-task.ts';
+import { removeControlPlane } from './remove-control-plane.ts';
 import { reportLesson } from './report-lesson.ts';
 import { reset } from './reset.ts';
 import { resetLesson } from './reset-lesson.ts';
@@ -99,6 +101,8 @@ export const commands: readonly Command[] = [
   showFaultReport,
   killComponent,
   restartComponent,
+  addControlPlane,
+  removeControlPlane,
   switchMachine,
   plugMachine,
   fillMachine,

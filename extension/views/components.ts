@@ -4,7 +4,7 @@ import type { ComponentRow } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
 
-/** While a process is down, the list is requested again at this interval, because the process may restart by itself. */
+/** The list is requested again at this interval while a process may restart by itself, or another instance may take over. */
 const pollMs = 1000;
 
 export class Components {
@@ -51,8 +51,8 @@ export class Components {
       .call('picture', { cursor: { at: 'live' } })
       .then((picture) => {
         this.#set(picture.components);
-        const isDown = picture.components.some((component) => !component.up);
-        if (isDown && this.#lab.state?.paused === false) this.#timer = setTimeout(() => this.#update(), pollMs);
+        const mayChange = picture.components.some(({ up, standing }) => !up || standing !== undefined);
+        if (mayChange && this.#lab.state?.paused === false) this.#timer = setTimeout(() => this.#update(), pollMs);
       })
       // The cluster ended during the call. Its state reports that.
       .catch(() => undefined);

@@ -27,6 +27,7 @@ import {
   clusterWideRow,
   componentRow,
   controlPlaneRow,
+  isInstance,
   eventRow,
   faultRow,
   faultsRow,
@@ -225,15 +226,14 @@ export class TreeModel {
 
   /** Without the agents of its machine, if that is a node, and without pods that run there. */
   #controlPlane(): readonly ComponentRow[] {
-    const nodes = new Set(this.#source.list('nodes').map(({ metadata }) => metadata.name));
     return this.#source.components.filter(
-      ({ name, host }) => host.startsWith('control-plane') && (!name.includes('/') || (name.endsWith(`/${host}`) && !nodes.has(host))),
+      (row) => isInstance(row) || (!row.name.includes('/') && /^(?:control-plane|etcd-|load-balancer)/.test(row.host)),
     );
   }
 
   #ofNode(name: string): readonly string[] {
     const components = this.#source.components
-      .filter((component) => component.name.endsWith(`/${name}`))
+      .filter((component) => component.name.endsWith(`/${name}`) && !isInstance(component))
       .map((component) => componentId(component.name));
     const pods = inOrder(this.#source.onNode(name)).map((pod) => objectId(refOf('pods', pod), name));
     return limited(nodeId(name), [...components, ...pods]);

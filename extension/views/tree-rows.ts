@@ -62,7 +62,8 @@ export function kindRow(plural: string, count: number): TreeNode {
 export function controlPlaneRow(components: readonly ComponentRow[]): TreeNode {
   const down = components.filter((component) => !component.up).length;
   const state = down === 0 ? plainRow : ({ ...plainRow, description: `${countOf(down, 'component')} down`, health: 'bad' } as const);
-  return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context: 'section' };
+  const context = components.some(({ name }) => name === 'api-load-balancer') ? 'section.replicated' : 'section';
+  return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context };
 }
 
 export function faultsRow(count: number): TreeNode {
@@ -99,15 +100,21 @@ export function nodesRow(nodes: readonly KubeObject[]): TreeNode {
   return { ...plainRow, label: 'Nodes', description, icon: 'server', health, open: 'closed', context: 'section' };
 }
 
+/** One of several API servers, controller managers or schedulers. */
+export function isInstance({ name }: ComponentRow): boolean {
+  return /^kube-(?:apiserver|controller-manager|scheduler)\//.test(name);
+}
+
 export function componentRow(component: ComponentRow): TreeNode {
-  const { name, host, up, restarts, watches } = component;
+  const { name, host, up, restarts, watches, standing } = component;
+  const state = !up ? 'down' : restarts > 0 ? countOf(restarts, 'restart') : '';
   return {
     ...plainRow,
     label: name.split('/')[0] ?? name,
-    description: !up ? 'down' : restarts > 0 ? countOf(restarts, 'restart') : '',
+    description: [isInstance(component) ? host : '', standing ?? '', state].filter((text) => text !== '').join(', '),
     tooltip: `${name} on ${host}${watches.length > 0 ? `\nwatches ${watches.join(', ')}` : ''}`,
     icon: up ? 'pulse' : 'debug-disconnect',
-    health: up ? 'ok' : 'bad',
+    health: up && standing !== 'not ready' ? 'ok' : 'bad',
     context: up ? 'component.up' : 'component.down',
     component: name,
   };

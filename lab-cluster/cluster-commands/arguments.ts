@@ -36,12 +36,24 @@ export interface ComponentArguments extends ClusterArguments {
   readonly isRunning: boolean;
 }
 
+export interface ControlPlaneArguments extends ClusterArguments {
+  readonly command: 'control-plane';
+  /** The node to remove. Undefined: a node is added. */
+  readonly remove: string | undefined;
+}
+
 export interface FaultArguments extends ClusterArguments {
   readonly command: 'fault';
   readonly request: FaultRequest;
 }
 
-export type ClusterCommand = WhyArguments | PacketArguments | MachineArguments | ComponentArguments | FaultArguments;
+export type ClusterCommand =
+  | WhyArguments
+  | PacketArguments
+  | MachineArguments
+  | ComponentArguments
+  | FaultArguments
+  | ControlPlaneArguments;
 
 export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report'];
 
@@ -61,6 +73,7 @@ const COMMANDS = {
   why: { flags: ['--namespace', '-n'], parse: whyArguments },
   packet: { flags: ['--from', '--port', '--namespace', '-n'], parse: packetArguments },
   machine: { flags: [], parse: machineArguments },
+  'control-plane': { flags: [], parse: controlPlaneArguments },
   component: { flags: [], parse: componentArguments },
   fault: { flags: [], parse: faultArguments },
 } as const;
@@ -126,6 +139,15 @@ function faultArguments([word = 'list', fault, target, other]: readonly string[]
   const parameters = Object.fromEntries(flags.map(([flag, value]) => [flag.slice(2), value]));
   const request = { action, ...(fault === undefined ? {} : { fault }), ...(target === undefined ? {} : { target }), parameters };
   return { command: 'fault', request, ...clusterArguments(values) };
+}
+
+function controlPlaneArguments([action, node, other]: readonly string[], values: Values): ControlPlaneArguments | string {
+  if (action === undefined) return 'name an action: add, or remove with the name of a node';
+  if (action !== 'add' && action !== 'remove') return `the action is add or remove, not "${action}"`;
+  if (action === 'add' && node !== undefined) return `add chooses the name of the node itself: leave out "${node}"`;
+  if (action === 'remove' && node === undefined) return 'name the node to remove, for example: remove control-plane-3';
+  if (other !== undefined) return `name one node, not also "${other}"`;
+  return { command: 'control-plane', remove: node?.replace(/^(?:no|nodes?)\//, ''), ...clusterArguments(values) };
 }
 
 function clusterArguments(values: Values): ClusterArguments {

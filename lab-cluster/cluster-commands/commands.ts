@@ -1,6 +1,7 @@
 // The commands of `kubelab` that act on a running cluster.
 import type { ClusterCommand } from './arguments.ts';
 import { component } from './component.ts';
+import { controlPlane } from './control-plane.ts';
 import { fault } from './fault.ts';
 import { machine } from './machine.ts';
 import { packet } from './packet.ts';
@@ -17,6 +18,8 @@ export function beginCommand(args: ClusterCommand): Asking<Printed> {
       return machine(args);
     case 'fault':
       return fault(args);
+    case 'control-plane':
+      return controlPlane(args);
     case 'component':
       return component(args);
   }

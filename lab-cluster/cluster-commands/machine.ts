@@ -13,8 +13,13 @@ const STATES: Readonly<Record<MachineChange, readonly [state: string, next: stri
   resetKubelet: ['has the kubelet settings of a new machine', 'Its kubelet starts again'],
 };
 
+const WITHOUT_KUBELET = /^(?:etcd-\d+|load-balancer)$/;
+
 export function* machine({ node, change }: MachineArguments): Asking<Printed> {
   const { isChanged } = yield* call('setMachine', { machine: node, change });
   const [state, next] = STATES[change];
-  return { lines: [isChanged ? `${node} ${state}. ${next}.` : `${node} ${state} already.`], exitCode: 0 };
+  return {
+    lines: [isChanged ? `${node} ${state}.${WITHOUT_KUBELET.test(node) ? '' : ` ${next}.`}` : `${node} ${state} already.`],
+    exitCode: 0,
+  };
 }

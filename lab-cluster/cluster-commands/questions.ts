@@ -16,6 +16,7 @@ interface Methods {
     readonly result: { readonly isChanged: boolean };
   };
   readonly setFault: { readonly params: FaultRequest; readonly result: FaultAnswer };
+  readonly changeControlPlane: { readonly params: { readonly remove?: string }; readonly result: { readonly node: string } };
   readonly setComponent: { readonly params: { readonly process: string; readonly isRunning: boolean }; readonly result: ComponentOutcome };
 }
 

@@ -32,7 +32,7 @@ const MACHINE_USAGE = `kubelab machine NODE ACTION [--kubeconfig FILE] [--contex
 
 Changes the machine of a node in the cluster of "kubelab serve". Watch what follows with: kubectl get nodes --watch
 
-  NODE               for example node-1
+  NODE               for example node-1 or control-plane-2; also a machine without a node, such as etcd-1 or load-balancer
   ACTION             off, on                switch it off, which ends all its containers, or on again
                      unplug, plug-in        cut its network while its containers keep running, or connect it again
                      fill-disk, free-disk   fill its disk, so that it evicts pods, or remove these files again
@@ -45,7 +45,8 @@ const COMPONENT_USAGE = `kubelab component NAME stop|start [--kubeconfig FILE] [
 
 Ends the process of a component at once, or starts it again. A new process knows only what etcd and its machine's disk hold.
 
-  NAME               for example kube-scheduler, kube-controller-manager, etcd, kubelet/node-1, containerd/node-1
+  NAME               for example kube-scheduler, kube-controller-manager, etcd-0, kubelet/node-1, containerd/node-1.
+                     With several control-plane nodes: kube-apiserver/control-plane-2, etcd-1, api-load-balancer
 ${CLUSTER_FLAGS}
 
 If the component runs in a container, the kubelet restarts it by itself.
@@ -69,10 +70,21 @@ Examples:
 
 Exits with 0 if it could do that, otherwise with 1.`;
 
+const CONTROL_PLANE_USAGE = `kubelab control-plane add|remove [NODE] [--kubeconfig FILE] [--context NAME]
+
+Changes the number of control-plane nodes in a cluster with the preset stacked or external. The load balancer follows.
+
+  add                adds a node, as "kubeadm join --control-plane" does. Its member of etcd votes once it has caught up
+  remove NODE        removes its member from etcd, then its machine and its Node. It also works if the machine is off
+${CLUSTER_FLAGS}
+
+Exits with 0 if the change has begun. Exits with 1 and says why if it would cost the last node or the quorum of etcd.`;
+
 export const CLUSTER_USAGE = {
   why: WHY_USAGE,
   packet: PACKET_USAGE,
   machine: MACHINE_USAGE,
   component: COMPONENT_USAGE,
   fault: FAULT_USAGE,
+  'control-plane': CONTROL_PLANE_USAGE,
 } as const;

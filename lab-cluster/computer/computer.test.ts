@@ -77,3 +77,15 @@ test('stops and starts the API server and a machine', () => {
   expect(run('kubelab machine node-3 off >/dev/null; ssh node-3 true')).toContain('No route to host');
   expect(run('kubelab machine node-3 on >/dev/null; sleep 5; ssh node-3 hostname')).toBe('0 node-3\n');
 });
+
+test('kubelab control-plane adds a node, and says why it refuses a change', () => {
+  expect(run('kubelab control-plane add')).toMatch(/^1 error: this cluster has no load balancer/);
+  const own = new ScriptRunner(bootedCluster({ preset: 'stacked', workers: 1 }));
+  const output = (script: string): string => own.run(script).output;
+  expect(output('kubelab control-plane remove')).toMatch(/^error: name the node to remove/);
+  expect(output('kubelab component kube-scheduler stop')).toContain('Name one of its instances: kube-scheduler/control-plane');
+  expect(output('kubelab control-plane add; sleep 15; kubectl get nodes')).toMatch(
+    /^control-plane-4 joins.*control-plane-4 +Ready +control-plane/s,
+  );
+  expect(output('ssh control-plane-4 ls /etc/kubernetes/manifests')).toContain('etcd.yaml');
+});

@@ -43,7 +43,7 @@ export function linkPlan(
 
 /** The kubelets whose requests to the API server pass the link. */
 export function kubeletsUsing(world: World, { joins }: Link): readonly string[] {
-  const balancers = instancesOf(world, 'load-balancer');
+  const balancers = instancesOf(world, 'api-load-balancer');
   const servers = balancers.length > 0 ? balancers : instancesOf(world, 'kube-apiserver');
   return namesOf(instancesOf(world, 'kubelet').filter(({ up, machine }) => up && servers.some((server) => joins(machine, server.machine))));
 }

@@ -11,6 +11,7 @@ import type { ContainerProcesses } from '../node/runtime/container-processes.ts'
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import type { FaultBoard, FaultInput } from '../faults/board.ts';
+import type { ControlPlaneChange } from './control-plane-changes.ts';
 import type { Why } from '../view/why/why.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
 import type { KubectlProcess } from './kubectl-process.ts';
@@ -93,6 +94,7 @@ export type Input =
   | { readonly type: 'send'; readonly session: number; readonly messages: readonly ClientMessage[] }
   | { readonly type: 'disconnect'; readonly session: number }
   | FaultInput
+  | ControlPlaneChange
   /** Sets the cluster's calendar forward. No virtual time passes. */
   | { readonly type: 'clock'; readonly forwardSeconds: number }
   | EtcdInput

@@ -9,6 +9,8 @@ import type { ReplicaSet } from '../api/apps/replica-set/kind.ts';
 import type { Service } from '../api/core/service/types.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import type { StoreReader } from '../etcd/data.ts';
+import { withInstances } from './control-plane-rows.ts';
+import type { Machines } from './machines.ts';
 import type { StoreObserver } from './observe-store.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
@@ -21,6 +23,7 @@ export type WatchedControllers = Readonly<Record<string, readonly { readonly nam
 
 export interface PictureSources {
   readonly kernel: Kernel;
+  readonly machines: Machines;
   readonly store: () => StoreReader | undefined;
   readonly observer: StoreObserver;
   readonly controllers: WatchedControllers;
@@ -65,7 +68,7 @@ export class PictureMaker {
   /** Undefined means now. */
   at(timeUs: Micros | undefined): ClusterPicture {
     const { kernel, observer } = this.#sources;
-    const components = this.#components(timeUs);
+    const components = withInstances(this.#components(timeUs), this.#sources, timeUs);
     return buildPicture({
       revision: observer.revisionAt(timeUs),
       timeUs: timeUs ?? kernel.nowUs,
@@ -91,7 +94,13 @@ export class PictureMaker {
     const shown = kernel.processes().filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
     return shown.map(({ name, machine, up, restarts }) => {
       const past = timeUs === undefined ? { up, restarts } : this.#lifeAt(name, timeUs);
-      return { name, host: machine.name, ...past, watches: watches.get(name) ?? [], controllers: controllers[name] ?? [] };
+      return {
+        name,
+        host: machine.name,
+        ...past,
+        watches: watches.get(name) ?? [],
+        controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
+      };
     });
   }
 

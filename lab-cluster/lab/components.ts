@@ -3,6 +3,7 @@ import { nearestName } from '../api/shared/names/nearest-name.ts';
 import type { FaultInput } from '../faults/board.ts';
 import type { ClusterParts } from './cluster-types.ts';
 import { componentsOf } from './faults.ts';
+import type { Machines } from './machines.ts';
 
 export interface ComponentOutcome {
   /** False if the process was in the wanted state already. */
@@ -31,14 +32,18 @@ export function setComponent(
   return { isChanged: up !== isRunning && apply({ type: isRunning ? 'restart' : 'kill', process }), isSupervised };
 }
 
-/** Throws an error unless the name is that of a worker, or of a machine of the control plane, of etcd or of their load balancer. */
+/** The names of the workers, and of the machines of the control plane, of etcd and of their load balancer. */
+export function changeableMachines({ controlPlanes, etcd, loadBalancer, workers }: Machines): readonly string[] {
+  return [...new Set([...controlPlanes, ...workers, ...etcd, loadBalancer])].flatMap((machine) => machine?.name ?? []);
+}
+
 export function checkMachineName({ machines }: ClusterParts, machine: string): void {
-  const { controlPlanes, etcd, loadBalancer, workers } = machines;
-  if (![...controlPlanes, ...etcd, loadBalancer, ...workers].some((each) => each?.name === machine))
-    throw new Error(`no machine is named "${machine}"`);
+  if (!changeableMachines(machines).includes(machine)) throw new Error(`no machine is named "${machine}"`);
 }
 
 function suggestion(process: string, names: readonly string[]): string {
+  const instances = names.filter((name) => /^kube-(?!proxy)/.test(name) && name.startsWith(`${process}/`));
+  if (instances.length > 1) return `Name one of its instances: ${instances.join(', ')}`;
   const near = names.find((name) => name.startsWith(`${process}/`) || name === `kube-${process}`) ?? nearestName(process, names);
   if (near !== undefined) return `Did you mean ${near}?`;
   return `The cluster has ${names.slice(0, MOST_LISTED).join(', ')}${names.length > MOST_LISTED ? ' and more' : ''}`;

@@ -1,5 +1,4 @@
 // Creates the machines of a cluster and assigns their network addresses.
-import { LOAD_BALANCER } from '../network/api-load-balancer.ts';
 import { MACHINE_DNS } from '../network/internet/sites.ts';
 import { ROUTER_ADDRESS } from '../network/router.ts';
 import type { Kernel } from '../sim/kernel.ts';
@@ -67,7 +66,7 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
   for (let index = 0; index < (etcdMembers ?? 0); index++) etcd.push(kernel.machine(`etcd-${index}`, `10.0.0.${20 + index}`));
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
-  const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine(LOAD_BALANCER, LOAD_BALANCER_ADDRESS);
+  const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine('load-balancer', LOAD_BALANCER_ADDRESS);
   return {
     get controlPlane() {
       return controlPlanes[0] as Machine;
@@ -97,7 +96,7 @@ function controlPlaneNumber(name: string): number {
 }
 
 /** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
-export function memberName({ name }: Machine): string {
+export function memberName({ name }: Pick<Machine, 'name'>): string {
   return name.startsWith(CONTROL_PLANE) ? `etcd-${controlPlaneNumber(name) - 1}` : name;
 }
 

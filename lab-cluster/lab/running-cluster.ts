@@ -45,6 +45,8 @@ export interface Assembly {
   readonly inputLimit?: InputLimit;
   /** The running API server. Undefined if its process is down. */
   readonly apiServer: () => Server | 'starting' | undefined;
+  /** Returns false if the change is refused. */
+  readonly changeControlPlane: (change: Input & { type: 'controlPlane' }, ctx: Context) => boolean;
   readonly audit: AuditLog;
   readonly packets: PacketLog;
 }
@@ -62,6 +64,7 @@ export class RunningCluster implements Cluster {
   readonly #starts: number;
   readonly #signerSeed: number;
   readonly #apiServer: Assembly['apiServer'];
+  readonly #changeControlPlane: Assembly['changeControlPlane'];
   readonly #store: StoreObserver;
   readonly #pictures: PictureMaker;
   readonly #audit: AuditLog;
@@ -75,7 +78,20 @@ export class RunningCluster implements Cluster {
   /** Created at its first use, because that takes long. */
   #signerCertificate: string | undefined;
 
-  constructor({ kernel, machines, kubectl, controllers, apiServer, audit, packets, starts, signerSeed, inputLimit }: Assembly) {
+  constructor({
+    kernel,
+    machines,
+    kubectl,
+    controllers,
+    apiServer,
+    audit,
+    packets,
+    starts,
+    signerSeed,
+    inputLimit,
+    changeControlPlane,
+  }: Assembly) {
+    this.#changeControlPlane = changeControlPlane;
     this.#inputLog = new InputLog(inputLimit);
     this.#starts = starts;
     this.#signerSeed = signerSeed;
@@ -89,7 +105,7 @@ export class RunningCluster implements Cluster {
     const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
     this.#store = new StoreObserver(store);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
-    this.#pictures = new PictureMaker({ kernel, store, observer: this.#store, controllers });
+    this.#pictures = new PictureMaker({ kernel, machines, store, observer: this.#store, controllers });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
   }
@@ -186,6 +202,11 @@ export class RunningCluster implements Cluster {
       case 'restart':
       case 'machine':
         return answer({ type: 'process', ...this.faults.apply(input) });
+      case 'controlPlane':
+        return this.#kernel.input(input.change, `nodes/${input.node}`, (ctx) => {
+          this.#roots.push(ctx.span);
+          answer({ type: 'process', changed: this.#changeControlPlane(input, ctx), span: ctx.span });
+        });
       case 'clock':
         return this.#kernel.calendar.setForward(this.nowUs, input.forwardSeconds);
     }

@@ -4,6 +4,7 @@ import { saveData, type SavedData } from '../etcd/saved-data.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { Machines } from './machines.ts';
+import { CONTROL_PLANE_NODES, loadControlPlane, saveControlPlane } from './saved-control-plane.ts';
 import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
@@ -28,17 +29,19 @@ export function saveState(kernel: Kernel, machines: Machines, starts: number, si
     timeUs: kernel.nowUs,
     starts,
     etcd,
-    files: { ...files, ...saveMachines(machines), ...saveMembers(machines), ...saveVolumes(machines) },
+    files: { ...files, ...saveMachines(machines), ...saveControlPlane(machines), ...saveMembers(machines), ...saveVolumes(machines) },
   };
 }
 
 /** Call this before any process starts. */
 export function loadState(kernel: Kernel, machines: Machines, saved: SavedState): void {
+  loadControlPlane(machines, saved.files[CONTROL_PLANE_NODES]);
   const { controlPlane } = machines;
   kernel.advanceTo(saved.timeUs);
   loadMachines(machines, saved.files[MACHINES]);
   for (const [name, content] of Object.entries(saved.files)) {
-    if (name !== MACHINES && name !== ETCD_MEMBERS && !loadVolume(machines, name, content)) controlPlane.disk.set(name, content);
+    if (![MACHINES, CONTROL_PLANE_NODES, ETCD_MEMBERS].includes(name) && !loadVolume(machines, name, content))
+      controlPlane.disk.set(name, content);
   }
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }

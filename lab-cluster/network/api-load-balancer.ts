@@ -5,7 +5,8 @@ import type { Machine } from '../sim/machine.ts';
 import type { Context, Exchange, Sim, Stream, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
 
-export const LOAD_BALANCER = 'load-balancer';
+/** The name of its process. */
+export const LOAD_BALANCER = 'api-load-balancer';
 
 export interface LoadBalancerOptions {
   readonly address: string;

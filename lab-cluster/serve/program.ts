@@ -34,6 +34,7 @@ async function main(): Promise<number> {
     case 'machine':
     case 'component':
     case 'fault':
+    case 'control-plane':
       return runOnServedCluster(args, output);
     case 'lesson':
       return checkLessons(args, output);

@@ -11,6 +11,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
   kubelab component NAME stop  stops a component of that cluster, such as kube-scheduler. With start, it runs again
   kubelab fault ACTION         breaks a part of that cluster, says what will happen and what did, and repairs it
+  kubelab control-plane add    adds a control-plane node to that cluster. With remove NODE, it removes one
   kubelab check FILE…          prints the errors in manifests, without a cluster
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written

@@ -1,5 +1,8 @@
 // The faults of a random history, each with the input that ends it.
 import type { Cluster, Input } from '../index.ts';
+import { changeableMachines } from '../lab/components.ts';
+import { INSTALLER } from '../lab/control-plane-programs.ts';
+import { controlPlaneName } from '../lab/machines.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Rng } from '../sim/sim.ts';
 
@@ -25,10 +28,7 @@ const DELAYS_US = [50_000, 500_000, 3_000_000];
 
 export function randomFault(cluster: Cluster, rng: Rng): Fault {
   const kind = pick(rng, ['killed processes', 'killed processes', ...FAULT_KINDS] as const);
-  const members = cluster.parts.machines.etcd.map(({ name }) => name).filter((name) => name !== CONTROL_PLANE);
-  const machine = pick(rng, [...WORKERS, CONTROL_PLANE, ...members]);
-  const peers = members.includes(machine) ? members.filter((name) => name !== machine) : [];
-  const other = pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud', ...members] : [CONTROL_PLANE, ...peers]);
+  const [machine, other] = pickMachines(cluster, rng);
   const link = (verb: string, change: (kernel: Kernel) => void): Input => ({
     type: 'action',
     title: `${verb} a link`,
@@ -38,7 +38,7 @@ export function randomFault(cluster: Cluster, rng: Rng): Fault {
   });
   switch (kind) {
     case 'killed processes': {
-      const running = cluster.picture().components.filter(({ up, name }) => up && name !== 'kubectl');
+      const running = cluster.picture().components.filter(({ up, name }) => up && name !== 'kubectl' && name !== INSTALLER);
       const { name } = pick(rng, running);
       return { kind, begin: { type: 'kill', process: name }, end: { type: 'restart', process: name } };
     }
@@ -63,6 +63,25 @@ export function randomFault(cluster: Cluster, rng: Rng): Fault {
       };
     }
   }
+}
+
+/** A machine, and another one with which it exchanges messages. */
+function pickMachines({ parts: { machines } }: Cluster, rng: Rng): readonly [string, string] {
+  if (machines.loadBalancer !== undefined) {
+    const all = changeableMachines(machines);
+    const machine = pick(rng, all);
+    const others = all.filter((name) => name !== machine && !WORKERS.includes(name));
+    return [machine, pick(rng, others)];
+  }
+  const members = machines.etcd.map(({ name }) => name).filter((name) => name !== CONTROL_PLANE);
+  const machine = pick(rng, [...WORKERS, CONTROL_PLANE, ...members]);
+  const peers = members.includes(machine) ? members.filter((name) => name !== machine) : [];
+  return [machine, pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud', ...members] : [CONTROL_PLANE, ...peers])];
+}
+
+/** The cluster refuses many of these. */
+export function randomNodeChange(rng: Rng): Input {
+  return { type: 'controlPlane', change: pick(rng, ['add', 'remove'] as const), node: controlPlaneName(1 + rng.below(5)) };
 }
 
 export function pick<T>(rng: Rng, from: readonly T[]): T {

@@ -4,7 +4,7 @@ import { type Cluster, type ClusterOptions, type Input, createCluster } from '..
 import { createRng } from '../sim/rng.ts';
 import type { Rng } from '../sim/sim.ts';
 import { isBooted } from './boot.ts';
-import { type FaultKind, pick, randomFault } from './chaos-faults.ts';
+import { type FaultKind, pick, randomFault, randomNodeChange } from './chaos-faults.ts';
 import { ChaosWorkloads } from './chaos-workloads.ts';
 import { WatchedRun } from './watched-run.ts';
 
@@ -26,9 +26,9 @@ const QUIET_US = 400 * SECOND_US;
 const CONVERGENCE_LIMIT_US = 1500 * SECOND_US;
 
 /** Throws an error if an invariant is violated. */
-export function runChaos(seed: number): ChaosResult {
+export function runChaos(seed: number, preset = presetOfSeed(seed)): ChaosResult {
   const rng = createRng(seed, 'chaos');
-  const options = randomOptions(rng);
+  const options = { ...randomOptions(rng), ...(preset !== undefined && { preset }) };
   const cluster = createCluster({ ...options, seed });
   const run = new WatchedRun(cluster);
   while (!isBooted(cluster)) run.runUntil(cluster.nowUs + 100_000);
@@ -45,6 +45,7 @@ export function runChaos(seed: number): ChaosResult {
     run.runUntil(cluster.nowUs + rng.below(pick(rng, PAUSES_S) * SECOND_US));
     for (const { input, atUs } of repairs) if (atUs <= cluster.nowUs) cluster.apply(input);
     repairs = repairs.filter(({ atUs }) => atUs > cluster.nowUs);
+    if (cluster.parts.machines.loadBalancer !== undefined && rng.below(6) === 0) cluster.apply(randomNodeChange(rng));
     if (rng.below(2) === 0) {
       workloads.change();
       continue;
@@ -63,6 +64,11 @@ export function runChaos(seed: number): ChaosResult {
   workloads.raiseQuota();
   run.converge(CONVERGENCE_LIMIT_US);
   return { traceHash: cluster.traceHash, checkedWrites: run.checkedWrites, faults, cluster };
+}
+
+/** Few histories have a highly available control plane, because each takes several times longer. */
+function presetOfSeed(seed: number): string | undefined {
+  return ['stacked', 'external'][(seed + 26) % 50];
 }
 
 function randomOptions(rng: Rng): ClusterOptions {

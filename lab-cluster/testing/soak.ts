@@ -1,5 +1,6 @@
 // Runs hundreds of random histories in which processes, machines and links fail, and checks all invariants.
-// `--slice` runs the part that `npm test` runs, `--from N --to M` any range of seeds. Prints `N passed, N failed` last.
+// `--slice` runs the part that `npm test` runs, `--from N --to M` any range of seeds, `--preset NAME` all with one preset.
+// Prints `N passed, N failed` last.
 import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';
 
@@ -13,6 +14,8 @@ const valueOf = (flag: string, otherwise: number): number => (args.includes(flag
 const from = valueOf('--from', 1);
 const to = valueOf('--to', args.includes('--slice') ? SLICE_SEEDS : ALL_SEEDS);
 
+const preset = args.includes('--preset') ? args[args.indexOf('--preset') + 1] : undefined;
+
 let passed = 0;
 let failed = 0;
 let writes = 0;
@@ -20,9 +23,9 @@ let repeated = 0;
 const faults: FaultKind[] = [];
 for (let seed = from; seed <= to; seed++) {
   try {
-    const result = runChaos(seed);
+    const result = runChaos(seed, preset);
     if (seed % REPEAT_EVERY === 0) {
-      if (runChaos(seed).traceHash !== result.traceHash) throw new Error('a second run gave another hash');
+      if (runChaos(seed, preset).traceHash !== result.traceHash) throw new Error('a second run gave another hash');
       repeated++;
     }
     writes += result.checkedWrites;
@@ -31,7 +34,7 @@ for (let seed = from; seed <= to; seed++) {
   } catch (error) {
     failed++;
     console.log(
-      `seed ${seed}: ${error instanceof Error ? error.message : String(error)}\n  repeat with: npm run soak -- --from ${seed} --to ${seed}`,
+      `seed ${seed}: ${error instanceof Error ? error.message : String(error)}\n  repeat with: npm run soak -- --from ${seed} --to ${seed}${preset === undefined ? '' : ` --preset ${preset}`}`,
     );
   }
 }

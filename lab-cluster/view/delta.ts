@@ -80,6 +80,7 @@ function sameComponent(a: ComponentRow, b: ComponentRow): boolean {
     (a.name === b.name &&
       a.host === b.host &&
       a.up === b.up &&
+      a.standing === b.standing &&
       a.restarts === b.restarts &&
       isSame(a.watches, b.watches, Object.is) &&
       isSame(a.controllers, b.controllers, (c, d) => c === d || (c.name === d.name && isSame(c.watches, d.watches, Object.is))))

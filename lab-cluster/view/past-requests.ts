@@ -60,7 +60,7 @@ function* requests(trace: TraceReader, isWanted: (served: SpanRecord) => boolean
     } else if (span.kind === 'serve') {
       const names = written.get(span.id) ?? [];
       written.delete(span.id);
-      if (span.component !== API_SERVER || !isWanted(span)) continue;
+      if (!span.component.startsWith(API_SERVER) || !isWanted(span)) continue;
       for (const object of objectsOf(span, names)) yield requestOf(trace, span, object);
     }
   }

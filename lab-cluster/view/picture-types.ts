@@ -11,6 +11,11 @@ export interface ComponentRow {
   readonly host: string;
   readonly up: boolean;
   readonly restarts: number;
+  /**
+   * Only for a running process of which the cluster has several instances. A scheduler or controller manager holds the Lease or stands
+   * by. An API server is `ready` if the load balancer sends it connections.
+   */
+  readonly standing?: 'leader' | 'standby' | 'ready' | 'not ready';
   /** Resources (plural names) that this process watches, in the order in which it opened the watches. */
   readonly watches: readonly string[];
   /** Controllers in this process (`deployment-controller`), with the resources that each watches. */

@@ -18,6 +18,17 @@ const processes: Readonly<Record<string, Role>> = {
     port: 'The radio operator. Every order goes through this one channel; crews never call each other.',
     office: 'The front desk. It checks your badge, reads the form, files it, and calls whoever asked to be told.',
   },
+  'api-load-balancer': {
+    plain:
+      'The load balancer gives all API servers one address. It checks each of them, and sends connections only to those that are ready.',
+    port: 'The switchboard in front of the radio rooms. It puts each call through to an operator who answers.',
+    office: 'The usher who sends each visitor to a front desk that is open.',
+  },
+  kubeadm: {
+    plain: 'kubeadm adds and removes control-plane nodes. It copies the keys, writes the static pods, and changes the members of etcd.',
+    port: 'The builder who sets up another harbour office, with a copy of the ledger.',
+    office: 'The facilities team that opens or closes a front desk.',
+  },
   etcd: {
     plain: 'etcd stores every object, with numbered revisions. An object that is not in etcd does not exist for the cluster.',
     port: 'The ledger on the wall. A crate that is not written there is not in the port.',

@@ -18,6 +18,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
   router: 'Router',
+  'api-load-balancer': 'API load balancer',
   cloud: 'Cloud',
   containerd: 'Runtime',
   crio: 'Runtime',

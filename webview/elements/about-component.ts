@@ -5,13 +5,28 @@ import type { ViewData } from '../store/view-data.ts';
 import { button } from '../theme/toolkit.ts';
 import { type Part, section } from './inspector-parts.ts';
 import { flowOf } from '../store/data-flow.ts';
+import { actingRow, apiLoadBalancer, apiServer, instancesOf, isStaticInstance, standingOf } from '../store/instances.ts';
 import { controllerTitle } from '../store/places.ts';
 import { flowList } from './flow-list.ts';
 
 const manager = 'kube-controller-manager';
 
 export function aboutComponent(view: ViewData, component: string, actions: UserActions): readonly Part[] {
-  return [processActions(view, component, actions), dataFlow(view, component), controllersOf(view, component, actions)];
+  return [
+    processActions(view, component, actions),
+    instances(view, component, actions),
+    dataFlow(view, component),
+    controllersOf(view, component, actions),
+  ];
+}
+
+/** Each instance is a process that the user can select and kill. */
+function instances({ picture }: ViewData, component: string, actions: UserActions): Part {
+  const balancer = picture.components.filter(({ name }) => component === apiServer && name === apiLoadBalancer);
+  const rows = [...balancer, ...instancesOf(picture.components, component)].map(
+    (row) => html`<button class="link" @click=${() => actions.selectComponent(row.name)}>${row.host}: ${standingOf(row)}</button>`,
+  );
+  return rows.length === 0 ? nothing : section('Machines', html`<div class="links">${rows}</div>`);
 }
 
 function dataFlow(view: ViewData, component: string): Part {
@@ -24,7 +39,7 @@ function controllersOf({ picture }: ViewData, component: string, actions: UserAc
   if (component !== 'more' && component !== manager) {
     return nothing;
   }
-  const controllers = picture.components.find((row) => row.name === manager)?.controllers ?? [];
+  const controllers = actingRow(picture.components, manager)?.controllers ?? [];
   const links = controllers.map(
     ({ name }) => html`<button class="link" @click=${() => actions.selectComponent(name)}>${controllerTitle(name)}</button>`,
   );
@@ -38,6 +53,9 @@ function processActions({ picture, goal }: ViewData, component: string, actions:
     return nothing;
   }
   const { up, restarts } = row;
+  if (!up && isStaticInstance(picture.components, component)) {
+    return section('', html`<span class="muted">It is a static pod, which only the kubelet of ${row.host} starts again.</span>`);
+  }
   const act = up
     ? button({ label: 'Kill this process', act: () => actions.kill(component), secondary: true })
     : button({ label: 'Restart this process', act: () => actions.restart(component) });

@@ -1,23 +1,27 @@
 // The API server in the sideways picture: its title, and beside each port the last step or the resources that the client watches.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Slot } from '../layout/slots.ts';
+import { instancesText } from '../store/instances.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import type { SidewaysModel } from '../views/stage-model.ts';
+import { instanceMarks } from './instance-marks.ts';
 
-export function hub({ geometry, path, hubDown }: SidewaysModel, selected: string): TemplateResult {
+export function hub({ geometry, path, hubDown, components }: SidewaysModel, selected: string): TemplateResult {
   const lit = path.get('kube-apiserver');
+  const instances = instancesText(components, 'kube-apiserver');
   const isCurrent = lit?.current === true;
   const isSelected = selected === 'kube-apiserver';
   const classes = `hub ${hubDown ? 'off' : ''} ${isCurrent ? 'current' : ''} ${isSelected ? 'selected' : ''}`;
   return html`<button class=${classes} tabindex="-1" data-col="1" data-y="14" data-component="kube-apiserver"
-    .style=${boxStyle(geometry.hub)}>
+    aria-description=${instances || nothing} .style=${boxStyle(geometry.hub)}>
     <span class="title">
-      ${geometry.slim && isCurrent ? nothing : icon('api')}
-      <span class="ellipsis">API server</span>
+      ${geometry.slim && (isCurrent || instances !== '') ? nothing : icon('api')}
+      <span class="ellipsis">API server${instances === '' ? '' : 's'}</span>
       ${hubDown ? html`<span class="state">${icon('warning', 'size-14 bad')}down</span>` : nothing}
       ${isCurrent ? html`<i class="step-number on">${lit.steps.at(-1)}</i>` : nothing}
     </span>
+    ${instanceMarks(components, 'kube-apiserver')}
   </button>`;
 }
 
@@ -49,6 +53,7 @@ function hubSlot(slot: Slot, { geometry }: SidewaysModel): TemplateResult {
 addStyles(`
 .hub{position:absolute;background:var(--tint2);border-radius:6px;border:1px solid var(--outline);display:block}
 .hub .title{position:absolute;left:8px;right:6px;top:5px;display:flex;gap:4px;align-items:center;font-size:13px;line-height:18px;font-weight:600}
+.hub .instances{position:absolute;left:8px;bottom:6px}
 .hub.selected{border-color:var(--vscode-focusBorder)}
 .hub.off{border-style:dashed;background:repeating-linear-gradient(135deg,var(--tint2) 0 6px,var(--bg) 6px 12px)}
 .hub .state{position:absolute;left:0;top:24px;display:flex;gap:4px;align-items:center;font-size:12px;font-weight:400}

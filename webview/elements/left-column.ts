@@ -4,10 +4,12 @@ import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
 import type { StageGeometry } from '../layout/stage.ts';
 import { placeIcon } from '../store/places.ts';
 import { count } from '../store/format.ts';
+import { instancesText } from '../store/instances.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import type { LeftRow } from '../views/left-rows.ts';
 import type { SidewaysModel } from '../views/stage-model.ts';
+import { instanceMarks } from './instance-marks.ts';
 
 export function leftColumn(model: SidewaysModel, selected: string): TemplateResult {
   const { geometry, rows } = model;
@@ -29,9 +31,10 @@ function leftRow(row: LeftRow, model: SidewaysModel, selected: string): Template
   const style = boxStyle({ x: geometry.left.x + indent, y: isClient ? y - 18 : y - height / 2, w: geometry.left.w - indent, h: height });
   const name = isClient ? html`You<br><span class="monospace muted">kubectl</span>` : label;
   return html`<button class=${classes} tabindex="-1" data-col="0" data-y=${y} data-component=${key}
-    aria-description=${up ? nothing : 'down'} .style=${style}>
+    aria-description=${instancesText(model.components, key) || (up ? nothing : 'down')} .style=${style}>
     ${sub ? nothing : icon(placeIcon(kind))}
     <span class="ellipsis grow">${name}</span>
+    ${instanceMarks(model.components, key)}
   </button>`;
 }
 

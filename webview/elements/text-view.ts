@@ -5,6 +5,7 @@ import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { factTitles } from '../store/facts.ts';
+import { standingOf } from '../store/instances.ts';
 import { placeOf } from '../store/places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podLook, podObject, rollouts } from '../store/pods.ts';
@@ -182,9 +183,10 @@ function controlPlane(picture: Picture): readonly TemplateResult[] {
     ...picture.etcd.map(
       ({ name, role, term, index }) => html`<li>${componentLink(name, name)}: ${role}, term ${term}, revision ${count(index)}.</li>`,
     ),
-    ...processes.map(({ name, up, watches }) => {
+    ...processes.map((row) => {
+      const { name, watches } = row;
       const watched = watches.length === 0 ? '' : `, watches ${watches.join(', ')}`;
-      return html`<li>${componentLink(name, placeOf(name).title)}: ${up ? 'running' : 'down'}${watched}.</li>`;
+      return html`<li>${componentLink(name, placeOf(name).title)}: ${standingOf(row)}${watched}.</li>`;
     }),
   ];
 }

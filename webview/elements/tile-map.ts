@@ -12,6 +12,7 @@ import { type LitPath, nothingLit, toneAmong } from '../store/touched-places.ts'
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podObject } from '../store/pods.ts';
 import { count } from '../store/format.ts';
+import { isComponentDown } from '../store/instances.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import { paintNode, readTileColors, type TileColors } from './tile-painter.ts';
@@ -141,7 +142,7 @@ export class TileMap extends ViewElement {
   }
 
   #hub({ hubX, hubWidth, hubHeight }: TilesGeometry) {
-    const isDown = this.picture.components.some(({ name, up }) => name === 'kube-apiserver' && !up);
+    const isDown = isComponentDown(this.picture.components, 'kube-apiserver');
     const tone = isDown ? 'off' : toneAmong(this.path, ['kube-apiserver']);
     return html`<button class="hub slim ${tone}" tabindex="-1" data-col="1" data-y="10" data-component="kube-apiserver"
       aria-description="API server${isDown ? ', down' : ''}" .style=${boxStyle({ x: hubX, y: 0, w: hubWidth, h: hubHeight })}>

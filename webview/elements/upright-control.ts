@@ -1,13 +1,15 @@
 // The control plane of the upright picture: clients above, the API server as a bar with a text at each port, etcd at the end of the bar.
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
+import type { ComponentRow, EtcdMemberRow } from '../../lab-cluster/index.ts';
 import type { Box } from '../layout/boxes.ts';
 import type { Lit } from '../store/touched-places.ts';
 import { count } from '../store/format.ts';
+import { instancesText, isComponentDown } from '../store/instances.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import { hiddenControllers, type UprightClient } from '../views/upright-clients.ts';
 import type { UprightModel } from '../views/upright-model.ts';
+import { instanceMarks, marksWidth } from './instance-marks.ts';
 
 export interface ControlOptions {
   readonly selected: string;
@@ -26,19 +28,25 @@ export function spot({ x, y, w, h }: Box): string {
 
 export function controlPlane(model: UprightModel, options: ControlOptions): TemplateResult {
   const { geometry, clients } = model;
-  return html`${clients.map((one, index) => client(one, geometry.clients[index], options.selected))}
+  return html`${clients.map((one, index) => client(one, geometry.clients[index], options.selected, model.input.picture.components))}
     ${geometry.others === undefined ? nothing : others(model, geometry.others, options)}
     ${bar(model, options)}${etcd(model, options.selected)}`;
 }
 
-function client(one: UprightClient, box: Box | undefined, selected: string): TemplateResult | typeof nothing {
+function client(
+  one: UprightClient,
+  box: Box | undefined,
+  selected: string,
+  components: readonly ComponentRow[],
+): TemplateResult | typeof nothing {
   if (box === undefined) {
     return nothing;
   }
   const { key, name, up, lit } = one;
-  const [first, second] = name;
+  const instances = instancesText(components, key);
+  const [first, second] = [name[0], instances === '' ? name[1] : instanceMarks(components, key)];
   return html`<button class="upright-client ${toneOf(lit)} ${selected === key ? 'selected' : ''}" tabindex="-1" data-at=${spot(box)}
-    data-component=${key} .style=${boxStyle(box)}>
+    data-component=${key} aria-description=${instances || nothing} .style=${boxStyle(box)}>
     <b class="ellipsis">${first}</b>
     ${up ? html`<span class="ellipsis">${second}</span>` : html`<span class="upright-verdict">down</span>`}
   </button>`;
@@ -47,17 +55,19 @@ function client(one: UprightClient, box: Box | undefined, selected: string): Tem
 function others(model: UprightModel, box: Box, { idle }: ControlOptions): TemplateResult {
   const state = othersState(model, idle);
   const isSchedulerShown = model.clients.some(({ key }) => key === 'kube-scheduler');
+  const { components } = model.input.picture;
+  const instances = instancesText(components, 'kube-controller-manager');
   const amount = model.hidden + (isSchedulerShown ? 0 : 1);
   const title = `${model.hidden} more controllers${isSchedulerShown ? '' : ' and the scheduler'}`;
   return html`<button class="upright-client upright-others" tabindex="-1" data-at=${spot(box)} data-component="kube-controller-manager"
-    title=${title} .style=${boxStyle(box)}>
+    title=${title} aria-description=${instances || nothing} .style=${boxStyle(box)}>
     <span>${amount} others</span>
-    <span class=${state === 'down' ? 'upright-verdict' : ''}>${state}</span>
+    <span class=${state === 'down' ? 'upright-verdict' : ''}>${instances === '' ? state : instanceMarks(components, 'kube-controller-manager')}</span>
   </button>`;
 }
 
 function othersState({ input, apiServer, current }: UprightModel, idle: boolean): string {
-  if (input.picture.components.some(({ name, up }) => name === 'kube-controller-manager' && !up)) {
+  if (isComponentDown(input.picture.components, 'kube-controller-manager')) {
     return 'down';
   }
   return !apiServer.up ? 'cut off' : current !== undefined ? 'watching' : idle ? 'idle' : 'at work';
@@ -69,11 +79,13 @@ function bar(model: UprightModel, options: ControlOptions): TemplateResult {
   const isCurrent = toneOf(apiServer.lit) === 'current';
   const isSelected = options.selected === 'kube-apiserver';
   const classes = `hub upright-bar ${apiServer.up ? '' : 'off'} ${isCurrent ? 'current' : ''} ${isSelected ? 'selected' : ''}`;
+  const { components } = model.input.picture;
+  const instances = instancesText(components, 'kube-apiserver');
   const titleTop = box.h < 40 ? box.y + box.h / 2 - 9 : box.y + box.h - 24;
   return html`<button class=${classes} tabindex="-1" data-at=${spot(box)} data-component="kube-apiserver"
-      aria-label="API server${apiServer.up ? '' : ', down'}" .style=${boxStyle(box)}></button>
+      aria-label="API server${apiServer.up ? '' : ', down'}" aria-description=${instances || nothing} .style=${boxStyle(box)}></button>
     <div class="upright-title" .style=${`left:${box.x + 10}px;top:${titleTop}px`}>
-      API server
+      API server${instances === '' ? '' : 's'}${instanceMarks(components, 'kube-apiserver')}
       ${apiServer.up ? nothing : html`<span class="upright-verdict">${icon('warning', 'size-14 bad')}down</span>`}
       ${isCurrent ? html`<i class="step-number upright-number on">${apiServer.lit?.steps.at(-1)}</i>` : nothing}
     </div>
@@ -105,7 +117,9 @@ function foldedText(model: UprightModel, { idle }: ControlOptions): TemplateResu
   if (!apiServer.up) {
     return nothing;
   }
-  const room = box.w - 32 - input.font.width('API server', 13, 'strong') - (current === undefined ? 0 : 24);
+  const marks = marksWidth(input.picture.components, 'kube-apiserver');
+  const room =
+    box.w - 32 - marks - input.font.width(marks === 0 ? 'API server' : 'API servers', 13, 'strong') - (current === undefined ? 0 : 24);
   const fitting = (...texts: readonly string[]) =>
     texts.find((text) => input.font.width(text, 12, current === undefined ? 'regular' : 'strong') <= room) ?? '';
   const style = boxStyle({ x: box.x + box.w - 10 - room - 24, y: box.y + 7, w: room + 24, h: 16 });

@@ -61,7 +61,7 @@ export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, 
 function watchers({ components }: Picture): readonly { readonly name: string; readonly watches: readonly string[] }[] {
   const running = components.filter(({ up }) => up);
   const processes = running.filter(({ name, watches }) => watches.length > 0 && placeOf(name).kind !== 'manager');
-  return [...processes, ...running.flatMap(({ controllers }) => controllers)];
+  return [...processes, ...(running.find(({ controllers }) => controllers.length > 0)?.controllers ?? [])];
 }
 
 /** The agents of all nodes have one title. */

@@ -46,6 +46,8 @@ const inPods: Readonly<Record<string, string>> = {
 
 const processes: Readonly<Record<string, { readonly kind: PlaceKind; readonly title: string }>> = {
   'kube-apiserver': { kind: 'apiserver', title: 'API server' },
+  'api-load-balancer': { kind: 'other', title: 'API load balancer' },
+  kubeadm: { kind: 'other', title: 'kubeadm' },
   'kube-scheduler': { kind: 'scheduler', title: 'Scheduler' },
   'kube-controller-manager': { kind: 'manager', title: 'Controller manager' },
   'cloud-controller-manager': { kind: 'cloud', title: 'Cloud controller manager' },
@@ -130,11 +132,12 @@ function computePlace(component: string): Place {
     const key = process.kind === 'client' ? 'kubectl' : component;
     return { key, kind: process.kind, node: '', title: process.title, laneKey: key, lane: shortLane(process.title) };
   }
-  // An instance that stands by shares the row of the first one.
+  // The instances of a component share a row. The API servers also share a lane.
   const first = processes[head];
   if (first !== undefined && tail.startsWith('control-plane')) {
     const title = `${first.title} on ${tail}`;
-    return { key: head, kind: first.kind, node: '', title, laneKey: component, lane: title };
+    const lane = first.kind === 'apiserver' ? { laneKey: head, lane: first.title } : { laneKey: component, lane: title };
+    return { key: head, kind: first.kind, node: '', title, ...lane };
   }
   if (head === 'etcd' || head.startsWith('etcd-')) {
     return { key: 'etcd', kind: 'etcd', node: '', title: 'etcd', laneKey: 'etcd', lane: 'etcd' };

@@ -2,6 +2,7 @@
 import type { SourceLines } from '../protocol.ts';
 import type { LoopRow, NodeRow, PodRow } from '../../lab-cluster/index.ts';
 import { type Place, type PlaceKind, placeOf } from './places.ts';
+import { apiLoadBalancer, isComponentDown, isStaticInstance } from './instances.ts';
 import type { Picture } from './picture.ts';
 import { loopObject } from './loops.ts';
 import { podObject, shortReason } from './pods.ts';
@@ -87,13 +88,25 @@ function processProblems({ components, nodes }: Picture): readonly Problem[] {
       text:
         isOff(row.host, components) && nodes.some(({ name }) => name === row.host)
           ? `You switched off **${row.host}**. That also stopped ${placeOf(row.name).title}.`
-          : processText(placeOf(row.name), !isOff(row.host, components)),
+          : (instanceText(row, components) ?? processText(placeOf(row.name), !isOff(row.host, components))),
       saw: 'Its process has ended',
       decided: '',
       wrote: '',
       manifest: '',
-      process: row.name,
+      process: isStaticInstance(components, row.name) ? '' : row.name,
     }));
+}
+
+/** An instance may also end by itself, when it loses its Lease. Undefined for other processes. */
+function instanceText({ name }: Picture['components'][number], components: Picture['components']): string | undefined {
+  const { title, key, kind } = placeOf(name);
+  if (name === apiLoadBalancer) {
+    return `**${title}** is down: clients reach no API server.`;
+  }
+  if (!isStaticInstance(components, name)) {
+    return undefined;
+  }
+  return `**${title}** is down${isComponentDown(components, key) ? `: ${consequences[kind]}` : '. Another control-plane node does its work'}.`;
 }
 
 /** What stops working while a process is down. */

@@ -2,6 +2,7 @@
 import { aboutComponent } from '../elements/about-component.ts';
 import { explainedColumns, waitingPart } from '../elements/explained-columns.ts';
 import { plainAnswer, restartOffer } from '../store/answer.ts';
+import { instancesText, isStaticInstance } from '../store/instances.ts';
 import { placeIcon, placeOf } from '../store/places.ts';
 import type { ViewData } from '../store/view-data.ts';
 import type { IconName } from '../theme/icons.ts';
@@ -42,9 +43,14 @@ export const component = defineSelection<ComponentSubject>({
     const role = explanation?.tellings?.plain ?? '';
     const answer = { ...plainAnswer, icon: placeIcon(kind) };
     if (!isDown) {
-      return { ...answer, text: `**${title}**${role === '' ? '' : `: ${role}`}` };
+      const instances = instancesText(view.picture.components, subject.component);
+      const text = instances === '' ? role : `${instances}. ${role}`.trim();
+      return { ...answer, text: `**${title}**${text === '' ? '' : `: ${text}`}` };
     }
-    const offer = view.goal.at === 'live' ? restartOffer(subject.component) : undefined;
+    const offer =
+      view.goal.at === 'live' && !isStaticInstance(view.picture.components, subject.component)
+        ? restartOffer(subject.component)
+        : undefined;
     return { ...answer, text: `**${title}** is down. ${role}`.trim(), offer };
   },
   hasFacts: () => false,

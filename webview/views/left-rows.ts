@@ -2,6 +2,7 @@
 import type { ComponentRow } from '../../lab-cluster/index.ts';
 import type { Font } from '../layout/font.ts';
 import { hasCloud } from '../store/entry-place.ts';
+import { actingRow, instancesOf } from '../store/instances.ts';
 import { controllerTitle, type PlaceKind, placeOf } from '../store/places.ts';
 import type { TraceModel } from '../store/trace-model.ts';
 import { watchWord } from '../store/format.ts';
@@ -34,16 +35,19 @@ export function leftRows(
   // Width of the indent, the icon and the spaces.
   const room = width - 40;
   const fitting = (...labels: readonly string[]) => labels.find((label) => font.width(label, 12) <= room) ?? labels.at(-1) ?? '';
-  const manager = components.find((row) => row.name === 'kube-controller-manager');
+  const manager = actingRow(components, 'kube-controller-manager');
   const controllers = manager?.controllers ?? [];
   const shown = chooseControllers(
     controllers.map((controller) => controller.name),
     trace,
   );
+  // The marks of several instances take the room of the longer name.
+  const managerLabel =
+    instancesOf(components, 'kube-controller-manager').length > 0 ? 'Controllers' : fitting('Controller manager', 'Controllers');
   const rows: LeftRow[] = [
     { key: 'kubectl', label: 'You', kind: 'client', sub: false, strands: 'r', watches: '', up: true },
     processRow(components, 'kube-scheduler', 'Scheduler', 'rw'),
-    { ...processRow(components, 'kube-controller-manager', fitting('Controller manager', 'Controllers'), ''), watches: '' },
+    { ...processRow(components, 'kube-controller-manager', managerLabel, ''), watches: '' },
   ];
   for (const name of shown) {
     const watches = controllers.find((controller) => controller.name === name)?.watches ?? [];
@@ -75,7 +79,7 @@ export function leftRows(
 }
 
 function processRow(components: readonly ComponentRow[], name: string, label: string, strands: LeftRow['strands']): LeftRow {
-  const row = components.find((component) => component.name === name);
+  const row = actingRow(components, name);
   const watches = row?.watches.length ? row.watches : (row?.controllers.flatMap((controller) => controller.watches) ?? []);
   const first = preferred[name] ?? [];
   const ordered = [...first.filter((plural) => watches.includes(plural)), ...watches.filter((plural) => !first.includes(plural))];

@@ -5,6 +5,7 @@ import type { Font } from '../layout/font.ts';
 import type { Form } from '../layout/panel.ts';
 import { placeSlots, type Slot, type SlotWish } from '../layout/slots.ts';
 import { columnsOf, layoutStage, leastStageHeight, type NodeBox, type StageGeometry, type StageInput } from '../layout/stage.ts';
+import { isComponentDown } from '../store/instances.ts';
 import { keepEqual, memo } from '../store/memo.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
@@ -51,6 +52,7 @@ export interface SidewaysModel {
   readonly etcdCurrent: boolean;
   readonly quorumLost: boolean;
   /** The API server is down, so all lines have a cross. */
+  readonly components: readonly ComponentRow[];
   readonly hubDown: boolean;
   /** The newest step at a place, up to the current one. */
   lastAt(place: string): Step | undefined;
@@ -149,7 +151,7 @@ function assemble(
       ? []
       : [{ row, pods: podsOn(picture, row.name), box: keepBox(box), agents: agentStates(path, row), down: row.ready !== 'True' }];
   });
-  const hubDown = !alive('kube-apiserver');
+  const hubDown = isComponentDown(picture.components, 'kube-apiserver');
   const reached = steps[step - 1]?.steps.at(-1) ?? 0;
   const edges = [...leftEdges(rows, geometry, path), ...nodes.flatMap((node) => nodeEdges(node, path, alive))].map((edge) =>
     hubDown ? { ...edge, broken: true } : edge,
@@ -160,6 +162,7 @@ function assemble(
   return {
     form: 'sideways',
     font: input.font,
+    components: picture.components,
     level,
     geometry,
     rows,

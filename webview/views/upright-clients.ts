@@ -2,6 +2,7 @@
 import type { ComponentRow } from '../../lab-cluster/index.ts';
 import type { Font } from '../layout/font.ts';
 import { widthBesideClients } from '../layout/upright.ts';
+import { actingRow } from '../store/instances.ts';
 import type { Lit, LitPath } from '../store/touched-places.ts';
 import { controllerTitle, placeOf } from '../store/places.ts';
 import type { RequestStep } from '../store/request-steps.ts';
@@ -57,7 +58,7 @@ export function clientsWithRoom(stageWidth: number, input: Omit<ClientsInput, 'w
 
 function uprightClients(input: ClientsInput): readonly UprightClient[] {
   const { components, path } = input;
-  const rowOf = (name: string) => components.find((row) => row.name === name);
+  const rowOf = (name: string) => actingRow(components, name);
   const controllers = rowOf(manager)?.controllers ?? [];
   const client = (key: string, name: readonly [string, string], watches: readonly string[], process: string): UprightClient => {
     const lit = path.get(key);
@@ -140,8 +141,6 @@ function twoLines(title: string, { width, font }: ClientsInput): readonly [strin
 /** Number of controllers without a column. */
 export function hiddenControllers(components: readonly ComponentRow[], clients: readonly UprightClient[]): number {
   const shown = new Set(clients.map((client) => client.key));
-  const all = components.flatMap((row) =>
-    row.name === manager ? row.controllers.map(({ name }) => name) : row.name === cloud ? [cloud] : [],
-  );
-  return all.filter((name) => !shown.has(name)).length;
+  const all = [...(actingRow(components, manager)?.controllers ?? []), ...components.filter(({ name }) => name === cloud)];
+  return all.filter(({ name }) => !shown.has(name)).length;
 }

@@ -5,6 +5,7 @@ import { layoutUpright } from '../layout/upright.ts';
 import type { UprightColumn, UprightGeometry } from '../layout/upright-types.ts';
 import { uprightRoute, type UprightRoute } from '../layout/upright-packet.ts';
 import { hasRoomForNames } from '../layout/upright-stack.ts';
+import { isComponentDown } from '../store/instances.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { placeOf } from '../store/places.ts';
@@ -100,6 +101,7 @@ export function uprightModel(input: UprightInput): UprightModel {
     coming: step > 0 ? comingPods(input) : 0,
   });
   const down = new Set(picture.components.filter((row) => !row.up).map((row) => row.name));
+  const isServing = !isComponentDown(picture.components, 'kube-apiserver');
   const members = picture.etcd;
   const membersDown = members.filter((member) => member.role === 'down').length;
   const current = walk === undefined ? steps[step - 1] : undefined;
@@ -118,9 +120,9 @@ export function uprightModel(input: UprightInput): UprightModel {
     route: walk === undefined ? undefined : uprightRoute(geometry, packetPlaces(walk, nodes, answering)),
     numbers: walk === undefined ? undefined : packetNumbers(walk, steps, step),
     current: current === undefined ? undefined : { number: step, actor: actorOf(current), action: actionWords(current, boundTo) },
-    apiServer: { up: !down.has('kube-apiserver'), lit: path.get('kube-apiserver') },
+    apiServer: { up: isServing, lit: path.get('kube-apiserver') },
     etcd: { lit: path.get('etcd'), quorumLost: members.length > 0 && (members.length - membersDown) * 2 <= members.length },
-    isUp: (process) => !down.has(process) && !down.has('kube-apiserver'),
+    isUp: (process) => !down.has(process) && isServing,
     lastAt: (place) => input.trace?.steps.findLast(({ number, places }) => (step === 0 || number <= reached) && places.includes(place)),
   };
 }

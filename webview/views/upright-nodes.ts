@@ -85,7 +85,7 @@ export function nodeColumns(input: NodesInput): NodeColumns {
   };
 }
 
-/** If there are too many nodes, two of them are shown: first those that take part, then those with a problem. */
+/** If there are too many nodes, two of them are shown: first those that take part, then those with a problem, then workers. */
 function chosenNodes(input: NodesInput): readonly NodeRow[] {
   const { picture, path, followed, selected, touched, width } = input;
   if (picture.nodes.length <= (width < widthForFour ? mostColumns : 4)) {
@@ -103,7 +103,8 @@ function chosenNodes(input: NodesInput): readonly NodeRow[] {
       (takesPart(node) ? 8 : 0) +
         (isSelected(node) ? 4 : 0) +
         (node.ready === 'True' ? 0 : 2) +
-        (podsOn(picture, node.name).some(isBroken) ? 1 : 0),
+        (podsOn(picture, node.name).some(isBroken) ? 1 : 0) +
+        (node.name.startsWith('control-plane') ? 0 : 0.5),
     ]),
   );
   const best = [...picture.nodes].sort((a, b) => (rank.get(b) ?? 0) - (rank.get(a) ?? 0)).slice(0, mostColumns - 1);

@@ -5,8 +5,9 @@ import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { answerFaults } from '../../faults/requests.ts';
 import { faultKinds } from '../../faults/registry.ts';
-import { checkMachineName, setComponent } from '../../lab/components.ts';
+import { changeableMachines, checkMachineName, setComponent } from '../../lab/components.ts';
 import { componentsOf } from '../../lab/faults.ts';
+import { changeControlPlane } from '../../lab/control-plane-changes.ts';
 import { packetAction } from '../../lab/packet-action.ts';
 import type { Task } from '../../sim/sim.ts';
 import { Promised } from '../../sim/task.ts';
@@ -24,6 +25,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab machine NODE ACTION        switches a machine off, unplugs it or fills its disk, and brings it back
   kubelab component NAME stop|start  stops a component, such as kube-scheduler, or starts it again
   kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
+  kubelab control-plane add|remove   adds or removes a control-plane node, with the preset stacked or external
 
 "kubelab COMMAND --help" has the details.`;
 
@@ -63,7 +65,9 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
   if (command === undefined) return Object.keys(CLUSTER_USAGE);
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (more.length > 0) return [];
-  if (command === 'machine') return first === undefined ? machines.nodes.map(({ name }) => name) : [...MACHINE_ACTIONS.keys()];
+  if (command === 'machine') return first === undefined ? changeableMachines(machines) : [...MACHINE_ACTIONS.keys()];
+  if (command === 'control-plane')
+    return first === undefined ? ['add', 'remove'] : first === 'remove' ? machines.controlPlanes.map(({ name }) => name) : [];
   if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
   const kinds = command === 'why' ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node'] : ['pod', 'service'];
   return kinds.flatMap((kind) =>
@@ -94,6 +98,8 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
       return setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault));
     case 'setFault':
       return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
+    case 'changeControlPlane':
+      return changeControlPlane(cluster.parts, question.params.remove, (input) => link.applyFault(input as never));
     case 'setMachine':
       checkMachineName(cluster.parts, question.params.machine);
       return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };

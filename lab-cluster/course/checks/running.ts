@@ -5,8 +5,9 @@ export const running = defineCheck({
   key: 'running',
   read: (reader) => reader.requiredText('running') ?? '',
   test(process, { cluster }) {
-    // The members of etcd have numbers.
-    const holds = [process, `${process}-0`].some((name) => cluster.parts.kernel.isRunning(name));
+    // `etcd` stands for any of its members, and `kube-scheduler` for its instance on any control-plane node.
+    const isMeant = (name: string): boolean => [name, name.replace(/(?<=^etcd)-\d+$|\/control-plane(?:-\d+)?$/, '')].includes(process);
+    const holds = cluster.parts.kernel.processes().some(({ name, up }) => up && isMeant(name));
     return { holds, text: `${process} ${holds ? 'runs' : 'does not run'}.` };
   },
 });

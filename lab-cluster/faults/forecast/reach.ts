@@ -39,7 +39,7 @@ export class Reach {
     this.apiServers = instancesOf(world, 'kube-apiserver').filter(
       (server) => this.works(server) && group.some(({ machine }) => this.connects(server.machine, machine)),
     );
-    this.#balancers = instancesOf(world, 'load-balancer');
+    this.#balancers = instancesOf(world, 'api-load-balancer');
   }
 
   works({ name, up, isPaused }: ProcessState): boolean {

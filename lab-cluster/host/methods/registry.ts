@@ -2,6 +2,7 @@
 import { activeFaults } from './active-faults.ts';
 import { activity } from './activity.ts';
 import { api } from './api.ts';
+import { changeControlPlane } from './change-control-plane.ts';
 import { changeMachine } from './change-machine.ts';
 import { closeSession } from './close-session.ts';
 import { openLog } from './open-log.ts';
@@ -82,6 +83,7 @@ export const methods = [
   reachServices,
   kill,
   restart,
+  changeControlPlane,
   changeMachine,
   setMachine,
   setComponent,

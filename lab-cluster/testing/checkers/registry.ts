@@ -3,6 +3,7 @@ import { addresses } from './addresses.ts';
 import { budgets } from './budgets.ts';
 import { capacity } from './capacity.ts';
 import type { CheckerFactory } from './checker.ts';
+import { controlPlane } from './control-plane.ts';
 import { convergence } from './convergence.ts';
 import { identity } from './identity.ts';
 import { idle } from './idle.ts';
@@ -29,5 +30,6 @@ export const checkers: readonly CheckerFactory[] = [
   jobCounts,
   convergence,
   machines,
+  controlPlane,
   idle,
 ];

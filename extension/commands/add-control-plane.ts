@@ -1,0 +1,16 @@
+// Adds a control-plane node to a highly available cluster.
+import { vscode } from '../vscode.ts';
+import { defineCommand, when } from './command.ts';
+
+export const addControlPlane = defineCommand({
+  id: 'kubelab.addControlPlane',
+  title: 'Add a Control-Plane Node',
+  icon: '$(add)',
+  palette: when.running,
+  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@1' }],
+  async run(app) {
+    if (!(await app.ensureCluster())) return;
+    const { node } = await app.lab.call('changeControlPlane', {});
+    vscode.window.setStatusBarMessage(`$(server) ${node} joins the control plane`, 8000);
+  },
+});
