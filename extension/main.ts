@@ -34,6 +34,7 @@ import { ObjectDocuments } from './views/object-documents.ts';
 import { createPacketNotice } from './views/packet-notice.ts';
 import { createStatusBar } from './views/status-bar.ts';
 import { createWaitingNotice } from './views/waiting-notice.ts';
+import { createBookmarksView } from './views/bookmarks-view.ts';
 
 /** For tests inside the extension host. */
 export interface Exports {
@@ -122,6 +123,7 @@ function createViews(app: App, notes: KindNotes): readonly vscode.Disposable[] {
   const { lab, store, manifests, kubectl, addresses, clusterView } = app;
   return [
     createExplorer({ lab, store, picture: clusterView, notes, addresses }),
+    createBookmarksView(lab),
     createStatusBar(lab, kubectl, clusterView),
     createWaitingNotice(lab, clusterView),
     createPacketNotice(lab, clusterView),

@@ -56,6 +56,14 @@ export const settings = {
     maximum: 1000,
     description: 'Virtual seconds per real second when a cluster starts.',
   },
+  'kubelab.historyMegabytes': {
+    type: 'integer',
+    default: 256,
+    minimum: 16,
+    maximum: 2048,
+    description:
+      'Memory for the past of a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind runs again.',
+  },
   'kubelab.namespace': { type: 'string', default: 'default', description: 'Namespace for manifests that do not name one.' },
   'kubelab.kubectl.serve': {
     type: 'boolean',

@@ -64,9 +64,10 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const seed = seedOfStart(options.seed ?? 1, starts);
   // The certificate authority stays the same when a saved cluster starts again.
   const signerSeed = options.seed ?? 1;
-  const { traceLimit, calendarMs } = options;
+  const { traceLimit, calendarMs, etcdHistoryLimit } = options;
   const kernel = createKernel({
     seed,
+    eventsBefore: options.eventsBefore ?? 0,
     ...(traceLimit === undefined ? {} : { traceLimit }),
     ...(calendarMs === undefined ? {} : { calendarMs }),
   });
@@ -91,6 +92,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       audit,
       signing,
       compactionIntervalUs,
+      etcdHistoryLimit,
       etcdQuotaBytes: options.etcdQuotaBytes,
       contest,
       hasCloud,
@@ -124,6 +126,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     packets,
     starts,
     signerSeed,
+    archiveBytes: options.archiveBytes,
     ...(options.inputLimit === undefined ? {} : { inputLimit: options.inputLimit }),
   });
 }

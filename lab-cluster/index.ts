@@ -31,7 +31,11 @@ export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from '
 export { knownImages } from './node/images/known-images.ts';
 export { readImageText } from './node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
-export { replay } from './lab/replay.ts';
+export { replay, type ReplayEnd, replaySteps } from './lab/replay.ts';
+export { stateAtRevision } from './lab/time/earlier-state.ts';
+export { clockOf, type Reach, reachOf } from './lab/time/reach.ts';
+export type { WrittenSession } from './lab/time/session-format.ts';
+export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './lab/time/session-limits.ts';
 export { findKind } from './api/registry.ts';
 export { checkManifest, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';

@@ -10,6 +10,11 @@ export type ViewMethod =
   | 'speed'
   | 'skip'
   | 'rewind'
+  | 'fork'
+  | 'restore'
+  | 'addBookmark'
+  | 'changeBookmark'
+  | 'goToBookmark'
   | 'follow'
   | 'episodes'
   | 'episode'
@@ -50,6 +55,7 @@ export type ObjectCommand =
   | 'restartWorkload'
   | 'undoRollout'
   | 'editObject'
+  | 'showHistory'
   | 'sendPacketFrom'
   | 'switchMachine'
   | 'plugMachine'
@@ -89,6 +95,7 @@ export type FromView =
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
   | { readonly type: 'openLesson' }
+  | { readonly type: 'showBookmarks' }
   | { readonly type: 'answerLesson'; readonly choice: number }
   | { readonly type: 'startCluster' }
   | { readonly type: 'openSample' };
@@ -106,6 +113,8 @@ export type ToView =
   | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
   /** Shows a step of a lesson's explanation in its trace. */
   | { readonly type: 'showStep'; readonly span: SpanId }
+  /** Shows the cluster as it was at an instant. */
+  | { readonly type: 'showPast'; readonly timeUs: number }
   /** The learner has continued the lesson. */
   | { readonly type: 'showLive' }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }

@@ -65,6 +65,19 @@ import { switchMachine } from './switch-machine.ts';
 import { undoRollout } from './undo-rollout.ts';
 import { unserve } from './unserve.ts';
 import { why } from './why.ts';
+import { lookAt } from './look-at.ts';
+import { fork } from './fork.ts';
+import { restore } from './restore.ts';
+import { addBookmark } from './add-bookmark.ts';
+import { showBookmarks } from './show-bookmarks.ts';
+import { continueFromBookmark } from './continue-from-bookmark.ts';
+import { renameBookmark } from './rename-bookmark.ts';
+import { removeBookmark } from './remove-bookmark.ts';
+import { showHistory } from './show-history.ts';
+import { showDeletedHistory } from './show-deleted-history.ts';
+import { saveSession } from './save-session.ts';
+import { openSession } from './open-session.ts';
+import { importObjects } from './import-objects.ts';
 
 export const commands: readonly Command[] = [
   start,
@@ -95,6 +108,19 @@ export const commands: readonly Command[] = [
   speed,
   skip,
   rewind,
+  lookAt,
+  fork,
+  restore,
+  addBookmark,
+  showBookmarks,
+  continueFromBookmark,
+  renameBookmark,
+  removeBookmark,
+  showHistory,
+  showDeletedHistory,
+  saveSession,
+  openSession,
+  importObjects,
   applyFault,
   repairFault,
   repairAllFaults,

@@ -4,8 +4,10 @@ import type { LessonState, WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
 import { WorkerChannel } from './worker-channel.ts';
 
+/** Methods that replace the cluster with one of another timeline. */
+const rewindMethods: ReadonlySet<LabMethod> = new Set(['rewind', 'undoInLesson', 'restore', 'fork', 'goToBookmark', 'openSessionFile']);
 /** Inputs that may kill or start processes. */
-const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', 'rewind', 'undoInLesson']);
+const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', ...rewindMethods]);
 
 type LabEvent = Extract<LabMessage, { event: string }>;
 type PictureEvent = Extract<LabMessage, { event: 'picture' }>;
@@ -132,7 +134,7 @@ export class Lab {
 
   async call<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
     if (this.#channel === undefined) throw new NoCluster();
-    const rewinds = method === 'rewind' || method === 'undoInLesson';
+    const rewinds = rewindMethods.has(method);
     if (rewinds) this.#isRewinding = true;
     const result = (await this.#channel.call(method, params).finally(() => {
       if (rewinds) this.#isRewinding = false;

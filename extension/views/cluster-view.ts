@@ -26,6 +26,11 @@ const allowed: ReadonlySet<string> = new Set<ViewMethod>([
   'speed',
   'skip',
   'rewind',
+  'fork',
+  'restore',
+  'addBookmark',
+  'changeBookmark',
+  'goToBookmark',
   'follow',
   'episodes',
   'episode',
@@ -50,6 +55,7 @@ const objectCommands: ReadonlySet<string> = new Set<ObjectCommand>([
   'restartWorkload',
   'undoRollout',
   'editObject',
+  'showHistory',
   'sendPacketFrom',
   'switchMachine',
   'plugMachine',
@@ -154,7 +160,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     if (this.#showsPast) this.#post({ type: 'showLive' });
   }
 
-  showStep({ span }: TraceStep): void {
+  showPast(timeUs: number): void {
+    this.#deliver({ type: 'showPast', timeUs });
+  }
+
+  showStep({ span }: Pick<TraceStep, 'span'>): void {
     this.#deliver({ type: 'showStep', span });
   }
 
@@ -307,6 +317,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'startCluster':
         await vscode.commands.executeCommand('kubelab.start');
         return;
+      case 'showBookmarks':
+        await vscode.commands.executeCommand('kubelab.showBookmarks');
+        return;
       case 'openSample':
         await vscode.commands.executeCommand('kubelab.openSample');
         return;
@@ -337,7 +350,6 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** The newest revision that was committed at or before the instant. */
   async #revisionAt(timeUs: number): Promise<number | undefined> {
-    const { revisions } = await this.#lab.call('timeline', {});
-    return revisions.findLast((entry) => entry.timeUs <= timeUs)?.revision;
+    return (await this.#lab.call('reach', { timeUs })).nearest.revision;
   }
 }

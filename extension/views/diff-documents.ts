@@ -28,7 +28,7 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
   readonly onDidChange = this.#changed.event;
 
   provideTextDocumentContent(uri: vscode.Uri): string {
-    return this.#texts.get(uri.path) ?? '# This comparison is no longer available. Click Diff above the manifest again.\n';
+    return this.#texts.get(uri.path) ?? '# This comparison is no longer available. Open it again.\n';
   }
 
   open(comparison: Comparison): Promise<void> {
@@ -38,6 +38,12 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
   /** Compares the cluster's state with a document, which the user can edit there. */
   async openBeside({ title, name, before }: Omit<Comparison, 'after'>, right: vscode.Uri): Promise<void> {
     const left = this.#store(`/in the cluster/${name}.yaml`, before);
+    await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
+  }
+
+  /** Compares two versions of an object. */
+  async openVersions(title: string, ...sides: readonly { readonly name: string; readonly text: string }[]): Promise<void> {
+    const [left, right] = sides.map(({ name, text }) => this.#store(`/${name}.yaml`, text));
     await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
   }
 

@@ -42,6 +42,7 @@ export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
   if (diskCondition(machine).isFull)
     return log.fail(startedBy, 'discovery failed', 'cannot access data directory: open /var/lib/etcd/.touch: no space left on device');
   const stored = dataOf(machine);
+  if (stored !== undefined) stored.state.historyLimit = options.historyLimit ?? stored.state.historyLimit;
   if (stored !== undefined) return recover(sim, stored, log) ? run(sim, stored, log, options) : undefined;
   const state = StateMachine.empty(options.stamp, options.historyLimit);
   const wiped = wipedOf(machine);

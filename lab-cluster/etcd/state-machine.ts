@@ -43,14 +43,14 @@ export class StateMachine {
   readonly space: Space;
   #alarms: readonly Alarm[];
   /** Number of revisions to keep. Older ones are compacted away. */
-  readonly #historyLimit: number;
+  historyLimit: number;
 
   private constructor(store: MvccStore, lessor: Lessor, historyLimit: number, copied?: StateMachine) {
     this.space = new Space(store, copied?.space);
     this.#alarms = copied?.alarms ?? [];
     this.store = store;
     this.lessor = lessor;
-    this.#historyLimit = historyLimit;
+    this.historyLimit = historyLimit;
   }
 
   static empty(stamp: Stamp, historyLimit = DEFAULT_HISTORY_LIMIT): StateMachine {
@@ -63,7 +63,7 @@ export class StateMachine {
 
   /** A snapshot with all history. Later commands change only the state machine that applies them. */
   copy(): StateMachine {
-    return new StateMachine(this.store.copy(), this.lessor.copy(), this.#historyLimit, this);
+    return new StateMachine(this.store.copy(), this.lessor.copy(), this.historyLimit, this);
   }
 
   /** `committedUs` and `commit` are the same on all members. They are recorded for observers, and decide nothing. */
@@ -73,7 +73,7 @@ export class StateMachine {
     const applied = this.#run(command, committedUs, commit);
     const { store } = this;
     const revisions = store.revision - store.compactRevision;
-    if (revisions > this.#historyLimit * COMPACTION_SLACK) this.#compact(store.revision - this.#historyLimit);
+    if (revisions > this.historyLimit * COMPACTION_SLACK) this.#compact(store.revision - this.historyLimit);
     return applied;
   }
 

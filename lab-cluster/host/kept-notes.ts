@@ -6,7 +6,7 @@ import { type LabOptions, params } from './methods/start-options.ts';
 const NOTES = 'editor';
 const VERSION = 1;
 /** These options come from the window that starts the cluster. All others belong to the cluster. */
-const OF_THE_WINDOW: ReadonlySet<string> = new Set(['images', 'speed', 'paused', 'timeOfDay', 'calendarMs']);
+const OF_THE_WINDOW: ReadonlySet<string> = new Set(['images', 'speed', 'paused', 'timeOfDay', 'calendarMs', 'historyMegabytes']);
 
 interface Notes {
   readonly version: number;

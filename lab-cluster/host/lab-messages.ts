@@ -22,6 +22,29 @@ export interface LabState {
   readonly failure: string;
   /** The progress of each part while the cluster starts. Empty after the start. */
   readonly boot: readonly { readonly part: string; readonly text: string; readonly done: boolean }[];
+  readonly past?: Past;
+}
+
+export interface Past {
+  /** Grows whenever another cluster replaces the running one, as in a rewind. What observers know of the history is then outdated. */
+  readonly timeline: number;
+  /** In the order of their instants. */
+  readonly bookmarks: readonly BookmarkRow[];
+}
+
+export interface BookmarkRow {
+  readonly id: number;
+  readonly name: string;
+  readonly timeUs: Micros;
+  readonly revision: number;
+  /** Whether it is in the past of the running cluster. Otherwise it is on another timeline. */
+  readonly isHere: boolean;
+  /** For another timeline: the instant at which the cluster left it. */
+  readonly leftUs?: Micros;
+  /** Whether a fork has set it. */
+  readonly isFork: boolean;
+  /** Whether a replay reaches it. Otherwise it has only the stored state, and every process starts again. */
+  readonly isExact: boolean;
 }
 
 /** The instant that the cluster view shows. */

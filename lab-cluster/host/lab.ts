@@ -15,6 +15,9 @@ import { ServicePorts } from './service-ports.ts';
 import { SessionFeed } from './session-feed.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
+import { historyLimits } from './history-limits.ts';
+import { closeLeftClients, TimeTravel } from './time-travel.ts';
+import type { UserFiles } from './user-files.ts';
 
 /** A start fails if it takes more virtual time than this. */
 const BOOT_LIMIT_US = 120_000_000;
@@ -24,8 +27,6 @@ const RESUME_LIMIT_US = 30_000_000;
 const BOOT_MS = 5_000;
 const STATE_EVERY_MS = 250;
 const NO_CLUSTER = 'no cluster is running: start one first';
-/** Enough for a day with one request a second. The bytes are those of the request bodies. */
-const DEFAULT_HISTORY_LIMITS = { inputLimit: { count: 100_000, bytes: 128 * 1024 * 1024 } };
 
 /** Options that not every host has. */
 export interface LabExtras {
@@ -35,16 +36,18 @@ export interface LabExtras {
   readonly listen?: ListenLocally;
   /** A saved cluster, which the first start continues. */
   readonly resume?: SavedState;
-  /** How much history a cluster keeps. Default: enough inputs to rewind a day of ordinary use, and all versions in etcd. */
-  readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs'>;
+  /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
+  readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
   /** What runs in containers, for tests of sessions. */
   readonly processes?: ClusterOptions['processes'];
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;
   /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */
   readonly openKept?: OpenKept;
+  /** Absent in browsers, and in the command, which reads its files itself. */
+  readonly userFiles?: () => Promise<UserFiles>;
   /** Called with each new cluster, also after a rewind, before it continues to run. */
-  readonly onCluster?: (cluster: Cluster) => void;
+  readonly onCluster?: (cluster: Cluster, options: ClusterOptions) => void;
 }
 
 export class Lab {
@@ -53,6 +56,7 @@ export class Lab {
   readonly sessions: SessionFeed;
   readonly lesson: LessonFeed;
   readonly terminals: TerminalFeed;
+  readonly time: TimeTravel;
   readonly keeper: Keeper;
   /** Grows with each input and rewind. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
@@ -87,6 +91,7 @@ export class Lab {
     );
     this.#post = post;
     this.#platform = platform;
+    this.time = new TimeTravel(this, platform);
     this.watches = new WatchFeed(post);
     this.pictures = new PictureFeed(post, platform);
     this.sessions = new SessionFeed(this.#gateway, post);
@@ -156,12 +161,13 @@ export class Lab {
       ...(options.images === undefined ? {} : { images: options.images }),
       ...(this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority }),
       ...(resume === undefined ? {} : { resume }),
-      ...(this.#extras.historyLimits ?? DEFAULT_HISTORY_LIMITS),
+      ...(this.#extras.historyLimits ?? historyLimits(options.historyMegabytes)),
       ...(this.#extras.processes === undefined ? {} : { processes: this.#extras.processes }),
     };
     // Only the first start continues the saved cluster.
     this.#resume = undefined;
     this.#isBooting = true;
+    this.time.bookmarks.clear();
     this.terminals.use((computer) => computer.resetKubeconfig());
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, 'another cluster was started before the answer came');
@@ -181,7 +187,10 @@ export class Lab {
   }
 
   /** Replaces the cluster after a rewind. The new one runs at the same speed, or is paused too. */
-  replaceCluster(cluster: Cluster): void {
+  replaceCluster(cluster: Cluster, options = this.#options): void {
+    this.#options = options;
+    this.time.follow(cluster, options);
+    closeLeftClients(cluster);
     const paused = this.#pace?.paused ?? true;
     const speed = this.#pace?.speed ?? 1;
     this.#setCluster(cluster, 'the cluster was rewound before the answer came');
@@ -254,6 +263,10 @@ export class Lab {
     return serving;
   }
 
+  userFiles(): Promise<UserFiles> {
+    return this.#extras.userFiles?.() ?? Promise.reject(new Error('this cluster cannot use the files of the computer'));
+  }
+
   async endServing(): Promise<void> {
     const serving = this.#serving;
     this.#serving = undefined;
@@ -284,6 +297,7 @@ export class Lab {
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
       boot: this.#isBooting ? (cluster?.boot() ?? []) : [],
+      past: this.time.past,
     };
   }
 
@@ -340,7 +354,7 @@ export class Lab {
     this.#pace?.stop();
     this.#cancelPending(reason);
     this.#cluster = cluster;
-    this.#extras.onCluster?.(cluster);
+    this.#extras.onCluster?.(cluster, this.#options);
     this.keeper.follow(cluster, this.#options);
     this.#packets.follow(cluster);
     this.#pace = new Pace(
@@ -377,6 +391,7 @@ function isUnchanged(state: LabState, other: LabState | undefined): boolean {
     other !== undefined &&
     state.idle === other.idle &&
     state.newest === other.newest &&
+    state.past === other.past &&
     state.phase === other.phase &&
     state.paused === other.paused &&
     state.speed === other.speed &&

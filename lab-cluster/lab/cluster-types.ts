@@ -9,7 +9,7 @@ import type { ImageDefinition } from '../node/images/image-definition.ts';
 import type { RuntimeName } from '../node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
-import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
+import type { ClusterPicture, Episode, Explanation, PacketOrder, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import type { FaultBoard, FaultInput } from '../faults/board.ts';
 import type { ControlPlaneChange } from './control-plane-changes.ts';
 import type { Why } from '../view/why/why.ts';
@@ -56,6 +56,12 @@ export interface ClusterOptions {
    * ago than this. Default 0: never, so that users can look at every earlier instant.
    */
   readonly compactionIntervalMs?: number;
+  /** How many revisions etcd keeps before it compacts by itself, as with --auto-compaction-retention. Default 200,000. */
+  readonly etcdHistoryLimit?: number;
+  /** The memory for old revisions that observers can read after etcd has compacted them. Default: there is no such archive. */
+  readonly archiveBytes?: number;
+  /** `eventCount` begins here. A restored cluster counts on from the one that it replaces. */
+  readonly eventsBefore?: number;
   /** How many inputs are kept for a rewind. Default: all. */
   readonly inputLimit?: InputLimit;
   /**
@@ -108,6 +114,8 @@ export interface Action<Result = unknown> {
   /** `verb` and `object` of the input's span in the trace. */
   readonly verb: string;
   readonly object: string;
+  /** The order of a packet. A session file holds this instead of the action. Other actions cannot be saved. */
+  readonly packet?: PacketOrder;
   /** Must depend only on the cluster in `parts`, because a rewind runs the action again on a new cluster. */
   readonly run: (parts: ClusterParts, ctx: Context, answer: (result: Result) => void) => void;
 }

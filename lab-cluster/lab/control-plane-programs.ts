@@ -41,6 +41,7 @@ export interface ControlPlaneOptions {
   readonly audit: AuditLog;
   readonly signing: Signing;
   readonly compactionIntervalUs: number;
+  readonly etcdHistoryLimit: number | undefined;
   readonly etcdQuotaBytes: number | undefined;
   readonly contest: Contest;
   readonly hasCloud: boolean;
@@ -71,12 +72,13 @@ function podSecurityOf(container: ComponentContainer): PodSecuritySettings {
 export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
   const { machines } = sources;
   return {
-    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options.etcdQuotaBytes) }),
+    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options) }),
     ...(machines.controlPlanes.includes(machine) && kubernetesPrograms(sources, machine, options)),
   };
 }
 
-function etcdProgram(machines: Machines, machine: Machine, quotaBytes: number | undefined): ControlPlaneProgram {
+function etcdProgram(machines: Machines, machine: Machine, options: ControlPlaneOptions): ControlPlaneProgram {
+  const { etcdQuotaBytes: quotaBytes, etcdHistoryLimit: historyLimit } = options;
   return {
     process: memberName(machine),
     run: (sim, container) =>
@@ -84,6 +86,7 @@ function etcdProgram(machines: Machines, machine: Machine, quotaBytes: number | 
         address: memberAddress(machine),
         quotaBytes,
         stamp: stampResourceVersion,
+        ...(historyLimit !== undefined && { historyLimit }),
         initialCluster: machines.etcd.map(memberName),
         joins: machine.disk.has(JOINS_ETCD),
         ...(container && { print: (line) => container.print(line) }),

@@ -2,9 +2,11 @@
 import { kinds } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
-import { prefixEnd } from '../etcd/api.ts';
+import { type KeyValue, prefixEnd } from '../etcd/api.ts';
 import type { StoreReader } from '../etcd/data.ts';
-import type { Micros } from '../sim/sim.ts';
+import type { Micros, SpanId } from '../sim/sim.ts';
+import { ALL_KEYS, type Archive } from './time/archive.ts';
+import { type KeptRevision, lastVersionAt } from './time/archive-segment.ts';
 
 /** One write in the store. */
 export interface StoredChange {
@@ -28,88 +30,142 @@ function objectOfKey(key: string): { readonly object: string; readonly plural: s
   return found === undefined ? undefined : { object: `${found.plural}/${key.slice(found.prefix.length)}`, plural: found.plural };
 }
 
+/** One version of an object. */
+export interface ObjectVersion {
+  readonly revision: number;
+  readonly timeUs: Micros;
+  /** Undefined if the write deleted the object. */
+  readonly value: KubeObject | undefined;
+  /** Whether the write created the object. */
+  readonly isFirst: boolean;
+  /** The step of the commit in the trace, or 0. */
+  readonly span: SpanId;
+}
+
+function keyOfObject(object: string): string | undefined {
+  const [plural = '', second = '', third] = object.split('/');
+  const kind = kinds.find((candidate) => candidate.plural === plural);
+  return kind && (third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third));
+}
+
+/** It reads the present from etcd. It reads the past from the archive if the cluster has one, and otherwise from etcd, too. */
 export class StoreObserver {
   readonly #store: () => StoreReader | undefined;
+  readonly #archive: Archive | undefined;
 
-  constructor(store: () => StoreReader | undefined) {
+  constructor(store: () => StoreReader | undefined, archive?: Archive) {
     this.#store = store;
+    this.#archive = archive;
   }
 
   get revision(): number {
     return this.#store()?.revision ?? 0;
   }
 
-  /** The newest revision at an instant (undefined: now). */
+  get archive(): Archive | undefined {
+    this.#archive?.catchUp();
+    return this.#archive;
+  }
+
+  /** The newest kept revision at an instant (undefined: now). */
   revisionAt(timeUs: Micros | undefined): number {
-    const store = this.#store();
-    return store === undefined ? 0 : timeUs === undefined ? store.revision : store.revisionAt(timeUs);
+    return timeUs === undefined ? this.revision : (this.#at(timeUs)?.revisionAt(timeUs) ?? 0);
   }
 
   /** An object by `plural/namespace/name` or `plural/name`, now or at an instant. */
   objectAt(object: string, timeUs?: Micros): KubeObject | undefined {
-    const [plural = '', second = '', third] = object.split('/');
-    const kind = kinds.find((candidate) => candidate.plural === plural);
-    const store = this.#store();
-    if (kind === undefined || store === undefined) return undefined;
-    const key = third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third);
-    if (timeUs === undefined) return store.get(key)?.value as KubeObject | undefined;
-    const revision = store.revisionAt(timeUs);
-    return store.history(key).findLast((version) => version.modRevision <= revision)?.value as KubeObject | undefined;
+    const key = keyOfObject(object);
+    if (key === undefined) return undefined;
+    if (timeUs === undefined) return this.#store()?.get(key)?.value as KubeObject | undefined;
+    const history = this.#at(timeUs)?.history(key) ?? [];
+    return history[lastVersionAt(history, this.revisionAt(timeUs))]?.value as KubeObject | undefined;
   }
 
   /** The version of an object that `revision` wrote, and the one before it. */
   versionsAround(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined } {
-    const [plural = '', second = '', third] = object.split('/');
-    const kind = kinds.find((candidate) => candidate.plural === plural);
-    const store = this.#store();
-    if (kind === undefined || store === undefined) return { before: undefined, after: undefined };
-    const history = store.history(third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third));
-    const at = history.findLastIndex((version) => version.modRevision <= revision);
+    const history = (this.archive?.holding(revision) ?? this.#store())?.history(keyOfObject(object) ?? '') ?? [];
+    const at = lastVersionAt(history, revision);
     return { before: history[at - 1]?.value as KubeObject | undefined, after: history[at]?.value as KubeObject | undefined };
+  }
+
+  /** All kept versions of an object, oldest first. */
+  versionsOf(object: string): readonly ObjectVersion[] {
+    const key = keyOfObject(object) ?? '';
+    const store = this.#store();
+    const timed = (version: KeyValue) => ({ version, timeUs: store?.timeOf(version.modRevision) ?? 0 });
+    return (this.archive?.history(key) ?? store?.history(key).map(timed) ?? []).map(({ version, timeUs }) => ({
+      revision: version.modRevision,
+      timeUs,
+      value: version.value as KubeObject | undefined,
+      isFirst: version.version === 1,
+      span: version.commit.span,
+    }));
   }
 
   /** All objects of one kind, in key order, now or at an instant. */
   listAt<T extends KubeObject>(plural: string, timeUs?: Micros): readonly T[] {
-    const kind = kinds.find((candidate) => candidate.plural === plural);
-    const store = this.#store();
-    if (kind === undefined || store === undefined) return [];
-    const prefix = registryPrefix(kind);
-    const range = store.range(prefix, prefixEnd(prefix), timeUs === undefined ? undefined : Math.max(1, store.revisionAt(timeUs)));
-    // The list is empty if the revision has been compacted.
-    return range.ok ? range.value.items.map((item) => item.value as T) : [];
+    const prefix = prefixOf(plural);
+    if (prefix === undefined) return [];
+    const segment = timeUs === undefined ? undefined : this.archive?.at(timeUs);
+    const revision = timeUs === undefined ? undefined : Math.max(1, this.revisionAt(timeUs));
+    const items = segment?.range(prefix, prefixEnd(prefix), revision ?? 0) ?? this.#stored(prefix, prefixEnd(prefix), revision);
+    return items?.map((item) => item.value as T) ?? [];
   }
 
-  /** All objects of one kind at a revision. Undefined if the revision has been compacted. */
+  /** All objects of one kind at a revision. Undefined if the revision is not kept. */
   listAtRevision(plural: string, revision: number): readonly KubeObject[] | undefined {
-    const kind = kinds.find((candidate) => candidate.plural === plural);
-    const store = this.#store();
-    if (kind === undefined || store === undefined) return undefined;
-    const prefix = registryPrefix(kind);
-    const range = store.range(prefix, prefixEnd(prefix), revision);
-    return range.ok ? range.value.items.map((item) => item.value as KubeObject) : undefined;
+    const prefix = prefixOf(plural);
+    return prefix === undefined ? undefined : this.#kept(prefix, prefixEnd(prefix), revision)?.map((item) => item.value as KubeObject);
+  }
+
+  /** All keys at a revision. Undefined if the revision is not kept. */
+  keysAt(revision: number): readonly KeyValue[] | undefined {
+    return this.#kept(...ALL_KEYS, revision);
   }
 
   changesSince(revision: number): readonly StoredChange[] {
     const store = this.#store();
     if (store === undefined || revision >= store.revision) return [];
+    const archived = revision < store.compactRevision ? this.archive?.segments.at(-1)?.versionsAfter(revision) : undefined;
     const events = store.eventsFrom(Math.max(revision, store.compactRevision) + 1);
     const changes: StoredChange[] = [];
-    for (const event of events.ok ? events.value : []) {
+    for (const event of archived ?? (events.ok ? events.value : [])) {
       const named = objectOfKey(event.key);
       if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: event.value as KubeObject | undefined });
     }
     return changes;
   }
 
-  /** All revisions above `since` that have not been compacted, with the instant of their commit. */
-  revisions(since: number): readonly { readonly revision: number; readonly timeUs: Micros }[] {
+  /** All kept revisions above `since`, with the instant of their commit. */
+  revisions(since: number): readonly KeptRevision[] {
     const store = this.#store();
-    if (store === undefined) return [];
-    const found: { revision: number; timeUs: Micros }[] = [];
+    if (this.#archive !== undefined || store === undefined) return this.archive?.revisions(since) ?? [];
+    const found: KeptRevision[] = [];
     for (let revision = Math.max(since + 1, 1, store.compactRevision); revision <= store.revision; revision++) {
       const timeUs = store.timeOf(revision);
       if (timeUs !== undefined) found.push({ revision, timeUs });
     }
     return found;
   }
+
+  #at(timeUs: Micros): Pick<StoreReader, 'history' | 'revisionAt'> | undefined {
+    return this.archive?.at(timeUs) ?? this.#store();
+  }
+
+  #stored(start: string, end: string, revision: number | undefined): readonly KeyValue[] | undefined {
+    const range = this.#store()?.range(start, end, revision);
+    return range?.ok === true ? range.value.items : undefined;
+  }
+
+  #kept(start: string, end: string, revision: number): readonly KeyValue[] | undefined {
+    const stored = this.#stored(start, end, revision);
+    if (stored !== undefined) return stored;
+    const segment = this.archive?.holding(revision);
+    return segment?.nearest(revision).revision === revision ? segment.range(start, end, revision) : undefined;
+  }
+}
+
+function prefixOf(plural: string): string | undefined {
+  const kind = kinds.find((candidate) => candidate.plural === plural);
+  return kind && registryPrefix(kind);
 }

@@ -12,6 +12,7 @@ export function packetAction(sent: PacketOrder): Action<PacketWalk> {
     type: 'action',
     title: `packet to ${sent.service ?? sent.toPod}`,
     verb: 'send',
+    packet: sent,
     object: sent.service === undefined ? `pods/${sent.toPod}` : `services/${sent.service}`,
     run(parts, ctx, answer) {
       const { sim } = parts.kubectl;

@@ -32,6 +32,7 @@ import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '
 import { spanRow, storedRow } from '../view/span-row.ts';
 import { type Why, whyOf } from '../view/why/why.ts';
 import { createWhySource, type WhyParts } from './why-source.ts';
+import { Archive } from './time/archive.ts';
 
 export interface Assembly {
   readonly kernel: Kernel;
@@ -43,6 +44,7 @@ export interface Assembly {
   readonly starts: number;
   readonly signerSeed: number;
   readonly inputLimit?: InputLimit;
+  readonly archiveBytes: number | undefined;
   /** The running API server. Undefined if its process is down. */
   readonly apiServer: () => Server | 'starting' | undefined;
   /** Returns false if the change is refused. */
@@ -53,6 +55,8 @@ export interface Assembly {
 
 /** No view shows more episodes, and the trace has dropped most of the older ones. */
 const MOST_EPISODES = 5_000;
+/** A client needs more events than this to learn of a revision and have it compacted. */
+const EVENTS_BETWEEN_ARCHIVING = 4;
 
 export class RunningCluster implements Cluster {
   readonly parts: ClusterParts;
@@ -66,6 +70,7 @@ export class RunningCluster implements Cluster {
   readonly #apiServer: Assembly['apiServer'];
   readonly #changeControlPlane: Assembly['changeControlPlane'];
   readonly #store: StoreObserver;
+  readonly #archive: Archive | undefined;
   readonly #pictures: PictureMaker;
   readonly #audit: AuditLog;
   readonly #auditListeners = new Set<AuditListener>();
@@ -78,20 +83,9 @@ export class RunningCluster implements Cluster {
   /** Created at its first use, because that takes long. */
   #signerCertificate: string | undefined;
 
-  constructor({
-    kernel,
-    machines,
-    kubectl,
-    controllers,
-    apiServer,
-    audit,
-    packets,
-    starts,
-    signerSeed,
-    inputLimit,
-    changeControlPlane,
-  }: Assembly) {
-    this.#changeControlPlane = changeControlPlane;
+  constructor(assembly: Assembly) {
+    const { kernel, machines, kubectl, controllers, apiServer, audit, packets, starts, signerSeed, inputLimit, archiveBytes } = assembly;
+    this.#changeControlPlane = assembly.changeControlPlane;
     this.#inputLog = new InputLog(inputLimit);
     this.#starts = starts;
     this.#signerSeed = signerSeed;
@@ -103,7 +97,8 @@ export class RunningCluster implements Cluster {
     this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
     this.#etcdCalls = new EtcdCalls(kernel, kubectl, (root) => this.#roots.push(root));
     const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
-    this.#store = new StoreObserver(store);
+    this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
+    this.#store = new StoreObserver(store, this.#archive);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
     this.#pictures = new PictureMaker({ kernel, machines, store, observer: this.#store, controllers });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
@@ -150,6 +145,7 @@ export class RunningCluster implements Cluster {
   }
 
   step(): boolean {
+    if (this.#kernel.eventCount % EVENTS_BETWEEN_ARCHIVING === 0) this.#archive?.catchUp();
     return this.#kernel.step();
   }
 
@@ -158,6 +154,7 @@ export class RunningCluster implements Cluster {
   }
 
   runUntil(untilUs: Micros): void {
+    if (this.#archive !== undefined) while ((this.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) this.step();
     this.#kernel.runUntil(untilUs);
   }
 
@@ -331,6 +328,7 @@ export class RunningCluster implements Cluster {
   }
 
   #log(input: Input): void {
+    this.#archive?.catchUp();
     this.#inputLog.add({ eventCount: this.eventCount, atUs: this.nowUs, input });
   }
 

@@ -4,21 +4,35 @@ import path from 'node:path';
 import type { ClusterCommand } from '../cluster-commands/arguments.ts';
 import { beginCommand } from '../cluster-commands/commands.ts';
 import { messageIn, type Question } from '../cluster-commands/questions.ts';
-import { LAB_PATH } from '../host/gateway.ts';
+import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
 import { errorCode } from './error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import type { Output } from './run.ts';
 
 /** Returns the exit code. */
-export async function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {
-  let client: ClusterClient | undefined;
-  try {
-    client = openKubeconfig(args.kubeconfig ?? defaultKubeconfig(), args.context);
+export function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {
+  return withServedCluster(args, output, async (askCluster) => {
     const command = beginCommand(args);
     let step = command.next();
-    while (step.done !== true) step = command.next(await ask(client, step.value));
+    while (step.done !== true) step = command.next(await askCluster(step.value));
     for (const line of step.value.lines) output.out(line);
     return step.value.exitCode;
+  });
+}
+
+type Asked = Question | { readonly method: ServedMethod; readonly params: null };
+
+/** Connects `work` with the cluster of a kubeconfig, and prints its error. Returns the exit code. */
+export async function withServedCluster(
+  args: Pick<ClusterCommand, 'kubeconfig' | 'context'>,
+  output: Output,
+  work: (askCluster: (question: Asked) => Promise<unknown>) => Promise<0 | 1>,
+): Promise<0 | 1> {
+  let client: ClusterClient | undefined;
+  try {
+    const opened = openKubeconfig(args.kubeconfig ?? defaultKubeconfig(), args.context);
+    client = opened;
+    return await work((question) => ask(opened, question));
   } catch (error) {
     output.err(`error: ${problemOf(error, client)}`);
     return 1;
@@ -27,9 +41,9 @@ export async function runOnServedCluster(args: ClusterCommand, output: Output): 
   }
 }
 
-async function ask(client: ClusterClient, question: Question): Promise<unknown> {
+async function ask(client: ClusterClient, question: Asked): Promise<unknown> {
   if ('path' in question) return client.send(question.path);
-  const { code, text } = await client.send(`${LAB_PATH}${question.method}`, question.params);
+  const { code, text } = await client.send(`${LAB_PATH}${question.method}`, question.params ?? {});
   if (code === 200) return (JSON.parse(text) as { result: unknown }).result;
   throw new Error(code === 404 ? `${client.server} is no cluster of this release of kubelab` : messageIn(text, code));
 }

@@ -23,6 +23,8 @@ export interface KernelOptions {
   readonly calendarMs?: number;
   /** Number of foreground spans that stay readable. The hash covers also the dropped ones. */
   readonly traceLimit?: number;
+  /** The first value of `eventCount`. */
+  readonly eventsBefore?: number;
 }
 
 const OUTSIDE: Context = Object.freeze({ span: 0, background: false });
@@ -69,6 +71,7 @@ class KernelState implements Kernel {
 
   constructor(options: KernelOptions) {
     this.#seed = options.seed;
+    this.eventCount = options.eventsBefore ?? 0;
     this.calendar = new Calendar(options.calendarMs);
     this.trace = new TraceStore(options.traceLimit ?? DEFAULT_TRACE_SPANS, BACKGROUND_TRACE_SPANS);
     this.#network = new Network({

@@ -48,7 +48,7 @@ const state = () =>
       pods: state.picture.pods.size,
       problem: state.problem,
       textView: state.textView,
-      bookmarks: state.bookmarks.length,
+      bookmarks: state.lab?.past?.bookmarks.length,
       timeUs: state.picture.timeUs,
       labUs: state.lab?.timeUs,
     };

@@ -35,6 +35,7 @@ export class MoreMenu extends ViewElement {
         ? [
             { label: 'Return to live', keys: 'End', act: act.returnToLive },
             { label: 'Fork from here', act: act.forkHere },
+            { label: 'Restore this revision', act: act.restoreHere },
           ]
         : [
             { label: 'Undo last change', act: act.undo },
@@ -47,6 +48,7 @@ export class MoreMenu extends ViewElement {
       { label: 'Bookmark this revision', keys: 'B', act: act.bookmark },
       { label: 'Previous bookmark', keys: '[', act: () => act.nextBookmark(-1) },
       { label: 'Next bookmark', keys: ']', act: () => act.nextBookmark(1) },
+      { label: 'All bookmarks', act: act.showBookmarks },
       { label: 'Speed 0.01×', act: () => act.setSpeed(0.01) },
       { label: 'Speed 0.1×', act: () => act.setSpeed(0.1) },
       { label: 'Speed 1000×', act: () => act.setSpeed(1000) },

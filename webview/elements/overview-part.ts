@@ -4,9 +4,9 @@ import type { Micros } from '../../lab-cluster/index.ts';
 import { type Attention, needsAttention, overviewText } from '../store/attention.ts';
 import { lastRefusal, refusedBy, stateText } from '../store/cluster-state.ts';
 import type { UserActions } from '../store/user-actions.ts';
-import { isPast, type ViewData } from '../store/view-data.ts';
+import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
 import { clockText } from '../protocol.ts';
-import { count, forkMeans, plural, span } from '../store/format.ts';
+import { count, forkMeans, span } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { icon } from '../theme/icons.ts';
 import { prose, section } from './inspector-parts.ts';
@@ -14,7 +14,7 @@ import { prose, section } from './inspector-parts.ts';
 const most = 8;
 
 /** The instant that the picture shows, and what the user can do from there. */
-export function pastPart({ picture, lab, trace, bookmarks }: ViewData, timeUs: Micros, actions: UserActions): TemplateResult {
+export function pastPart({ picture, lab, trace }: ViewData, timeUs: Micros, actions: UserActions): TemplateResult {
   const { revision } = picture;
   const head = lab?.revision ?? 0;
   const ago = span(Math.max(0, (lab?.timeUs ?? 0) - timeUs));
@@ -28,10 +28,25 @@ export function pastPart({ picture, lab, trace, bookmarks }: ViewData, timeUs: M
     <tr><td>virtual time</td><td>${clockText(timeUs, true)}, ${ago} ago</td></tr>
     ${trace === undefined || trace.steps.length === 0 ? nothing : request}
   </table>`;
-  const later = bookmarks.filter((mark) => mark.timeUs > timeUs).length;
-  const dropped = later === 0 ? '' : ` ${plural(later, 'later bookmark')} ${later === 1 ? 'is' : 'are'} dropped too.`;
-  const fork = `${forkMeans(revision, head)}${dropped} Nothing changes for as long as you only look.`;
-  return html`${section('Where you are', place)}${section('If you fork here', html`<p class="muted note">${fork}</p>`)}`;
+  const way = (label: string, act: () => void, text: string) =>
+    html`<p class="muted note"><button class="link" @click=${act}>${label}</button><br>${text}</p>`;
+  const restore = `etcd gets its data of revision ${count(revision)}, and every process starts again with nothing else. Disks and clock stay.`;
+  const ways = html`<p class="muted note">Nothing changes for as long as you only look.</p>
+    ${way('Fork from here', () => actions.forkHere(), forkMeans(revision, head))}
+    ${way('Restore this revision', () => actions.restoreHere(), restore)}`;
+  return html`${section('Where you are', place)}${section('To go on from here', ways)}`;
+}
+
+function bookmarksPart(view: ViewData, actions: UserActions): TemplateResult | typeof nothing {
+  const all = bookmarksOf(view);
+  const rows = all.slice(-most).map((mark) => {
+    const { name, revision, timeUs, isHere } = mark;
+    const [title, act] = isHere ? ['Look at it', () => actions.lookAt(timeUs)] : ['Continue from it', () => actions.goToBookmark(mark)];
+    return html`<tr><td><button class="link" title=${title} @click=${act}>${name}</button></td>
+      <td>revision ${count(revision)}${isHere ? '' : ', other timeline'}</td></tr>`;
+  });
+  const more = all.length > most ? html`<p class="muted note">and ${all.length - most} earlier ones, under More</p>` : nothing;
+  return all.length === 0 ? nothing : section('Bookmarks', html`<table class="needs">${rows}</table>${more}`);
 }
 
 /** The state of the cluster, what needs attention, and how to begin. It does not repeat a sentence of the answer. */
@@ -43,6 +58,7 @@ export function overview(view: ViewData, answerText: string, actions: UserAction
   return html`${section('', html`<p class="sentence">${text}</p>`)}
     ${isPast(view) ? nothing : refusalPart(view, actions)}
     ${attentionPart(needsAttention(picture), actions)}
+    ${bookmarksPart(view, actions)}
     ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(actions)}`;
 }
 

@@ -14,7 +14,7 @@ import { lastRefusal, stateText, waitingClients } from '../store/cluster-state.t
 import { actionText, actorOf } from '../store/step-text.ts';
 import type { RequestStep } from '../store/request-steps.ts';
 import { pictureOf } from '../store/subject.ts';
-import { isPast, shownClock } from '../store/view-data.ts';
+import { bookmarksOf, isPast, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { begun, count, nameOf, percent, plural, sentence } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
@@ -76,7 +76,8 @@ export class TextView extends ViewElement {
 }
 
 function now(state: ViewState): TemplateResult {
-  const { picture, lab, bookmarks } = state;
+  const { picture, lab } = state;
+  const bookmarks = bookmarksOf(state);
   const pending = podsOn(picture, '');
   const place = isPast(state) ? 'in the past' : lab?.paused === true ? 'live and paused' : 'live';
   const pods = pending.length === 0 ? 'Every pod has a node.' : `${plural(pending.length, 'pod')} unscheduled.`;
@@ -84,7 +85,9 @@ function now(state: ViewState): TemplateResult {
   const items = pending
     .slice(0, mostPods)
     .map((pod) => html`<li>${objectLink(podObject(pod))}: ${pod.reason || 'waiting for the scheduler'}</li>`);
-  const marks = bookmarks.map((mark) => `revision ${count(mark.revision)}`).join(', ');
+  const marks = bookmarks
+    .map((mark) => `${mark.name} (revision ${count(mark.revision)}${mark.isHere ? '' : ' of another timeline'})`)
+    .join(', ');
   return html`<h2>Now</h2>
     <p>${text} ${overviewText(picture)} ${stateText(state)} ${pods}</p>
     ${pending.length === 0 ? nothing : html`<ul>${items}</ul>`}

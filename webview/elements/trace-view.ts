@@ -21,7 +21,8 @@ import type { Conductor } from '../store/conductor.ts';
 import { memo } from '../store/memo.ts';
 import type { RequestStep } from '../store/request-steps.ts';
 import type { Lane, TraceModel } from '../store/trace-model.ts';
-import type { Bookmark, Timeline } from '../store/view-data.ts';
+import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import type { Timeline } from '../store/view-data.ts';
 import { count, span } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { hiddenLanes } from './hidden-lanes.ts';
@@ -38,7 +39,7 @@ export class TraceView extends ViewElement {
   @property({ attribute: false }) choice: unknown;
   @property({ type: Number }) choiceWidth = 0;
   @property({ attribute: false }) timeline!: Timeline;
-  @property({ attribute: false }) bookmarks: readonly Bookmark[] = [];
+  @property({ attribute: false }) bookmarks: readonly BookmarkRow[] = [];
   @property({ type: Number }) step = 0;
   /** The instant in the past that the view shows, or -1. */
   @property({ type: Number }) cursorUs = -1;
@@ -96,9 +97,10 @@ export class TraceView extends ViewElement {
         ${scrub.labels
           .filter((revision) => Math.abs(revision.x + 10 - x) >= 18)
           .map((revision) => svg`<text class="revision" x=${revision.x} y="12">${revision.text}</text>`)}
-        ${this.bookmarks.map(({ timeUs, revision }) => {
-          const flag = `M${scrub.xOf(timeUs) - 3} 20h6v7l-3 -2.5 -3 2.5z`;
-          return svg`<path class="flag" d=${flag}><title>Bookmark: revision ${revision}</title></path>`;
+        ${this.bookmarks.map(({ name, timeUs, revision, leftUs }) => {
+          const flag = `M${scrub.xOf(leftUs ?? timeUs) - 3} 20h6v7l-3 -2.5 -3 2.5z`;
+          const title = leftUs === undefined ? `Bookmark: ${name}, revision ${revision}` : `Another timeline parts here: ${name}`;
+          return svg`<path class="flag ${leftUs === undefined ? '' : 'other'}" d=${flag}><title>${title}</title></path>`;
         })}
         <path class="thumb-line" d="M${x} 8V24"/><circle class="thumb" cx=${x} cy="8" r="4"/>
       </svg>`;
@@ -303,6 +305,7 @@ kl-trace{display:block;min-width:0;overflow:clip}
 .trace .tick{stroke:var(--work)}
 .trace .tick.later{stroke:var(--quiet)}
 .trace .flag{fill:var(--fg)}
+.trace .flag.other{fill:transparent;stroke:var(--past);stroke-width:1.5}
 .trace .thumb{fill:var(--acc)}
 .trace .thumb-line{stroke:var(--acc);stroke-width:2}
 .trace .quiet{position:absolute;left:12px;right:12px;top:52px;font-size:12px}

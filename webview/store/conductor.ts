@@ -1,6 +1,6 @@
 // The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of the state.
 import type { Analogy, Episode, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
-import type { LabState, Speed } from '../../lab-cluster/host/protocol.ts';
+import type { BookmarkRow, LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Selection } from '../subjects/registry.ts';
 import type { FaultWish, ObjectCommand, ToView } from '../protocol.ts';
@@ -8,7 +8,7 @@ import { CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
 import { episodeAbout, mostEventful, spanLimit, stepOfRoot } from './episodes.ts';
 import { createExplainer } from './explainer.ts';
-import { bookmark, forkHere, type History, undo } from './history.ts';
+import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
 import { createPlayer } from './player.ts';
 import { Poller } from './poller.ts';
@@ -21,7 +21,7 @@ import { actionText, actorOf } from './step-text.ts';
 import { shownStep } from './request-steps.ts';
 import { pictureOf, selectionOf } from './subject.ts';
 import type { UserActions } from './user-actions.ts';
-import { isPast, type Scroll, type ViewData } from './view-data.ts';
+import { bookmarksOf, isPast, type Scroll, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 
 export class Conductor implements UserActions {
@@ -85,6 +85,9 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'lesson', strip: message.strip });
       case 'showStep':
         return this.showTrace(message.span);
+      case 'showPast':
+        this.#player.stop();
+        return this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
       case 'showLive':
         return this.returnToLive();
       case 'packetSeen':
@@ -227,12 +230,16 @@ export class Conductor implements UserActions {
   };
 
   readonly undo = (): void => void undo(this.#history).catch(this.#fail);
-  readonly forkHere = (): void => void forkHere(this.#history).catch(this.#fail);
-  readonly bookmark = (): void => bookmark(this.#history);
+  readonly forkHere = (): void => void continueFromHere(this.#history, 'fork').catch(this.#fail);
+  readonly restoreHere = (): void => void continueFromHere(this.#history, 'restore').catch(this.#fail);
+  readonly bookmark = (): void => void bookmark(this.#history).catch(this.#fail);
+  readonly goToBookmark = (mark: BookmarkRow): void => void goToBookmark(this.#history, mark).catch(this.#fail);
+  readonly showBookmarks = (): void => this.#host.send({ type: 'showBookmarks' });
 
   readonly nextBookmark = (direction: 1 | -1): void => {
-    const { bookmarks, picture, goal } = this.#store.state;
-    const here = goal.at === 'past' ? goal.timeUs : picture.timeUs;
+    const { lab, goal } = this.#store.state;
+    const bookmarks = bookmarksOf(this.#store.state).filter(({ isHere }) => isHere);
+    const here = goal.at === 'past' ? goal.timeUs : (lab?.timeUs ?? 0) + 1;
     const target = direction > 0 ? bookmarks.find((mark) => mark.timeUs > here) : bookmarks.findLast((mark) => mark.timeUs < here);
     if (target !== undefined) {
       this.lookAt(target.timeUs);
@@ -349,6 +356,12 @@ export class Conductor implements UserActions {
   #takeLab(state: LabState | null): void {
     const before = this.#store.state.lab;
     this.#store.dispatch({ do: 'lab', state });
+    if (before?.phase === 'running' && state?.phase === 'running' && before.past?.timeline !== state.past?.timeline) {
+      this.#player.stop();
+      this.#poller.forget();
+      this.#store.dispatch({ do: 'rewound' });
+      this.#cursor.renew();
+    }
     const phase = state?.phase ?? 'none';
     if (phase !== this.#phase) {
       this.#phase = phase;
@@ -388,15 +401,7 @@ export class Conductor implements UserActions {
   }
 
   get #history(): History {
-    return { store: this.#store, host: this.#host, rewind: (timeUs) => this.#rewindTo(timeUs) };
-  }
-
-  async #rewindTo(timeUs: Micros): Promise<void> {
-    this.#player.stop();
-    this.#takeLab(await this.#host.call('rewind', { timeUs }));
-    this.#poller.forget();
-    this.#store.dispatch({ do: 'rewound', timeUs });
-    this.#cursor.renew();
+    return { store: this.#store, host: this.#host, takeLab: (state) => this.#takeLab(state) };
   }
 
   #announce(text: string): void {

@@ -9,9 +9,9 @@ describe('words', () => {
     expect(shorten('web-x2kqp', 10)).toBe('web-x2kqp');
   });
 
-  it('says how many revisions a fork drops', () => {
-    expect(forkMeans(56, 98)).toContain('is dropped: 42 revisions');
-    expect(forkMeans(98, 98)).toContain('Nothing was written since');
+  it('says how many revisions the bookmark of a fork keeps', () => {
+    expect(forkMeans(56, 98)).toContain('with its 42 later revisions');
+    expect(forkMeans(98, 98)).toContain('keeps the present timeline.');
   });
 
   it('begins a sentence with a capital letter, but does not change names', () => {

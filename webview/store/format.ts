@@ -121,10 +121,10 @@ export function nameOf(object: string): string {
   return object.slice(object.lastIndexOf('/') + 1);
 }
 
-/** Says what a fork does before the user does it: later changes are dropped, because a cluster has one history. */
+/** Says what a fork does before the user does it. */
 export function forkMeans(revision: number, head: number): string {
   const later = Math.max(0, head - revision);
-  return `The cluster goes back to revision ${count(revision)} and goes on from there. ${later === 0 ? 'Nothing was written since.' : `What was written since is dropped: ${plural(later, 'revision')}.`}`;
+  return `The cluster goes back to revision ${count(revision)} and goes on from there. A bookmark keeps the present timeline${later === 0 ? '' : `, with its ${plural(later, 'later revision')}`}.`;
 }
 
 /** Shortens a name in the middle, so that the end still distinguishes it from similar names. */

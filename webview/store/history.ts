@@ -1,35 +1,59 @@
-// What the user does with the history of the cluster: undo, fork, and set a bookmark.
-import type { Micros } from '../../lab-cluster/index.ts';
+// What the user does with the history of the cluster: undo, fork, restore, and bookmarks.
+import type { BookmarkRow, LabState } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../protocol.ts';
-import { forkMeans } from './format.ts';
 import type { HostLink } from './host-link.ts';
+import { bookmarksOf } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 
 export interface History {
   readonly store: ViewStore;
   readonly host: HostLink;
-  readonly rewind: (timeUs: Micros) => Promise<void>;
+  /** Takes the state of the lab that a request has returned. */
+  readonly takeLab: (state: LabState) => void;
 }
 
 /** Goes back to the instant before the last request or action of a user. */
-export async function undo({ store, host, rewind }: History): Promise<void> {
+export async function undo({ store, host, takeLab }: History): Promise<void> {
   const [newest] = await host.call('episodes', { limit: 1 });
   if (newest !== undefined) {
+    takeLab(await host.call('rewind', { timeUs: Math.max(0, newest.startUs - 1) }));
     store.dispatch({ do: 'announce', text: `Undone: ${newest.title}` });
-    await rewind(Math.max(0, newest.startUs - 1));
   }
 }
 
-export async function forkHere({ store, rewind }: History): Promise<void> {
-  const { goal, picture, lab } = store.state;
+/** Continues from the instant on screen. */
+export async function continueFromHere(history: History, way: 'fork' | 'restore'): Promise<void> {
+  const { goal, picture } = history.store.state;
   if (goal.at === 'past') {
-    store.dispatch({ do: 'announce', text: forkMeans(picture.revision, lab?.revision ?? picture.revision) });
-    await rewind(goal.timeUs);
+    arrive(history, `The cluster continues from revision ${picture.revision}.`, await history.host.call(way, { timeUs: goal.timeUs }));
   }
 }
 
-export function bookmark({ store }: History): void {
-  const { picture, goal } = store.state;
-  store.dispatch({ do: 'bookmark', bookmark: { revision: picture.revision, timeUs: goal.at === 'past' ? goal.timeUs : picture.timeUs } });
-  store.dispatch({ do: 'announce', text: `Bookmark at revision ${picture.revision}, ${clockText(picture.timeUs, true)}` });
+export async function goToBookmark(history: History, { id, name }: BookmarkRow): Promise<void> {
+  arrive(history, `The cluster continues from ${name}.`, await history.host.call('goToBookmark', { id }));
+}
+
+function arrive(
+  { store, takeLab }: History,
+  text: string,
+  result: { readonly state: LabState; readonly left: BookmarkRow | undefined },
+): void {
+  takeLab(result.state);
+  store.dispatch({
+    do: 'announce',
+    text: result.left === undefined ? text : `${text} The bookmark ${result.left.name} keeps the other timeline.`,
+  });
+}
+
+/** Removes the bookmark at the instant on screen, or sets one. */
+export async function bookmark({ store, host }: History): Promise<void> {
+  const { goal, lab } = store.state;
+  const timeUs = goal.at === 'past' ? goal.timeUs : lab?.timeUs;
+  const known = bookmarksOf(store.state).find((mark) => mark.isHere && mark.timeUs === timeUs);
+  if (known !== undefined) {
+    await host.call('changeBookmark', { id: known.id });
+    return store.dispatch({ do: 'announce', text: `Bookmark removed: ${known.name}` });
+  }
+  const added = await host.call('addBookmark', goal.at === 'past' ? { timeUs: goal.timeUs } : {});
+  store.dispatch({ do: 'announce', text: `Bookmark at revision ${added.revision}, ${clockText(added.timeUs, true)}` });
 }

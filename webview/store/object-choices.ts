@@ -30,6 +30,7 @@ export function objectChoices(view: ViewData, object: string, actions: UserActio
   return [
     ...(view.goal.at === 'live' ? liveChoices(view, object, actions) : []),
     { label: 'Open YAML', act: () => actions.openYaml(object) },
+    { label: 'History and undo', act: () => actions.enter(object, 'showHistory') },
     { label: 'Past requests', act: () => actions.showRequests(nameOf(object)) },
   ];
 }

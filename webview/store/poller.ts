@@ -26,6 +26,10 @@ export class Poller {
   #restored: SpanId = 0;
   /** The timeline so far. Only newer revisions are requested. */
   #revisions: LabMethods['timeline']['result']['revisions'] = [];
+  /** The timeline so far is valid while the cluster reports this text. */
+  #shape = '';
+  /** Grows when the history changes. Answers to earlier requests are then dropped. */
+  #epoch = 0;
 
   constructor(store: ViewStore, host: HostLink) {
     this.#store = store;
@@ -40,6 +44,7 @@ export class Poller {
     this.#seenTrace = '';
     this.#seenTimeline = '';
     this.#restored = 0;
+    this.#epoch++;
     this.#revisions = [];
     this.wake();
   }
@@ -135,9 +140,18 @@ export class Poller {
   }
 
   async #pollTimeline(): Promise<void> {
+    const epoch = this.#epoch;
     const since = this.#revisions.at(-1)?.revision ?? 0;
-    const timeline = await this.#host.call('timeline', { since });
-    this.#revisions = [...this.#revisions, ...timeline.revisions];
+    let timeline = await this.#host.call('timeline', { since });
+    const isValid = since === 0 || timeline.shape === this.#shape;
+    if (!isValid) {
+      timeline = await this.#host.call('timeline', {});
+    }
+    if (epoch !== this.#epoch) {
+      return;
+    }
+    this.#shape = timeline.shape;
+    this.#revisions = isValid ? this.#revisions.concat(timeline.revisions) : timeline.revisions;
     this.#store.dispatch({ do: 'timeline', timeline: { ...timeline, revisions: this.#revisions } });
   }
 }

@@ -11,7 +11,7 @@ import { shownSteps, stepNumbered } from './numbered-steps.ts';
 import { shownStep } from './request-steps.ts';
 import { pictureOf, sceneOf } from './subject.ts';
 import type { TraceModel } from './trace-model.ts';
-import type { Bookmark, Scroll, Timeline } from './view-data.ts';
+import type { Scroll, Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
 
 export type Action =
@@ -30,9 +30,8 @@ export type Action =
   | { readonly do: 'select'; readonly selection: Selection | undefined }
   | { readonly do: 'explained'; readonly key: string; readonly explanation: Explanation | undefined }
   | { readonly do: 'timeline'; readonly timeline: Timeline }
-  | { readonly do: 'bookmark'; readonly bookmark: Bookmark }
-  /** The cluster went back to this instant. Later bookmarks and the trace no longer exist. */
-  | { readonly do: 'rewound'; readonly timeUs: Micros }
+  /** A cluster of another timeline has replaced the running one. The trace no longer exists. */
+  | { readonly do: 'rewound' }
   | { readonly do: 'level'; readonly level: Level }
   | { readonly do: 'activity'; readonly activity: Activity }
   | { readonly do: 'flows'; readonly flows: ViewState['flows'] }
@@ -75,12 +74,8 @@ export function reduce(state: ViewState, action: Action): ViewState {
       return { ...state, explained: action.key, explanation: action.explanation };
     case 'timeline':
       return { ...state, timeline: action.timeline };
-    case 'bookmark':
-      return { ...state, bookmarks: toggleBookmark(state.bookmarks, action.bookmark) };
-    case 'rewound': {
-      const bookmarks = state.bookmarks.filter((mark) => mark.timeUs <= action.timeUs);
-      return withSubject({ ...state, bookmarks, trace: undefined }, clusterNow);
-    }
+    case 'rewound':
+      return withSubject({ ...state, trace: undefined }, clusterNow);
     case 'level':
       return state.level === action.level ? state : { ...state, level: action.level };
     case 'activity':
@@ -211,10 +206,4 @@ function applyStep(state: ViewState, wanted: number, timeUs: Micros | undefined)
     timeUs: timeUs ?? Math.min(step.atUs, state.lab?.timeUs ?? step.atUs),
     walk: isPacketTrace(state.trace) ? walk : undefined,
   });
-}
-
-function toggleBookmark(bookmarks: readonly Bookmark[], bookmark: Bookmark): readonly Bookmark[] {
-  const without = bookmarks.filter((other) => other.timeUs !== bookmark.timeUs);
-  const next = without.length < bookmarks.length ? without : [...bookmarks, bookmark];
-  return [...next].sort((a, b) => a.timeUs - b.timeUs);
 }

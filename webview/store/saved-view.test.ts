@@ -6,16 +6,15 @@ import { initialState, type ViewState } from './view-state.ts';
 const goal = { at: 'past', timeUs: 5 } as const;
 
 describe('the saved view', () => {
-  it('has the selection, the instant, bookmarks and scroll positions', () => {
+  it('has the selection, the instant and scroll positions', () => {
     const state: ViewState = {
       ...initialState,
       subject: { kind: 'object', object: 'pods/shop/web-1', scene: { kind: 'cluster-past', timeUs: 5 } },
       goal,
-      bookmarks: [{ revision: 3, timeUs: 2 }],
       scroll: { inspector: { key: 'object pods/shop/web-1@5', top: 120 }, text: { key: 'text', top: 40 } },
     };
-    const { subject, bookmarks, scroll } = state;
-    expect(loadSaved(JSON.parse(JSON.stringify(toSaved(state)))).part).toMatchObject({ subject, bookmarks, scroll });
+    const { subject, scroll } = state;
+    expect(loadSaved(JSON.parse(JSON.stringify(toSaved(state)))).part).toMatchObject({ subject, scroll });
   });
 
   it('restores the step of an earlier version, which numbered all steps', () => {
@@ -27,7 +26,7 @@ describe('the saved view', () => {
   });
 
   it('leaves out values of a wrong type', () => {
-    const wrong = { selection: { kind: 'object' }, scroll: { inspector: { key: 1, top: 'far' } }, goal: { at: 'past' }, bookmarks: 'many' };
+    const wrong = { selection: { kind: 'object' }, scroll: { inspector: { key: 1, top: 'far' } }, goal: { at: 'past' } };
     expect(loadSaved(wrong)).toEqual({ part: {} });
     expect(loadSaved('nothing')).toEqual({ part: {} });
   });

@@ -4,7 +4,7 @@ import { analogies } from '../lesson/protocol.ts';
 import type { Scene, Subject } from '../subjects/registry.ts';
 import type { HostLink } from './host-link.ts';
 import { pictureOf, selectionOf } from './subject.ts';
-import type { Bookmark, Scroll, ViewData } from './view-data.ts';
+import type { Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
 
@@ -21,7 +21,6 @@ interface SavedView {
   readonly root?: SpanId;
   readonly textView?: boolean;
   readonly telling?: Analogy;
-  readonly bookmarks?: readonly Bookmark[];
   readonly scroll?: Scroll;
 }
 
@@ -36,7 +35,6 @@ export function toSaved(state: ViewState): SavedView {
     ...(state.trace === undefined ? {} : { root: state.trace.root }),
     textView: state.textView,
     telling: state.telling,
-    bookmarks: state.bookmarks,
     scroll: state.scroll,
   };
 }
@@ -55,7 +53,6 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(isStep ? { detail: saved.detail === 'story' ? ('story' as const) : ('all' as const) } : {}),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
     ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { telling: saved.telling } : {}),
-    ...(Array.isArray(saved.bookmarks) ? { bookmarks: saved.bookmarks } : {}),
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
   };
   return isStep && typeof saved.root === 'number' ? { part, root: saved.root } : { part };

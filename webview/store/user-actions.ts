@@ -1,5 +1,6 @@
 // What the user can do from the explanation of a subject. The conductor does it.
-import type { Analogy, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
+import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import type { Analogy, Micros, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { FaultWish, ObjectCommand } from '../protocol.ts';
 
 /** An item of a menu, or a button. */
@@ -27,6 +28,10 @@ export interface UserActions {
   repairFault(id: number | 'all'): void;
   reportFault(id: number): void;
   openSample(): void;
+  lookAt(timeUs: Micros): void;
+  forkHere(): void;
+  restoreHere(): void;
+  goToBookmark(bookmark: BookmarkRow): void;
   copy(text: string): void;
   sendPacket(order: PacketOrder): void;
   kill(process: string): void;

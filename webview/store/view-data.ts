@@ -1,16 +1,11 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
 import type { Analogy, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
-import type { Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
+import type { BookmarkRow, Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { clockText, labClock, type LessonStrip, type Source } from '../protocol.ts';
 import type { Level } from '../layout/level.ts';
 import type { Activity } from './activity.ts';
 import { emptyPicture, type Picture } from './picture.ts';
 import type { TraceModel } from './trace-model.ts';
-
-export interface Bookmark {
-  readonly revision: number;
-  readonly timeUs: Micros;
-}
 
 export interface Timeline {
   readonly fromUs: Micros;
@@ -43,7 +38,6 @@ export interface ViewData {
   /** The key of the subject that the explanation belongs to. The view ignores an explanation of another subject. */
   readonly explained: string;
   readonly timeline: Timeline;
-  readonly bookmarks: readonly Bookmark[];
   /** Level of detail on screen. With tiles, the trace shows the activity of all components instead of one request. */
   readonly level: Level;
   readonly activity: Activity | undefined;
@@ -83,7 +77,6 @@ export const initialData: ViewData = {
   explanation: undefined,
   explained: '',
   timeline: { fromUs: 0, toUs: 0, revisions: [] },
-  bookmarks: [],
   level: 'names',
   activity: undefined,
   flows: [],
@@ -108,4 +101,10 @@ export function isPast({ goal, cursor }: Pick<ViewData, 'goal' | 'cursor'>): boo
 /** The instant on screen, as the bar above the picture writes it. */
 export function shownClock({ goal, lab }: Pick<ViewData, 'goal' | 'lab'>): string {
   return goal.at === 'past' ? clockText(goal.timeUs, true) : lab ? labClock(lab) : '';
+}
+
+const noBookmarks: readonly BookmarkRow[] = [];
+
+export function bookmarksOf({ lab }: Pick<ViewData, 'lab'>): readonly BookmarkRow[] {
+  return lab?.past?.bookmarks ?? noBookmarks;
 }

@@ -31,7 +31,7 @@ import { shownSteps } from '../store/numbered-steps.ts';
 import { numberTrace, type RequestStep } from '../store/request-steps.ts';
 import { currentStep, hasFacts, neighbours, pictureOf, selectedName, selectionOf } from '../store/subject.ts';
 import type { TraceModel } from '../store/trace-model.ts';
-import { isPast, shownClock } from '../store/view-data.ts';
+import { bookmarksOf, isPast, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
 import type { ViewStore } from '../store/view-store.ts';
 import { icon } from '../theme/icons.ts';
@@ -245,13 +245,13 @@ export class ClusterView extends ViewElement {
     if (tiles) {
       return html`<kl-activity .activity=${view.activity} .width=${panel.stageWidth} .height=${panel.traceHeight}></kl-activity>`;
     }
-    const { trace, timeline, bookmarks, goal, lab } = view;
+    const { trace, timeline, goal, lab } = view;
     const steps = shownSteps(view);
     const cursorUs = goal.at === 'past' ? goal.timeUs : -1;
     const nowUs = trace?.open === true ? (lab?.timeUs ?? 0) : 0;
     const choice = panel.lineHeight > 0 ? nothing : replayChoice(view, this.conductor, panel.stageWidth);
     return html`<kl-trace .conductor=${this.conductor} .trace=${this.#numbered(trace, steps)} .steps=${steps} .timeline=${timeline}
-      .bookmarks=${bookmarks} .step=${pictureOf(view).step} .cursorUs=${cursorUs} .choice=${choice}
+      .bookmarks=${bookmarksOf(view)} .step=${pictureOf(view).step} .cursorUs=${cursorUs} .choice=${choice}
       .choiceWidth=${choice === nothing ? 0 : 210} .nowUs=${nowUs} .font=${measuredFont()} .width=${panel.stageWidth}
       .height=${panel.traceHeight}></kl-trace>`;
   }

@@ -12,6 +12,7 @@ import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
 import { running } from './running.ts';
 import { serving } from './serving.ts';
+import { time } from './time.ts';
 
 export const tests: readonly SuiteTest[] = [
   inactiveAtFirst,
@@ -21,6 +22,7 @@ export const tests: readonly SuiteTest[] = [
   ...running,
   ...consequences,
   ...serving,
+  ...time,
   ...userImages,
   ...badInput,
   ...inContainers,

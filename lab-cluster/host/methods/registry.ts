@@ -54,6 +54,21 @@ import { unserve } from './unserve.ts';
 import { unwatch } from './unwatch.ts';
 import { watch } from './watch.ts';
 import { why } from './why.ts';
+import { restore } from './restore.ts';
+import { fork } from './fork.ts';
+import { addBookmark } from './add-bookmark.ts';
+import { changeBookmark } from './change-bookmark.ts';
+import { goToBookmark } from './go-to-bookmark.ts';
+import { cancelReplay } from './cancel-replay.ts';
+import { reach } from './reach.ts';
+import { objectHistory } from './object-history.ts';
+import { objectVersion } from './object-version.ts';
+import { deletedObjects } from './deleted-objects.ts';
+import { undoObject } from './undo-object.ts';
+import { saveSessionFile } from './save-session-file.ts';
+import { openSessionFile } from './open-session-file.ts';
+import { importObjects } from './import-objects.ts';
+import { saveSessionTo } from './save-session-to.ts';
 
 export const methods = [
   start,
@@ -76,6 +91,21 @@ export const methods = [
   skip,
   runToIdle,
   rewind,
+  restore,
+  fork,
+  addBookmark,
+  changeBookmark,
+  goToBookmark,
+  cancelReplay,
+  reach,
+  objectHistory,
+  objectVersion,
+  deletedObjects,
+  undoObject,
+  saveSessionFile,
+  saveSessionTo,
+  openSessionFile,
+  importObjects,
   serve,
   unserve,
   keep,

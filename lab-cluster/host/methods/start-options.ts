@@ -1,6 +1,6 @@
 // The options with which a cluster starts, and the checks for them.
 import { type ImageDefinition, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
-import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, workers } from './checks.ts';
+import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, wholeFrom, workers } from './checks.ts';
 
 const images = check<readonly ImageDefinition[]>(
   'a list of images',
@@ -34,6 +34,8 @@ export const params = {
   runtime: optional(runtime),
   /** The user's own container images, as `readImageText` returns them. */
   images: optional(images),
+  /** The memory for the past: old revisions, and the inputs for rewinds. */
+  historyMegabytes: optional(wholeFrom(0, 16_384, 'a whole number from 0 to 16384')),
   speed: optional(speed),
   paused: optional(flag),
 };

@@ -5,10 +5,17 @@ import { defineMethod } from './method.ts';
 export const timeline = defineMethod({
   name: 'timeline',
   params: { since: optional(amount) },
-  run: ({ cluster }, { since = 0 }) => ({
-    fromUs: 0,
-    toUs: cluster.nowUs,
-    revisions: cluster.parts.store.revisions(since),
-    traceHash: cluster.traceHash,
-  }),
+  run({ cluster, time }, { since = 0 }) {
+    const { rewindFromUs, complete, keyframes } = time.reach;
+    const { store } = cluster.parts;
+    return {
+      fromUs: rewindFromUs,
+      toUs: cluster.nowUs,
+      revisions: store.revisions(since),
+      /** When it changes, revisions that the caller has got earlier are no longer kept. */
+      shape: `${complete.revision} ${keyframes} ${store.archive?.segments.at(-1)?.first.timeUs}`,
+      traceHash: cluster.traceHash,
+      eventCount: cluster.eventCount,
+    };
+  },
 });

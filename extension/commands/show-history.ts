@@ -1,0 +1,16 @@
+// Lists the versions of an object, with diffs and undo.
+import { loadTime } from '../time/load-time.ts';
+import { defineCommand, when } from './command.ts';
+import { objectTarget } from './targets.ts';
+import { refText } from '../../lab-cluster/kubectl/resources.ts';
+
+export const showHistory = defineCommand({
+  id: 'kubelab.showHistory',
+  title: 'Show History of an Object',
+  palette: when.running,
+  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' }],
+  async run(app, argument) {
+    const ref = await objectTarget(app, argument, 'Show the history of an object');
+    if (ref !== undefined) await (await loadTime()).showHistory(app, refText(ref));
+  },
+});

@@ -1,0 +1,78 @@
+// The four ways into the past: look, rewind, restore and fork.
+import { vscode } from '../vscode.ts';
+import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import type { App } from '../app.ts';
+import { textOf } from '../lab/errors.ts';
+import { pointOf, pointText } from './pick-point.ts';
+
+/** Shorter replays show no notification. */
+const noticeAfterMs = 700;
+
+export async function lookAt(app: App, argument?: unknown): Promise<void> {
+  const point = await pointOf(app, argument, 'Look at the past', 'kept');
+  if (point === undefined) return;
+  const { nearest, text } = await app.lab.call('reach', point);
+  if ('revision' in point && point.revision > (app.lab.state?.revision ?? 0))
+    throw new Error(`Revision ${point.revision} is in the future.`);
+  if ('revision' in point && nearest.revision !== point.revision)
+    void vscode.window.showInformationMessage(`Revision ${point.revision} is no longer kept, so you see ${nearest.revision}. ${text[0]}`);
+  app.clusterView.showPast('timeUs' in point ? point.timeUs : nearest.timeUs);
+}
+
+export async function rewind(app: App, argument?: unknown): Promise<void> {
+  const point = await pointOf(app, argument, 'Rewind time', 'replayed');
+  if (point === undefined || (await withReplay(app, 'Rewinding', app.lab.call('rewind', point))) === undefined) return;
+  vscode.window.setStatusBarMessage(`$(history) Rewound to ${pointText(point)}`, 5000);
+}
+
+export async function restore(app: App, argument?: unknown): Promise<void> {
+  const point = await pointOf(app, argument, 'Restore etcd and restart every process', 'kept');
+  const result = point && (await withReplay(app, 'Restoring', app.lab.call('restore', point)));
+  if (point === undefined || result === undefined) return;
+  announceFork(app, `etcd has the state of ${pointText(point)}, and every process has started again from it.`, result.left);
+}
+
+export async function fork(app: App, argument?: unknown): Promise<void> {
+  const point = await pointOf(app, argument, 'Fork the timeline', 'replayed');
+  const result = point && (await withReplay(app, 'Forking', app.lab.call('fork', point)));
+  if (point === undefined || result === undefined) return;
+  const how = result.isExact ? '' : ' The log of inputs ends earlier, so etcd was restored and every process has started again.';
+  announceFork(app, `The cluster continues from ${pointText(point)}.${how}`, result.left);
+}
+
+/** Says what happened, and offers the way back. */
+export function announceFork(app: App, sentence: string, left: BookmarkRow | undefined): void {
+  const text = `${sentence}${left === undefined ? '' : ` The bookmark “${left.name}” keeps the other timeline.`}`;
+  app.log(text);
+  void vscode.window.showInformationMessage(withoutLinks(text), ...(left === undefined ? [] : ['Go Back'])).then((choice) => {
+    if (choice !== undefined) void vscode.commands.executeCommand('kubelab.continueFromBookmark', left);
+  });
+}
+
+/** A notification would turn a Markdown link in a name into a command. */
+export function withoutLinks(text: string): string {
+  return text.replaceAll('](', '] (');
+}
+
+/** Waits for work that replays history. If that takes long, the user can cancel it; the result is then undefined. */
+export async function withReplay<T>(app: App, title: string, work: Promise<T>): Promise<T | undefined> {
+  let isCancelled = false;
+  const timer = setTimeout(() => {
+    void vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (progress, token) => {
+      progress.report({ message: 'the cluster runs its history again' });
+      token.onCancellationRequested(() => {
+        isCancelled = true;
+        app.lab.call('cancelReplay', null).catch(() => undefined);
+      });
+      return work.catch(() => undefined);
+    });
+  }, noticeAfterMs);
+  try {
+    return await work;
+  } catch (error) {
+    if (isCancelled) return undefined;
+    throw new Error(withoutLinks(textOf(error)));
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,47 @@
+// The view that lists the bookmarks of the cluster below the explorer. It appears with the first bookmark.
+import { vscode } from '../vscode.ts';
+import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import { clockText } from '../../webview/protocol.ts';
+import type { Lab } from '../lab/lab.ts';
+import { bookmarksView } from './registry.ts';
+
+export function createBookmarksView(lab: Lab): vscode.Disposable {
+  let rows: readonly BookmarkRow[] = [];
+  let shown = '[]';
+  let view: { readonly changes: vscode.EventEmitter<undefined>; readonly provider: vscode.Disposable } | undefined;
+  const subscription = lab.onState((state) => {
+    const next = state?.past?.bookmarks ?? [];
+    const text = JSON.stringify(next);
+    if (text === shown) return;
+    [rows, shown] = [next, text];
+    if (view === undefined) {
+      const changes = new vscode.EventEmitter<undefined>();
+      const tree = { onDidChangeTreeData: changes.event, getChildren: (row?: BookmarkRow) => (row ? [] : [...rows]), getTreeItem: itemOf };
+      view = { changes, provider: vscode.window.registerTreeDataProvider(bookmarksView.id, tree) };
+    }
+    view.changes.fire(undefined);
+    void vscode.commands.executeCommand('setContext', bookmarksView.when, rows.length > 0);
+  });
+  return new vscode.Disposable(() => [subscription, view?.changes, view?.provider].forEach((part) => part?.dispose()));
+}
+
+export function bookmarkIcon({ isHere }: BookmarkRow): string {
+  return isHere ? 'bookmark' : 'git-branch';
+}
+
+export function bookmarkFacts({ revision, timeUs, isHere }: BookmarkRow): string {
+  return `revision ${revision}, ${clockText(timeUs)}${isHere ? '' : ', other timeline'}`;
+}
+
+function itemOf(row: BookmarkRow): vscode.TreeItem {
+  return {
+    id: String(row.id),
+    label: row.name,
+    description: bookmarkFacts(row),
+    tooltip: `${row.name}: ${bookmarkFacts(row)}`,
+    iconPath: new vscode.ThemeIcon(bookmarkIcon(row)),
+    command: row.isHere
+      ? { command: 'kubelab.lookAt', title: 'Look', arguments: [{ timeUs: row.timeUs }] }
+      : { command: 'kubelab.showBookmarks', title: 'Open', arguments: [row] },
+  };
+}

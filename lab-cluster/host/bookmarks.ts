@@ -1,0 +1,91 @@
+// The bookmarks of a lab: points of the present timeline, and of timelines that forks have left.
+import type { Cluster, ClusterOptions, LoggedInput, Micros, ReplayEnd, SavedState } from '../index.ts';
+import type { BookmarkRow } from './lab-messages.ts';
+
+const MOST_NAMED = 100;
+/** A fork drops the oldest of its own bookmarks beyond this number. */
+const MOST_FORKS = 30;
+
+export interface Bookmark extends BookmarkRow {
+  readonly options: ClusterOptions;
+  /** Leads exactly to the point. Absent if the log of inputs was full. */
+  readonly recording?: { readonly inputs: readonly LoggedInput[]; readonly end: ReplayEnd };
+  /** The stored state, if there is no recording. */
+  readonly state?: SavedState;
+  readonly dateMs: number;
+}
+
+export class Bookmarks {
+  /** Replaced with each change, so that observers can compare it by identity. */
+  rows: readonly BookmarkRow[] = [];
+  #all: readonly Bookmark[] = [];
+  #nextId = 1;
+
+  get all(): readonly Bookmark[] {
+    return this.#all;
+  }
+
+  /** How many more bookmarks users can set. */
+  get room(): number {
+    return Math.max(0, MOST_NAMED - this.#all.filter(({ isFork }) => !isFork).length);
+  }
+
+  /** Throws an error if there is no such bookmark. */
+  get(id: number): Bookmark {
+    const found = this.#all.find((bookmark) => bookmark.id === id);
+    if (found === undefined) throw new Error(`there is no bookmark with the number ${id}`);
+    return found;
+  }
+
+  add(fields: Omit<Bookmark, 'id' | 'isExact'>): BookmarkRow {
+    const alike = this.#all.filter(({ isFork }) => isFork === fields.isFork);
+    if (!fields.isFork && this.room === 0) throw new Error(`there are ${MOST_NAMED} bookmarks already: remove one first`);
+    const dropped = fields.isFork && alike.length >= MOST_FORKS ? alike[0] : undefined;
+    const bookmark = { ...fields, id: this.#nextId++, isExact: fields.recording !== undefined };
+    this.#set([...this.#all.filter((other) => other !== dropped), bookmark]);
+    return rowOf(bookmark);
+  }
+
+  remove(id: number): void {
+    const bookmark = this.get(id);
+    this.#set(this.#all.filter((other) => other !== bookmark));
+  }
+
+  /** A bookmark of a fork that gets a name stays, like the user's own. */
+  rename(id: number, name: string): void {
+    const bookmark = this.get(id);
+    this.#set(this.#all.map((other) => (other === bookmark ? { ...other, name, isFork: false } : other)));
+  }
+
+  clear(): void {
+    if (this.#all.length > 0) this.#set([]);
+  }
+
+  /** Finds out which bookmarks are in the past of a cluster that has replaced the running one. */
+  follow(cluster: Cluster, options: ClusterOptions): void {
+    const followed = this.#all.map(({ leftUs = Number.POSITIVE_INFINITY, ...bookmark }): Bookmark => {
+      if (bookmark.options === options && isInPast(bookmark, cluster)) return { ...bookmark, isHere: true };
+      return { ...bookmark, isHere: false, leftUs: Math.min(leftUs, bookmark.timeUs, cluster.nowUs) };
+    });
+    this.#set(followed);
+  }
+
+  #set(all: readonly Bookmark[]): void {
+    this.#all = all;
+    this.rows = all.map(rowOf).sort((a, b) => a.timeUs - b.timeUs || a.id - b.id);
+  }
+}
+
+function rowOf({ options: _options, recording: _recording, state: _state, dateMs: _date, ...row }: Bookmark): BookmarkRow {
+  return row;
+}
+
+/** A replay logs the same input objects again. So equal last inputs mean that all earlier ones are equal, too. */
+function isInPast({ recording, timeUs }: Bookmark, cluster: Cluster): boolean {
+  if (recording === undefined || timeUs > cluster.nowUs) return false;
+  const { inputs, end } = recording;
+  const [last, next] = [cluster.inputs[inputs.length - 1], cluster.inputs[inputs.length]];
+  if (last?.input !== inputs.at(-1)?.input || last?.eventCount !== inputs.at(-1)?.eventCount) return false;
+  const isBefore = (eventCount: number, atUs: Micros): boolean => atUs < timeUs || ('eventCount' in end && eventCount < end.eventCount);
+  return !isBefore(cluster.eventCount, cluster.nowUs) && (next === undefined || !isBefore(next.eventCount, next.atUs));
+}

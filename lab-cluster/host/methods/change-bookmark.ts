@@ -1,0 +1,14 @@
+// Gives a bookmark another name. Without a name, it removes the bookmark.
+import { optional, whole } from './checks.ts';
+import { defineMethod } from './method.ts';
+import { bookmarkName } from './time-checks.ts';
+
+export const changeBookmark = defineMethod({
+  name: 'changeBookmark',
+  params: { id: whole, name: optional(bookmarkName) },
+  run(lab, { id, name }) {
+    if (name === undefined) lab.time.bookmarks.remove(id);
+    else lab.time.bookmarks.rename(id, name.trim());
+    return lab.state();
+  },
+});

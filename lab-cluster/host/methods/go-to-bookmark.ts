@@ -1,0 +1,9 @@
+// Continues from a bookmark, also from one of another timeline. Another bookmark keeps the present.
+import { whole } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const goToBookmark = defineMethod({
+  name: 'goToBookmark',
+  params: { id: whole },
+  run: async (lab, { id }) => ({ left: await lab.time.goTo(id), state: lab.state() }),
+});

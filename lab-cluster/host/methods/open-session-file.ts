@@ -1,0 +1,108 @@
+// Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
+// wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
+import type { ClusterOptions } from '../../index.ts';
+import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../lab/time/session-format.ts';
+import type { Lab } from '../lab.ts';
+import { type Arrival, Cancelled } from '../time-travel.ts';
+import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
+import { defineMethod } from './method.ts';
+import { params } from './start-options.ts';
+
+export interface OpenedSession {
+  readonly release: string;
+  readonly revision: number;
+  readonly secrets: number;
+  /** `replayed`: the inputs ran again to the recorded hash. `diverged`: they led elsewhere. `stored`: they did not run. */
+  readonly outcome: 'replayed' | 'diverged' | 'stored';
+  /** After a replay: its hash and size. */
+  readonly replay?: { readonly hash: string; readonly inputs: number; readonly events: number; readonly timeUs: number };
+  /** One sentence about what was opened. */
+  readonly text: string;
+}
+
+const count = wholeFrom(0, Number.MAX_SAFE_INTEGER, 'a whole number of 0 or more');
+const { timeOfDay: _date, speed: _speed, paused: _paused, historyMegabytes: _history, ...settings } = params;
+/** The options that a file may set. Others are ignored. */
+const optionChecks: Readonly<Record<string, Check<unknown>>> = {
+  ...settings,
+  calendarMs: numberFrom(-1e15, 1e15, 'milliseconds since 1970'),
+  rootCertificate: text,
+  addons: flag,
+  nodeCpus: wholeFrom(1, 1024, 'a whole number from 1 to 1024'),
+  compactionIntervalMs: count,
+  etcdHistoryLimit: count,
+  eventsBefore: count,
+};
+
+export const openSessionFile = defineMethod({
+  name: 'openSessionFile',
+  /** Either the text of the file, or its path. */
+  params: { text: optional(text), path: optional(text) },
+  async run(lab, file): Promise<OpenedSession> {
+    if (lab.isBooting) throw new Error('the cluster is still starting: open the session afterwards');
+    const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
+    const options = { ...hostOptionsOf(lab.options), ...optionsOf(session) };
+    let opened: Opened | undefined;
+    await lab.time.travel(async () => {
+      opened = await open(lab, session, options);
+      lab.lesson.set(undefined);
+      return opened.arrival;
+    }, 'opening');
+    const { arrival, ...facts } = opened as Opened;
+    if (facts.outcome === 'replayed') addBookmarks(lab, session.recording as Recording, session.dateMs);
+    const { cluster } = arrival;
+    return { ...facts, release: session.release, revision: cluster.revision, secrets: cluster.parts.store.listAt('secrets').length };
+  },
+});
+
+type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text'> & { readonly arrival: Arrival };
+
+function optionsOf({ options }: Session): ClusterOptions {
+  const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
+  for (const [name, { holds, words }] of known) if (!holds(options[name])) throw new Error(`its option ${name} must be ${words}`);
+  return Object.fromEntries(known.map(([name]) => [name, options[name]]));
+}
+
+async function open(lab: Lab, session: Session, options: ClusterOptions): Promise<Opened> {
+  const { recording } = session;
+  if (typeof recording === 'string') return openState(lab, session, options, { outcome: 'stored', reason: recording });
+  const { start, inputs, end, hash } = recording;
+  let arrival: Arrival;
+  try {
+    arrival = await lab.time.replay({ ...options, ...(start && { resume: start }) }, inputs, end);
+  } catch (error) {
+    if (error instanceof Cancelled) return openState(lab, session, options, { outcome: 'stored', reason: 'the replay was cancelled' });
+    return openState(lab, session, options, { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
+  }
+  const { traceHash, eventCount, nowUs } = arrival.cluster;
+  const replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
+  if (traceHash === hash) return { arrival, outcome: 'replayed', replay, text: `The session ran again to its recorded hash ${hash}.` };
+  const reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
+  return { ...(await openState(lab, session, options, { outcome: 'diverged', reason })), replay };
+}
+
+async function openState(
+  lab: Lab,
+  { state, dateMs }: Session,
+  { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
+  { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
+): Promise<Opened> {
+  const { rootCertificate } = lab.options;
+  try {
+    const arrival = await lab.time.startFrom({ ...options, ...(rootCertificate !== undefined && { rootCertificate }) }, state, dateMs);
+    return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
+  } catch (error) {
+    throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
+  }
+}
+
+function addBookmarks({ time, options }: Lab, { inputs, bookmarks }: Recording, dateMs: number): void {
+  for (const { name, timeUs, revision, eventCount, inputs: before } of bookmarks.slice(0, time.bookmarks.room)) {
+    const recording = { inputs: inputs.slice(0, before), end: eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs } };
+    time.bookmarks.add({ name, timeUs, revision, options, recording, dateMs, isHere: true, isFork: false });
+  }
+}
+
+function messageOf(error: unknown): string {
+  return oneLine(error instanceof Error ? error.message : String(error));
+}

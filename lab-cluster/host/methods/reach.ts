@@ -1,0 +1,16 @@
+// Says which part of the past can be reached, and how exactly. With a revision or an instant, it also returns the nearest kept revision.
+import { reachText } from '../../lab/time/reach.ts';
+import { defineMethod } from './method.ts';
+import { goal } from './time-checks.ts';
+
+export const reach = defineMethod({
+  name: 'reach',
+  params: goal,
+  run({ time, cluster }, { revision, timeUs }) {
+    const { archive } = cluster.parts.store;
+    const wanted = revision ?? cluster.parts.store.revisionAt(timeUs);
+    const segment = timeUs === undefined ? archive?.holding(wanted) : archive?.at(timeUs);
+    const nearest = segment?.nearest(wanted) ?? { revision: cluster.revision, timeUs: cluster.nowUs };
+    return { ...time.reach, text: reachText(time.reach), nearest };
+  },
+});

@@ -1,0 +1,273 @@
+// Takes a lab to another point of history: by an exact replay, or by a start from a stored state. The new cluster is built in slices
+// beside the paused one, and replaces it only when it is complete. So a failure loses nothing.
+import {
+  clockOf,
+  type Cluster,
+  type ClusterOptions,
+  createBootCheck,
+  createCluster,
+  type LoggedInput,
+  type Micros,
+  type Reach,
+  reachOf,
+  type ReplayEnd,
+  replaySteps,
+  type SavedState,
+  stateAtRevision,
+} from '../index.ts';
+import { type Bookmark, Bookmarks } from './bookmarks.ts';
+import type { BookmarkRow, Past } from './lab-messages.ts';
+import type { Pace, Platform } from './pace.ts';
+
+const SLICE_MS = 40;
+/** A restored control plane may be unable to start. The cluster then continues after this time, and shows why. */
+const RESTART_LIMIT_US = 30_000_000;
+
+export type Goal = { readonly timeUs: Micros } | { readonly revision: number };
+
+/** Why the present timeline is left. It is a word in the name of its bookmark. */
+type Cause = 'fork' | 'restore' | 'return' | 'opening';
+
+export interface TravellingLab {
+  readonly cluster: Cluster;
+  readonly options: ClusterOptions;
+  readonly pace: Pace;
+  readonly isBooting: boolean;
+  replaceCluster(cluster: Cluster, options: ClusterOptions): void;
+  letOthersRun(): Promise<void>;
+}
+
+/** A cluster that can replace the running one. */
+export interface Arrival {
+  readonly cluster: Cluster;
+  readonly options: ClusterOptions;
+}
+
+/** The user has stopped a replay. */
+export class Cancelled extends Error {
+  constructor() {
+    super('the replay was cancelled; the cluster has not changed');
+  }
+}
+
+export class TimeTravel {
+  readonly bookmarks = new Bookmarks();
+  readonly #lab: TravellingLab;
+  readonly #platform: Platform;
+  #past: Past = { timeline: 0, bookmarks: this.bookmarks.rows };
+  #isTravelling = false;
+  #isCancelled = false;
+  #forks = 0;
+
+  constructor(lab: TravellingLab, platform: Platform) {
+    this.#lab = lab;
+    this.#platform = platform;
+  }
+
+  /** The same object until it changes. */
+  get past(): Past {
+    if (this.#past.bookmarks !== this.bookmarks.rows) this.#past = { ...this.#past, bookmarks: this.bookmarks.rows };
+    return this.#past;
+  }
+
+  get reach(): Reach {
+    return reachOf(this.#lab.cluster, this.#lab.options.resume?.timeUs ?? 0);
+  }
+
+  /** Call this when another cluster has replaced the running one. */
+  follow(cluster: Cluster, options: ClusterOptions): void {
+    this.bookmarks.follow(cluster, options);
+    this.#past = { ...this.#past, timeline: this.#past.timeline + 1 };
+  }
+
+  /** Runs the logged inputs again up to the goal, and drops the later ones. With `fork`, a bookmark keeps them. */
+  async rewind(goal: Goal | { readonly eventCount: number }, { fork = false } = {}): Promise<BookmarkRow | undefined> {
+    const { cluster, options } = this.#started();
+    const end = this.#endOf(goal);
+    const problem = this.#whyNoRewind(end);
+    if (problem !== undefined) throw new Error(problem);
+    return this.travel(() => this.replay(options, [...cluster.inputs], end), fork ? 'fork' : undefined);
+  }
+
+  /** Starts every process again, with etcd's keys of a revision. Disks and clock stay as they are. */
+  async restore(goal: Goal, { fork = true } = {}): Promise<BookmarkRow | undefined> {
+    const { cluster, options } = this.#started();
+    const state = this.#stateAt('revision' in goal ? goal.revision : cluster.parts.store.revisionAt(goal.timeUs));
+    return this.travel(() => this.#restart(options, state, cluster.dateMs), fork ? 'restore' : undefined);
+  }
+
+  /** A rewind if the log reaches the goal, otherwise a restore. */
+  async fork(goal: Goal): Promise<{ readonly isExact: boolean; readonly bookmark: BookmarkRow | undefined }> {
+    this.#started();
+    const isExact = this.#whyNoRewind(this.#endOf(goal)) === undefined;
+    return { isExact, bookmark: await (isExact ? this.rewind(goal, { fork: true }) : this.restore(goal)) };
+  }
+
+  /** The present timeline gets a bookmark, too. */
+  async goTo(id: number): Promise<BookmarkRow | undefined> {
+    this.#started();
+    const { options, recording, state, dateMs } = this.bookmarks.get(id);
+    return this.travel(
+      () =>
+        recording === undefined
+          ? this.#restart(options, state as SavedState, dateMs)
+          : this.replay(options, recording.inputs, recording.end),
+      'return',
+    );
+  }
+
+  /** Marks the present, or an earlier instant. */
+  addBookmark(name: string | undefined, timeUs: Micros | undefined): BookmarkRow {
+    const { cluster } = this.#started();
+    const mark = this.#mark(timeUs === undefined || timeUs >= cluster.nowUs ? undefined : this.#instant(timeUs));
+    return this.bookmarks.add({ ...mark, name: name ?? `Revision ${mark.revision}`, isFork: false });
+  }
+
+  /** Stops a replay that runs. */
+  cancel(): void {
+    this.#isCancelled = this.#isTravelling;
+  }
+
+  /** Replaces the cluster with the one that `build` returns. With `cause`, the present gets a bookmark, which is the result. */
+  async travel(build: () => Promise<Arrival>, cause: Cause | undefined): Promise<BookmarkRow | undefined> {
+    const { cluster, pace } = this.#lab;
+    return this.alone(async () => {
+      const { paused } = pace;
+      pace.endFastRun();
+      pace.set({ paused: true });
+      const arrival = await build().finally(() => this.#lab.cluster === cluster && pace.set({ paused }));
+      if (this.#lab.cluster !== cluster) throw new Error('another cluster was started meanwhile');
+      const left = cause === undefined ? undefined : this.#markLeft(cause);
+      this.#lab.replaceCluster(arrival.cluster, arrival.options);
+      return left && this.bookmarks.rows.find(({ id }) => id === left.id);
+    });
+  }
+
+  /** Runs `work` unless other work on the history runs. */
+  async alone<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#isTravelling) throw new Error('a rewind or restore is running: wait until it has ended');
+    this.#isTravelling = true;
+    try {
+      return await work();
+    } finally {
+      this.#isTravelling = false;
+      this.#isCancelled = false;
+    }
+  }
+
+  async replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival> {
+    const cluster = createCluster(options);
+    await this.#inSlices(replaySteps(cluster, inputs, end));
+    return { cluster, options };
+  }
+
+  /** Starts a cluster from a stored state, at the date `dateMs`. */
+  async startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival> {
+    const options = { ...settings, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
+    const cluster = createCluster(options);
+    await this.#inSlices(bootSteps(cluster));
+    return { cluster, options };
+  }
+
+  /** Events count on, because a lesson knows its progress by them. */
+  #restart(options: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival> {
+    return this.startFrom({ ...options, eventsBefore: this.#lab.cluster.eventCount }, state, dateMs);
+  }
+
+  async #inSlices(steps: Generator<void, void>): Promise<void> {
+    let endMs = this.#platform.nowMs() + SLICE_MS;
+    while (steps.next().done !== true) {
+      if (this.#platform.nowMs() < endMs) continue;
+      await this.#lab.letOthersRun();
+      if (this.#isCancelled) {
+        this.#isCancelled = false;
+        throw new Cancelled();
+      }
+      endMs = this.#platform.nowMs() + SLICE_MS;
+    }
+  }
+
+  #started(): TravellingLab {
+    if (this.#lab.isBooting) throw new Error('the cluster is still starting: there is nothing to go back to yet');
+    return this.#lab;
+  }
+
+  #instant(timeUs: Micros): Micros {
+    return Math.max(this.#lab.options.resume?.timeUs ?? 0, Math.min(Math.round(timeUs), this.#lab.cluster.nowUs));
+  }
+
+  #endOf(goal: Goal | { readonly eventCount: number }): ReplayEnd {
+    const { cluster, options } = this.#lab;
+    if ('timeUs' in goal) return { timeUs: this.#instant(goal.timeUs) };
+    if ('eventCount' in goal) return { eventCount: Math.min(goal.eventCount, cluster.eventCount) };
+    const { revision } = goal;
+    const first = options.resume?.etcd.revision ?? 1;
+    const segment = cluster.parts.store.archive?.holding(revision);
+    if (revision > cluster.revision || (revision < first && (segment === undefined || revision < segment.first.revision)))
+      throw new Error(`this timeline has the revisions ${Math.min(first, cluster.revision)} to ${cluster.revision}, not ${revision}`);
+    const fromUs = segment === undefined || revision < segment.first.revision ? 0 : segment.nearest(revision).timeUs;
+    return { revision, fromUs, toUs: segment?.timeOf(revision) ?? cluster.nowUs };
+  }
+
+  #whyNoRewind(end: ReplayEnd): string | undefined {
+    const { inputs, inputsEndUs, nowUs } = this.#lab.cluster;
+    if (inputsEndUs === undefined) return undefined;
+    const isLogged = 'eventCount' in end && end.eventCount <= (inputs.at(-1)?.eventCount ?? 0);
+    if (isLogged || ('timeUs' in end ? end.timeUs : 'toUs' in end ? end.toUs : nowUs) < inputsEndUs) return undefined;
+    if (inputs.length === 0) return 'time cannot go back: this cluster does not log its inputs';
+    const reason = `the cluster logged only its first ${inputs.length} inputs, and a rewind runs them again`;
+    return `time can go back to ${clockOf(inputsEndUs)} or earlier: ${reason}. A restore reaches later revisions`;
+  }
+
+  #stateAt(revision: number): SavedState {
+    const { cluster } = this.#lab;
+    if (revision > cluster.revision) throw new Error(`revision ${revision} is in the future: the newest is ${cluster.revision}`);
+    const state = stateAtRevision(cluster, revision);
+    if (state !== undefined) return state;
+    const nearest = cluster.parts.store.archive?.holding(revision)?.nearest(revision).revision ?? cluster.revision;
+    throw new Error(`revision ${revision} is no longer kept: the nearest kept one is ${nearest}`);
+  }
+
+  #mark(pastUs: Micros | undefined): Omit<Bookmark, 'id' | 'isExact' | 'name' | 'isFork'> {
+    const { cluster, options } = this.#lab;
+    const timeUs = pastUs ?? cluster.nowUs;
+    const revision = cluster.parts.store.revisionAt(pastUs);
+    const facts = { options, timeUs, revision, dateMs: cluster.dateMs, isHere: true };
+    if (timeUs >= (cluster.inputsEndUs ?? Number.POSITIVE_INFINITY)) return { ...facts, state: this.#stateAt(revision) };
+    const end = pastUs === undefined ? { eventCount: cluster.eventCount, atUs: timeUs } : { timeUs };
+    return { ...facts, recording: { inputs: cluster.inputs.filter(({ atUs }) => atUs <= timeUs), end } };
+  }
+
+  /** A bookmark at the same point serves again, so that switching between two timelines adds none. */
+  #markLeft(cause: Cause): BookmarkRow {
+    const mark = this.#mark(undefined);
+    const isSame = ({ isHere, timeUs, revision, recording }: Bookmark): boolean =>
+      isHere && timeUs === mark.timeUs && revision === mark.revision && recording?.inputs.length === mark.recording?.inputs.length;
+    const name = (): string => `Before ${cause} ${++this.#forks}`;
+    return this.bookmarks.all.find(isSame) ?? this.bookmarks.add({ ...mark, name: name(), isFork: true });
+  }
+}
+
+function* bootSteps(cluster: Cluster): Generator<void, void> {
+  const isBooted = createBootCheck(cluster);
+  const limitUs = cluster.nowUs + RESTART_LIMIT_US;
+  while (!isBooted() && cluster.nowUs < limitUs && cluster.step()) if (cluster.eventCount % 256 === 0) yield;
+}
+
+/** The clients of the streams and sessions that a replay has left open are gone. Negative numbers are those of a lesson's scripts. */
+export function closeLeftClients(cluster: Cluster): void {
+  const streams = new Set<number>();
+  const sessions = new Set<number>();
+  const calls = new Set<number>();
+  for (const { input } of cluster.inputs) {
+    if (input.type === 'open') streams.add(input.stream);
+    else if (input.type === 'close') streams.delete(input.stream);
+    else if (input.type === 'disconnect') sessions.delete(input.session);
+    else if ('session' in input && input.type !== 'send') sessions.add(input.session);
+    else if (input.type === 'etcd' && 'start' in input) calls.add(input.call);
+    else if (input.type === 'etcd' && 'step' in input && input.step === 'close') calls.delete(input.call);
+  }
+  for (const stream of streams) if (stream > 0) cluster.apply({ type: 'close', stream });
+  for (const session of sessions) if (session > 0) cluster.apply({ type: 'disconnect', session });
+  for (const call of calls) if (call > 0) cluster.apply({ type: 'etcd', call, step: 'close' });
+}

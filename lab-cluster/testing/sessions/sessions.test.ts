@@ -1,0 +1,15 @@
+// A slice of `npm run sessions`, in this thread.
+import { expect, test } from 'vitest';
+import { checkRewinds } from './random-rewinds.ts';
+import { fingerprintOf, recordSession } from './random-session.ts';
+import { replayAll } from './replay-all.ts';
+
+test.each([1, 2, 10])(
+  'random session %i replays from its file to the same hash, and its rewinds and forks equal the original',
+  async (seed) => {
+    const session = await recordSession(seed);
+    const { text } = await session.lab.call('saveSessionFile', null);
+    expect(await replayAll([text])).toEqual([fingerprintOf(session.lab.cluster)]);
+    expect(await checkRewinds(session, seed, 2)).toEqual([]);
+  },
+);
