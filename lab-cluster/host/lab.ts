@@ -156,6 +156,7 @@ export class Lab {
       ...(options.workers === undefined ? {} : { workers: options.workers }),
       ...(options.maxWorkers === undefined ? {} : { maxWorkers: options.maxWorkers }),
       ...(options.standby === undefined ? {} : { standby: options.standby }),
+      ...(options.etcdMembers === undefined ? {} : { etcdMembers: options.etcdMembers }),
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),

@@ -8,15 +8,15 @@ import type { Pod } from '../api/core/pod/types.ts';
 import type { ReplicaSet } from '../api/apps/replica-set/kind.ts';
 import type { Service } from '../api/core/service/types.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
-import type { StoreReader } from '../etcd/data.ts';
 import { withInstances } from './control-plane-rows.ts';
 import type { Machines } from './machines.ts';
+import { etcdRows } from './observe-etcd.ts';
 import type { StoreObserver } from './observe-store.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { Workload } from '../view/loop-row.ts';
 import { buildPicture } from '../view/picture.ts';
-import type { ClusterPicture, ComponentRow, EtcdMemberRow } from '../view/picture-types.ts';
+import type { ClusterPicture, ComponentRow } from '../view/picture-types.ts';
 
 /** Manager process → its controllers, and the kinds that each of them watches. */
 export type WatchedControllers = Readonly<Record<string, readonly { readonly name: string; readonly watches: readonly string[] }[]>>;
@@ -24,7 +24,6 @@ export type WatchedControllers = Readonly<Record<string, readonly { readonly nam
 export interface PictureSources {
   readonly kernel: Kernel;
   readonly machines: Machines;
-  readonly store: () => StoreReader | undefined;
   readonly observer: StoreObserver;
   readonly controllers: WatchedControllers;
 }
@@ -35,7 +34,6 @@ interface LifeChange {
   readonly atUs: Micros;
 }
 
-const LOG_CELLS = 10;
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicationcontrollers'];
 
 export class PictureMaker {
@@ -69,11 +67,12 @@ export class PictureMaker {
   at(timeUs: Micros | undefined): ClusterPicture {
     const { kernel, observer } = this.#sources;
     const components = withInstances(this.#components(timeUs), this.#sources, timeUs);
+    const revision = observer.revisionAt(timeUs);
     return buildPicture({
-      revision: observer.revisionAt(timeUs),
+      revision,
       timeUs: timeUs ?? kernel.nowUs,
       components,
-      etcd: this.#etcd(timeUs, components.find(({ name }) => name === 'etcd-0')?.up ?? false),
+      etcd: etcdRows(this.#sources, { timeUs, revision, components }),
       namespaces: observer.listAt('namespaces', timeUs),
       nodes: observer.listAt<KubeNode>('nodes', timeUs),
       pods: observer.listAt<Pod>('pods', timeUs),
@@ -107,17 +106,6 @@ export class PictureMaker {
   #lifeAt(process: string, timeUs: Micros): { readonly up: boolean; readonly restarts: number } {
     const before = this.#lives.filter((life) => life.process === process && life.atUs <= timeUs);
     return { up: before.at(-1)?.up ?? true, restarts: before.filter((life) => life.up).length };
-  }
-
-  // Simplified: etcd has one member and no Raft.
-  #etcd(timeUs: Micros | undefined, up: boolean): readonly EtcdMemberRow[] {
-    const store = this.#sources.store();
-    if (store === undefined) return [{ name: 'etcd-0', role: 'down', term: 0, index: 0, log: [] }];
-    const revision = this.#sources.observer.revisionAt(timeUs);
-    const revisions: number[] = [];
-    for (let each = Math.max(1, revision - LOG_CELLS + 1); each <= revision; each++) revisions.push(each);
-    const log = revisions.map((each) => ({ revision: each, replicated: true }));
-    return [{ name: 'etcd-0', role: up ? 'leader' : 'down', term: store.term, index: revision, log }];
   }
 }
 

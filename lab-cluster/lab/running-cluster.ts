@@ -100,7 +100,7 @@ export class RunningCluster implements Cluster {
     this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
     this.#store = new StoreObserver(store, this.#archive);
     this.parts = { kernel, machines, kubectl, store: this.#store, packets };
-    this.#pictures = new PictureMaker({ kernel, machines, store, observer: this.#store, controllers });
+    this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
   }

@@ -28,6 +28,7 @@ describe('a cluster with three members of etcd', () => {
     const why = (): string => whyEtcd(cluster.parts).text;
     expect(create(cluster, 'before')?.code).toBe(201);
     expect(why()).toBe('etcd works: etcd-0 leads, and 3 of 3 voting members are available.');
+    const healthyUs = cluster.nowUs - 1;
     cluster.apply({ type: 'kill', process: 'etcd-0' });
     expect(why()).toBe('etcd has no leader: the members have not finished an election.');
     expect(create(cluster, 'with-two')?.code).toBe(201);
@@ -37,6 +38,9 @@ describe('a cluster with three members of etcd', () => {
       text: 'etcd has no quorum: a write needs 2 of its 3 members, but only 1 is available.',
       next: 'kubelab component etcd-0 start',
     });
+    const roles = (timeUs?: number): readonly string[] => cluster.picture(timeUs).etcd.map(({ role }) => role);
+    expect(roles()).toEqual(['down', 'down', 'candidate']);
+    expect(roles(healthyUs)).toEqual(['leader', 'follower', 'follower']);
     expect(whyMember(cluster.parts, 'etcd-1')?.text).toBe('etcd-1 is down, because etcd-1 is switched off.');
     expect(create(cluster, 'rejected')?.body).toMatchObject({ message: expect.stringMatching(/^etcdserver: /) });
     expect(cluster.idle).toBe(true);

@@ -24,6 +24,7 @@ import { answerTerminal } from './answer-terminal.ts';
 import { closeTerminal } from './close-terminal.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
+import { etcdMembers } from './etcd-members.ts';
 import { explain } from './explain.ts';
 import { fault } from './fault.ts';
 import { flows } from './flows.ts';
@@ -129,6 +130,7 @@ export const methods = [
   flows,
   explain,
   why,
+  etcdMembers,
   packet,
   activity,
   timeline,
