@@ -39,7 +39,7 @@ function setup() {
     listeners.get(plural)?.frames(objects.map((object) => ({ type, object }) as WatchEvent));
     return affected;
   };
-  return { model, send, store };
+  return { model, send, store, components };
 }
 
 const meta = (name: string, owner?: readonly [kind: string, name: string]): object => ({
@@ -95,6 +95,18 @@ describe('explorer tree', () => {
     send('nodes', 'ADDED', { kind: 'Node', metadata: { name: 'control-plane' }, status: {} });
     expect(model.children('section:control-plane')).toEqual(['component:kube-apiserver']);
     expect(model.children('node:control-plane')).toEqual(['component:kubelet/control-plane']);
+  });
+
+  test('lists each instance of a highly available control plane with its machine and role', () => {
+    const { model, send, components } = filledTree();
+    const idle = { up: true, restarts: 0, watches: [], controllers: [] };
+    components.splice(0, 1, { ...idle, name: 'kube-scheduler/control-plane', host: 'control-plane', standing: 'leader' });
+    components.push({ ...idle, name: 'api-load-balancer', host: 'load-balancer' }, { ...idle, name: 'etcd-1', host: 'etcd-1' });
+    send('nodes', 'ADDED', { kind: 'Node', metadata: { name: 'control-plane' }, status: {} });
+    const rows = model.children('section:control-plane').map((id) => `${model.row(id)?.label}: ${model.row(id)?.description}`);
+    expect(rows).toEqual(['kube-scheduler: control-plane, leader', 'api-load-balancer: ', 'etcd-1: ']);
+    expect(model.children('node:control-plane')).toEqual(['component:kubelet/control-plane']);
+    expect(model.row('section:control-plane')?.context).toBe('section.replicated');
   });
 
   test('shows the state of a workload', () => {

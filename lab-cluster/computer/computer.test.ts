@@ -87,5 +87,6 @@ test('kubelab control-plane adds a node, and says why it refuses a change', () =
   expect(output('kubelab control-plane add; sleep 15; kubectl get nodes')).toMatch(
     /^control-plane-4 joins.*control-plane-4 +Ready +control-plane/s,
   );
+  expect(output('kubelab why etcd')).toContain('etcd-3 is a follower');
   expect(output('ssh control-plane-4 ls /etc/kubernetes/manifests')).toContain('etcd.yaml');
 });

@@ -9,6 +9,7 @@ import { changeableMachines, checkMachineName, setComponent } from '../../lab/co
 import { componentsOf } from '../../lab/faults.ts';
 import { changeControlPlane } from '../../lab/control-plane-changes.ts';
 import { packetAction } from '../../lab/packet-action.ts';
+import { whyAnything } from '../../lab/why-anything.ts';
 import type { Task } from '../../sim/sim.ts';
 import { Promised } from '../../sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
@@ -93,7 +94,7 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
   }
   switch (question.method) {
     case 'why':
-      return cluster.why(question.params.object);
+      return whyAnything(cluster, question.params.object);
     case 'setComponent':
       return setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault));
     case 'setFault':
