@@ -72,7 +72,9 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   // The add-ons finish their start first, so that the steps below are those of the user's objects.
   cluster.runToIdle(BOOT_LIMIT_US);
   const startUs = cluster.nowUs;
-  output.out(`cluster ready at ${seconds(startUs)} virtual: 1 control-plane node, ${args.nodes} workers, seed ${args.seed}`);
+  const { length } = cluster.parts.machines.controlPlanes;
+  const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
+  output.out(`cluster ready at ${seconds(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`);
   const { ok: applied, objects } = await applyAll(cluster, manifests, output);
   const reached = runToEnd(cluster, until);
   const end = outcome(cluster, until, reached);
