@@ -124,6 +124,7 @@ function options(): LabOptions {
     runtime: readSetting(configuration, 'kubelab.runtime'),
     ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && { etcdMembers: readSetting(configuration, 'kubelab.etcdMembers') }),
     ...(readSetting(configuration, 'kubelab.standby') && { standby: true }),
+    historyMegabytes: readSetting(configuration, 'kubelab.historyMegabytes'),
     speed: readSetting(configuration, 'kubelab.speed'),
   };
 }

@@ -4,6 +4,7 @@ import { readCommandLine, type Values, wholeNumber } from '../cluster-commands/c
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { OVERVIEW, USAGE } from './usage.ts';
+import { type SessionArguments, sessionArguments } from './session-arguments.ts';
 
 export interface RunArguments {
   readonly command: 'run';
@@ -46,6 +47,10 @@ export interface ServeArguments {
   readonly seed: number | undefined;
   readonly data: string | undefined;
   readonly auditLog: string | undefined;
+  readonly session: string | undefined;
+  readonly importFile: string | undefined;
+  /** Undefined: the default. */
+  readonly historyMegabytes: number | undefined;
   readonly images: string | undefined;
 }
 
@@ -61,6 +66,7 @@ export type Arguments =
   | CheckArguments
   | ClusterCommand
   | CourseArguments
+  | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
   | { readonly command: 'version' }
   | Wrong;
@@ -77,6 +83,8 @@ const VALUE_FLAGS = {
   check: new Set(['--format']),
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
+  replay: new Set<string>(),
+  save: new Set(['--kubeconfig', '--context']),
   serve: new Set([
     '--port',
     '--etcd-port',
@@ -92,11 +100,16 @@ const VALUE_FLAGS = {
     '--data',
     '--images',
     '--audit-log',
+    '--session',
+    '--import',
+    '--history',
   ]),
 } as const;
 
+const SET_BY_A_SESSION = ['--nodes', '--max-nodes', '--preset', '--runtime', '--seed', '--images', '--etcd-members', '--etcd-quota-bytes'];
+
 /** The parsed arguments, or a sentence about the error in them. */
-type Parsed = RunArguments | ServeArguments | CheckArguments | ClusterCommand | CourseArguments | string;
+type Parsed = RunArguments | ServeArguments | CheckArguments | ClusterCommand | CourseArguments | SessionArguments | string;
 
 /** `args` are the arguments after `node` and the script. */
 export function parseArguments(args: readonly string[]): Arguments {
@@ -122,6 +135,7 @@ function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
   const { words: files, values } = line;
   if (command === 'check') return checkArguments(files, values);
   if (command === 'grade') return gradeArguments(files, values);
+  if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
   if (command === 'lesson') return lessonArguments(files);
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
@@ -189,8 +203,16 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
   const speedText = values.get('--speed') ?? '1';
   const speed = speedText === 'max' ? 'max' : /^\d{1,4}(\.\d{1,4})?$/.test(speedText) ? Number(speedText) : 0;
   if (speed !== 'max' && (speed < 0.01 || speed > 1000)) return `--speed takes 0.01 to 1000 or max, not "${speedText}"`;
+  const historyMegabytes = values.has('--history') ? (wholeNumber(values.get('--history') ?? '') ?? -1) : undefined;
+  if (historyMegabytes !== undefined && (historyMegabytes < 0 || historyMegabytes > 16_384))
+    return `--history takes 0 to 16384 megabytes, not "${values.get('--history')}"`;
+  const settled = values.has('--session') && SET_BY_A_SESSION.find((flag) => values.has(flag));
+  if (typeof settled === 'string') return `a session has the settings of its cluster: leave out ${settled}`;
   return {
     command: 'serve',
+    session: values.get('--session'),
+    importFile: values.get('--import'),
+    historyMegabytes,
     port,
     etcdPort: values.has('--etcd-port') ? etcdPort : undefined,
     etcdQuotaBytes: quotaText === undefined ? undefined : Number(quotaText),

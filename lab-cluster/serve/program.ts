@@ -7,6 +7,7 @@ import { checkLessons } from './lesson.ts';
 import { run } from './run.ts';
 import { serve } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
+import { runSessionCommand } from './session-commands.ts';
 
 const output = {
   out: (line: string) => void process.stdout.write(`${line}\n`),
@@ -36,6 +37,9 @@ async function main(): Promise<number> {
     case 'fault':
     case 'control-plane':
       return runOnServedCluster(args, output);
+    case 'replay':
+    case 'save':
+      return runSessionCommand(args, output);
     case 'lesson':
       return checkLessons(args, output);
     case 'grade':

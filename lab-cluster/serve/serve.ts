@@ -24,12 +24,12 @@ import { StateFile } from './state-file.ts';
 import type { StateHead } from './state-format.ts';
 import type { SavedCluster } from './state-lines.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
+import { readStartFiles } from './session-commands.ts';
 
-/**
- * A served cluster cannot go back in time, so it stores no inputs. etcd compacts as often as with upstream's
- * --etcd-compaction-interval.
- */
-const HISTORY_LIMITS = { inputLimit: { count: 0, bytes: 0 }, compactionIntervalMs: 300_000 };
+/** A served cluster logs its inputs only for `kubelab save`. etcd compacts as often as with upstream's --etcd-compaction-interval. */
+function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
+  return { inputLimit: { count: megabytes * 4096, bytes: megabytes * 1024 * 1024 }, compactionIntervalMs: 300_000 };
+}
 
 /** Resolves with the exit code when a signal or a failure has ended the server. */
 export async function serve(args: ServeArguments, output: Output, signals: Signals = processSignals): Promise<0 | 1> {
@@ -83,16 +83,20 @@ interface Ending {
 
 async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended }: Ending): Promise<0 | 1> {
   const images = args.images === undefined ? [] : readImageFolder(args.images);
+  const useStartFiles = await readStartFiles(args, output);
   const complain = (problem: string): void => output.err(`warning: ${problem}`);
   const stateFile = path.join(dir, STATE_FILE);
   const release = holdDirectory(dir);
   try {
     const saved = readStateFile(stateFile);
     if (saved === undefined && existsSync(stateFile)) complain(`${stateFile} is empty: a new cluster starts`);
+    if (saved !== undefined && args.session !== undefined)
+      throw new Error(`${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`);
     const settings = settingsOf(args, saved, dir);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
+    let clusters = 0;
     const newLines = createServiceLines();
     let etcdPorts: EtcdPorts | undefined;
     const lab = new Lab({
@@ -108,10 +112,12 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       },
       ...(saved === undefined ? {} : { resume: saved.state }),
       ...(state === undefined ? {} : { saver: state }),
-      historyLimits: HISTORY_LIMITS,
-      onCluster: (cluster) => {
+      historyLimits: historyLimits(args.historyMegabytes),
+      onCluster: (cluster, options) => {
         audit?.follow(cluster);
-        state?.follow(cluster);
+        // The cluster of a session replaces the first one, which is not saved.
+        if (args.session === undefined) state?.follow(cluster);
+        else if (++clusters > 1) state?.follow(cluster, { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
       },
       onState: ({ failure }) => {
         if (failure === '') return;
@@ -125,6 +131,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
       const { phase } = await lab.call('start', { ...startOptions(args, settings), images });
       if (phase === 'failed') return 1;
+      await useStartFiles(lab);
       if (state !== undefined) {
         flushCertificates(dir);
         const problem = await new Promise(state.afterSave.bind(state));

@@ -12,6 +12,8 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab component NAME stop  stops a component of that cluster, such as kube-scheduler. With start, it runs again
   kubelab fault ACTION         breaks a part of that cluster, says what will happen and what did, and repairs it
   kubelab control-plane add    adds a control-plane node to that cluster. With remove NODE, it removes one
+  kubelab save FILE            saves that cluster with its history as a session file
+  kubelab replay FILE          runs a session file again and prints the hash of its history
   kubelab check FILE…          prints the errors in manifests, without a cluster
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
@@ -47,7 +49,7 @@ ${PRESET_LINES}
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
-  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
+  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
@@ -72,11 +74,30 @@ ${PRESET_LINES}
   --images DIR       folder with YAML files that describe your own container images (docs/images.md)
   --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
                      grows without limit; remove it while no server uses it
+  --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
+  --import FILE      first create the objects of another cluster: the output of kubectl get -o yaml or -o json
+  --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
+                     the file gets only the stored state
   --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
                      port). The line of JSON names it as "etcd". It has no TLS and no password (docs/etcd.md)
   --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
+
+const SAVE_USAGE = `kubelab save FILE [--kubeconfig FILE] [--context NAME]
+
+Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (docs/time.md).
+The file holds the cluster's Secrets and keys without encryption. "kubelab serve --session FILE" and the editor open it.
+
+  --kubeconfig FILE  the kubeconfig of the served cluster (default: $KUBECONFIG, or ~/.kube/config)
+  --context NAME     its context (default: the current one)`;
+
+const REPLAY_USAGE = `kubelab replay FILE
+
+Runs the inputs of a session file again, and prints the hash of the history. The release that wrote the file gets the recorded hash.
+Another release starts the file's stored state instead, and says so.
+
+Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
 
 const CHECK_USAGE = `kubelab check FILE… [--format text|json]
 
@@ -114,6 +135,8 @@ export const USAGE = {
   run: RUN_USAGE,
   serve: SERVE_USAGE,
   ...CLUSTER_USAGE,
+  save: SAVE_USAGE,
+  replay: REPLAY_USAGE,
   check: CHECK_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,

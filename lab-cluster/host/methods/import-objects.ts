@@ -37,7 +37,7 @@ export const importObjects = defineMethod({
       }
     });
     const summary = `Imported ${imported} of ${imported + leftOut.length} objects.`;
-    return { imported, leftOut, changed, lines: [summary, ...grouped('Left out', leftOut), ...grouped('Changed', changed)] };
+    return { imported, leftOut, changed, lines: [summary, ...grouped('Left out', leftOut), ...grouped('Note', changed)] };
   },
 });
 

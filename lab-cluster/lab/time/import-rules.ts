@@ -126,7 +126,31 @@ export function adapt(manifest: Manifest, { kind, object }: Source, around: Surr
     remove(spec, 'volumeName');
   for (const claim of claims) notes.push(...adaptClass(claim, around));
   notes.push(...adaptPlacement(podSpecOf(manifest), around.store));
+  const absent = neededBy(podSpecOf(manifest)).filter(
+    ([plural, name]) => !isImported(`${plural}/${object.metadata.namespace}/${name}`, around),
+  );
+  const names = [...new Set(absent.map((parts) => parts.join('/')))].join(', ');
+  if (names !== '') notes.push(`its pods wait for ${names}, which the file does not have`);
   return notes;
+}
+
+/** The ConfigMaps, Secrets and claims without which a pod does not start, as plural and name. */
+function neededBy(pod: Fields): readonly (readonly [string, string])[] {
+  const volumes = mapsIn(pod['volumes']);
+  const sources = [...mapsIn(pod['containers']), ...mapsIn(pod['initContainers'])].flatMap((container) => [
+    ...mapsIn(container['envFrom']),
+    ...mapsIn(container['env']).map((variable) => fieldsAt(variable, 'valueFrom')),
+  ]);
+  const named = (plural: string, holders: readonly Fields[], fields: readonly string[], nameField = 'name') =>
+    holders
+      .flatMap((holder) => fields.map((field) => fieldsAt(holder, field)))
+      .flatMap(({ optional, [nameField]: name }) => (optional === true || typeof name !== 'string' ? [] : [[plural, name] as const]));
+  return [
+    ...named('configmaps', [...volumes, ...sources], ['configMap', 'configMapRef', 'configMapKeyRef']),
+    ...named('secrets', sources, ['secretRef', 'secretKeyRef']),
+    ...named('secrets', volumes, ['secret'], 'secretName'),
+    ...named('persistentvolumeclaims', volumes, ['persistentVolumeClaim'], 'claimName'),
+  ].filter(([, name]) => name !== 'kube-root-ca.crt');
 }
 
 function isImported(path: string, around: Surroundings): boolean {

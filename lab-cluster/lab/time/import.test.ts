@@ -24,6 +24,7 @@ items:
 apiVersion: v1
 kind: List
 items:
+- {apiVersion: v1, kind: Pod, metadata: {name: waits}, spec: {containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: db}}]}]}}
 - {apiVersion: v1, kind: Node, metadata: {name: ip-10-1-2-3}}
 - {apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: "Bad Name"}}
@@ -63,16 +64,17 @@ describe('an import', () => {
     const lab = await TypedLab.start();
     const { lines } = await lab.call('importObjects', { text: FOREIGN });
     expect(lines).toEqual([
-      'Imported 5 of 8 objects.',
+      'Imported 6 of 9 objects.',
       'Left out: Widget/w: this cluster does not serve Widget in example.com/v1',
       'Left out: nodes/ip-10-1-2-3: it describes a machine of the other cluster; this cluster has its own',
       expect.stringMatching(/^Left out: configmaps\/default\/Bad Name: the API server rejected it: .*metadata.name/),
-      'Changed: namespaces/team, serviceaccounts/team/runner: it was added, because other objects need it',
-      'Changed: services/default/far: it has other node ports, because its own are not free here',
-      'Changed: persistentvolumeclaims/default/data: it gets the default storage class instead of gp2',
-      'Changed: pods/team/alone: its finalizers were removed, because nothing here completes them',
-      'Changed: pods/team/alone: its owner is not in the file, so it has none now',
-      'Changed: pods/team/alone: it no longer asks for a node of the other cluster',
+      'Note: namespaces/team, serviceaccounts/team/runner: it was added, because other objects need it',
+      'Note: services/default/far: it has other node ports, because its own are not free here',
+      'Note: persistentvolumeclaims/default/data: it gets the default storage class instead of gp2',
+      'Note: pods/team/alone: its finalizers were removed, because nothing here completes them',
+      'Note: pods/team/alone: its owner is not in the file, so it has none now',
+      'Note: pods/team/alone: it no longer asks for a node of the other cluster',
+      'Note: pods/default/waits: its pods wait for secrets/db, which the file does not have',
     ]);
     lab.type('kubectl -n team wait --for=condition=Ready pod/alone; sleep 30; kubectl get secret child');
     expect(() => lab.type('kubectl delete configmap parent; sleep 5; kubectl get secret child')).toThrow('NotFound');
