@@ -4,6 +4,7 @@ import { applyDocument } from './apply-document.ts';
 import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
 import { repairFault } from './repair-fault.ts';
+import { takeBackup } from './take-backup.ts';
 import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
 import { applySelection } from './apply-selection.ts';
@@ -125,6 +126,7 @@ export const commands: readonly Command[] = [
   repairFault,
   repairAllFaults,
   showFaultReport,
+  takeBackup,
   killComponent,
   restartComponent,
   addControlPlane,

@@ -55,7 +55,7 @@ export type ClusterCommand =
   | FaultArguments
   | ControlPlaneArguments;
 
-export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report'];
+export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'];
 
 export const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
   ['off', 'switchOff'],
@@ -136,8 +136,10 @@ function faultArguments([word = 'list', fault, target, other]: readonly string[]
   if (fault === undefined && takesFlags) return `name a fault, for example: ${action} switch-off node-1. "kubelab fault list" has all`;
   const flags = [...values].filter(([flag]) => !CLUSTER_FLAGS.includes(flag));
   if (flags.length > 0 && !takesFlags) return `unknown flag: ${flags[0]?.[0]}`;
+  if (action === 'backup' && target !== undefined) return `name one backup, not also "${target}"`;
+  const names = action === 'backup' ? { target: fault } : { fault, target };
   const parameters = Object.fromEntries(flags.map(([flag, value]) => [flag.slice(2), value]));
-  const request = { action, ...(fault === undefined ? {} : { fault }), ...(target === undefined ? {} : { target }), parameters };
+  const request = { action, ...Object.fromEntries(Object.entries(names).filter(([, name]) => name !== undefined)), parameters };
   return { command: 'fault', request, ...clusterArguments(values) };
 }
 

@@ -6,7 +6,17 @@ import { type Asking, call, type Printed } from './questions.ts';
 const MOST_TARGETS = 30;
 
 export function* fault({ request }: FaultArguments): Asking<Printed> {
-  const { kinds, faults } = yield* call('setFault', request);
+  const { kinds, faults, backup } = yield* call('setFault', request);
+  if (backup !== undefined) {
+    const { name, keys, revision } = backup;
+    return {
+      lines: [
+        `The backup ${name} has ${keys} keys, at revision ${revision}.`,
+        `Restore it with: kubelab fault apply restore-backup ${name}`,
+      ],
+      exitCode: 0,
+    };
+  }
   const lines = request.action === 'list' ? listLines(request, kinds, faults) : faults.flatMap((row) => faultLines(request, row));
   const none =
     request.action === 'repair' ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.` : 'The cluster has had no fault.';

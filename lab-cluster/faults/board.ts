@@ -1,9 +1,9 @@
 // Applies and repairs faults, and remembers them. The inputs `kill`, `restart` and `machine` are faults and repairs, too.
 import { type MachineChange, machineChanges } from '../lab/faults.ts';
-import { viewEtcd } from '../lab/observe-etcd.ts';
 import type { Context, Micros, SpanId } from '../sim/sim.ts';
 import type { FaultMark } from '../view/picture-types.ts';
 import type { ActiveFault } from '../view/why/question.ts';
+import { takeBackup } from './backups.ts';
 import type { Prediction, World } from './fault.ts';
 import { type FaultOrder, forecastOf, type Planned, planOrder } from './order.ts';
 import { millisOf } from './parameters.ts';
@@ -12,6 +12,8 @@ export type FaultInput =
   /** A fault of `faults/registry.ts`. */
   | { readonly type: 'fault'; readonly order: FaultOrder }
   | { readonly type: 'repair'; readonly id: number | 'all' }
+  /** For the fault `restore-backup`. */
+  | { readonly type: 'backup'; readonly name: string }
   /** With SIGTERM, a process can finish its work first. The default is SIGKILL. */
   | { readonly type: 'kill'; readonly process: string; readonly signal?: 'SIGTERM' }
   | { readonly type: 'restart'; readonly process: string }
@@ -23,8 +25,6 @@ export interface FaultRecord extends Planned {
   readonly id: number;
   readonly beganUs: Micros;
   readonly forecast: readonly Prediction[];
-  /** The leader of etcd when the fault began. */
-  readonly etcdLeader: string | undefined;
   endedUs: Micros | undefined;
 }
 
@@ -105,6 +105,8 @@ export class FaultBoard {
         const action = only?.plan.reverse ?? ['repair', only === undefined ? 'all faults' : `fault ${only.id}`];
         return this.#input(action, (ctx) => records.map((record) => this.#repair(record, ctx)).length > 0);
       }
+      case 'backup':
+        return this.#input(['back up', 'etcd'], () => takeBackup(this.world, input.name));
       case 'kill':
         return this.#input(['kill', input.process], (ctx) => this.#try('kill', input.process, ctx, { signal: input.signal ?? 'SIGKILL' }));
       case 'restart':
@@ -116,9 +118,10 @@ export class FaultBoard {
 
   #changeMachine({ change, machine }: FaultInput & { type: 'machine' }, ctx: Context): boolean {
     const fault = MACHINE_FAULTS[change];
-    if (fault !== undefined) return this.#try(fault, machine, ctx);
+    if (fault !== undefined) return this.#try(fault, machine, ctx, change === 'fillDisk' ? { free: '4%' } : {});
     const record = this.active.find(({ kind, target }) => kind.name === MACHINE_REPAIRS[change] && target === machine);
-    return record === undefined ? this.world.switches.changeMachine(change, machine, ctx) : this.#repair(record, ctx);
+    if (record !== undefined) return this.#repair(record, ctx);
+    return change !== 'fillDisk' && change !== 'freeDisk' && this.world.switches.changeMachine(change, machine, ctx);
   }
 
   #input([verb, object]: readonly [string, string], act: (ctx: Context) => boolean): Outcome {
@@ -135,8 +138,7 @@ export class FaultBoard {
 
   #begin(planned: Planned, ctx: Context): true {
     const { kernel, switches } = this.world;
-    const etcdLeader = viewEtcd(this.world).leader;
-    const record = { ...planned, id: ++this.#count, beganUs: kernel.nowUs, forecast: forecastOf(planned), etcdLeader, endedUs: undefined };
+    const record = { ...planned, id: ++this.#count, beganUs: kernel.nowUs, forecast: forecastOf(planned), endedUs: undefined };
     const oldest = this.#records.length < MOST_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
     this.#records = [...this.#records.filter((each) => each !== oldest), record];
     this.#reverses.set(record, planned.plan.begin(ctx));

@@ -35,6 +35,8 @@ test.each([
   ['apply unplug node-1 --share 5', 'unplug has no parameter "share". It has for'],
   ['repair 99', 'the cluster has had no fault 99. No fault is active'],
   ['mend', 'the word after "fault" is one of list, forecast, apply, repair, report'],
+  ['apply restore-backup', 'restore-backup has no target: the cluster has no backup'],
+  ['backup a/b', 'the name of a backup has up to 63 letters'],
 ])('rejects "%s"', (words, message) => {
   expect(sh(`kubelab fault ${words}; echo $?`)).toMatch(new RegExp(`^error: ${message.replace(/[.?]/g, '\\$&')}[^]*\n1\n$`));
 });

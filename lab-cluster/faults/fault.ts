@@ -90,6 +90,7 @@ export type Sign =
   | 'packetsLost'
   | 'lookupsFailed'
   | 'wrongTime'
+  | 'logged'
   | 'restored';
 
 export interface Prediction {

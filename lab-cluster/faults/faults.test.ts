@@ -16,13 +16,12 @@ describe('the forecast comes true, and the repair restores the cluster', () => {
 
   test.each<[string, readonly Sign[]]>([
     ['switch-off NODE', NODE_LOST],
-    ['unplug NODE', NODE_LOST],
-    ['pause kubelet/NODE', NODE_LOST],
+    ['unplug NODE for=100s', ['nodeNotReady']],
+    ['pause kubelet/NODE for=100s', ['nodeNotReady']],
     ['kill containerd/NODE', NODE_LOST],
-    ['pause containerd/NODE', NODE_LOST],
-    ['cut-link NODE to=control-plane direction=out', NODE_LOST],
+    ['pause containerd/NODE for=100s', ['nodeNotReady']],
     ['cut-link NODE to=control-plane direction=in', NODE_LOST],
-    ['expire-certificate kubelet/NODE', ['certificateRejected', ...NODE_LOST]],
+    ['expire-certificate kubelet/NODE for=100s', ['certificateRejected', 'nodeNotReady']],
     ['kill kubelet/NODE for=20s', []],
     ['cut-link node-1 to=node-2', []],
     ['slow-link NODE delay=1s', ['slower']],

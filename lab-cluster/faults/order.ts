@@ -28,7 +28,7 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   if (kind === undefined) return unknownFault(order.fault);
   const targets = kind.targets(world);
   const target = order.target?.replace(/^(?:no|nodes?)\//, '') ?? (targets.length === 1 ? targets[0] : undefined);
-  if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}`;
+  if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
   if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MOST_LISTED)}`;
   if (!targets.includes(target)) return `"${target}" is no target of ${kind.name}. ${suggestion(target, targets)}`;
   const values = valuesOf(world, kind, target, order.parameters ?? {});

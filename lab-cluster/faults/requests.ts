@@ -1,12 +1,13 @@
 // Answers what the editor, `kubelab fault` and lessons ask about faults. Questions and answers are plain data.
 import { listed } from '../view/why/words.ts';
+import { backupProblem, backupsOf } from './backups.ts';
 import type { FaultBoard, FaultInput, FaultRecord } from './board.ts';
 import type { FaultKind } from './fault.ts';
 import { type FaultOrder, forecastOf, type Planned, planOrder, unknownFault } from './order.ts';
 import { faultKinds } from './registry.ts';
 import { reportLines } from './report/report.ts';
 
-export const FAULT_ACTIONS = ['list', 'forecast', 'apply', 'repair', 'report'] as const;
+export const FAULT_ACTIONS = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'] as const;
 
 export interface FaultRequest extends Partial<FaultOrder> {
   readonly action: (typeof FAULT_ACTIONS)[number];
@@ -39,6 +40,8 @@ export interface FaultAnswer {
   /** Only for `list`. */
   readonly kinds: readonly FaultKindRow[];
   readonly faults: readonly FaultRow[];
+  /** Only for `backup`, whose request may have a name in `target`. */
+  readonly backup?: { readonly name: string; readonly revision: number; readonly keys: number };
 }
 
 /** `apply` logs and applies an input. It may reject the plan by throwing. Throws an error if the request is wrong. */
@@ -61,6 +64,14 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
       if (request.fault === 'all' && active.length > 0) apply({ type: 'repair', id: 'all' });
       else for (const { id } of active.toReversed()) apply({ type: 'repair', id });
       return { kinds: [], faults: active.map((record) => reported(board, record)) };
+    }
+    case 'backup': {
+      const name = request.target ?? `backup-${backupsOf(board.world).length + 1}`;
+      const problem = backupProblem(board.world, name);
+      if (problem !== undefined) throw new Error(problem);
+      apply({ type: 'backup', name });
+      const { revision = 0, keys = [] } = backupsOf(board.world).at(-1) ?? {};
+      return { kinds: [], faults: [], backup: { name, revision, keys: keys.length } };
     }
     case 'report': {
       const records = request.fault === undefined ? board.records : named(board, request);

@@ -2,6 +2,7 @@
 import { componentsOf, isNode } from '../lab/faults.ts';
 import type { ProcessState } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
+import type { Context } from '../sim/sim.ts';
 import type { World } from './fault.ts';
 
 export function processNames({ kernel }: World): readonly string[] {
@@ -45,4 +46,10 @@ export function startedAgainUs(world: World, { name, restarts, startedUs }: Proc
   const now = processNamed(world, name);
   if (now === undefined) return world.kernel.nowUs;
   return now.restarts === restarts && (!now.up || now.startedUs === startedUs) ? undefined : (now.startedUs ?? world.kernel.nowUs);
+}
+
+/** Ends a process and starts it again, unless the kubelet does that. */
+export function crash(world: World, name: string, ctx: Context): void {
+  world.switches.changeProcess('SIGKILL', name, ctx);
+  if (processNamed(world, name)?.isSupervised === false) world.switches.changeProcess('restart', name, ctx);
 }

@@ -1,6 +1,5 @@
 // The switches of processes and machines, which the faults in `faults/` use. The trace gets a step for each process.
 import { podNetworkOf } from '../network/cni.ts';
-import { setFilled } from '../node/disk-use.ts';
 import { restoreKubeletFile } from '../node/pod-volumes.ts';
 import { keepThroughReboot } from '../node/runtime/reboot.ts';
 import type { Kernel, ProcessState } from '../sim/kernel.ts';
@@ -9,9 +8,6 @@ import type { Context } from '../sim/sim.ts';
 import { closeSockets } from '../unix/sockets/machine-sockets.ts';
 import type { PictureMaker } from './collect-picture.ts';
 import { Lane } from '../sim/lane.ts';
-
-/** What the disk of a machine with the change `fillDisk` has left. */
-const FREE_WHEN_FULL = 0.04;
 
 /** `text`: the input in the trace. The first six are three pairs of opposites. */
 export const machineChanges = {
@@ -64,7 +60,7 @@ export class Switches {
   }
 
   /** Returns false if there is no such node, or if it is already in the wanted state. */
-  changeMachine(change: MachineChange, name: string, ctx: Context): boolean {
+  changeMachine(change: Exclude<MachineChange, 'fillDisk' | 'freeDisk'>, name: string, ctx: Context): boolean {
     const kernel = this.#kernel;
     const machine = kernel.machines.find((each) => each.name === name);
     if (machine === undefined || !isNode(machine)) return false;
@@ -80,10 +76,6 @@ export class Switches {
         kernel.setPlugged(machine, isPlugged);
         return true;
       }
-      case 'fillDisk':
-        return setFilled(machine, FREE_WHEN_FULL);
-      case 'freeDisk':
-        return setFilled(machine, undefined);
       case 'resetKubelet': {
         const isChanged = restoreKubeletFile(machine);
         if (isChanged) this.changeProcess('SIGKILL', `kubelet/${name}`, ctx);

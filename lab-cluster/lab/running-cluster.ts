@@ -195,6 +195,7 @@ export class RunningCluster implements Cluster {
         return this.#etcdCalls.apply(input, (event) => answer({ type: 'etcd', event }));
       case 'fault':
       case 'repair':
+      case 'backup':
       case 'kill':
       case 'restart':
       case 'machine':

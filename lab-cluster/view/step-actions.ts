@@ -7,9 +7,11 @@ import type { Episode, SpanRow } from './picture-types.ts';
 
 const PAST: Readonly<Record<string, string>> = {
   apply: 'applied',
+  'back up': 'backed up',
   bind: 'bound',
   continue: 'continued',
   'correct the clock of': 'corrected the clock of',
+  'corrupt the log of': 'corrupted the log of',
   create: 'created',
   delete: 'deleted',
   deletecollection: 'deleted',
@@ -30,10 +32,12 @@ const PAST: Readonly<Record<string, string>> = {
   restore: 'restored',
   'shift the clock of': 'shifted the clock of',
   'slow down': 'slowed down',
+  'slow down the disk of': 'slowed down the disk of',
   start: 'started',
   stop: 'stopped',
   'switch off': 'switched off',
   'switch on': 'switched on',
+  'tear the log of': 'tore the log of',
   unplug: 'unplugged',
   update: 'changed',
 };

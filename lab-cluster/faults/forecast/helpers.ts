@@ -26,6 +26,9 @@ const WITHOUT: Readonly<Record<string, Prediction>> = {
   router: { text: 'The router accepts no BGP sessions, so it learns no routes to load balancers.', concerns: ['traffic'] },
 };
 
+/** They do not use the API server. */
+const OUTSIDE = ['cloud', 'router'];
+
 /** What is missing on the machine of one instance. */
 const STALE: Readonly<Record<string, string>> = {
   'kube-proxy': 'keeps its packet rules: Services still work there, but no change of a Service or its pods arrives',
@@ -47,7 +50,11 @@ export function helperLoss(world: World, lost: readonly ProcessState[], after: R
         ? runtimeLoss(world, machine.name, isSilent === true ? RUNTIME_SILENT_S : RUNTIME_DOWN_S)
         : [];
     }),
-    ...programs.flatMap((program) => (instancesOf(world, program).some((each) => after.hasApi(each)) ? [] : (WITHOUT[program] ?? []))),
+    ...programs.flatMap((program) =>
+      instancesOf(world, program).some((each) => (OUTSIDE.includes(program) ? after.works(each) : after.hasApi(each)))
+        ? []
+        : (WITHOUT[program] ?? []),
+    ),
     ...dnsLoss(world, lost, after),
   ];
 }

@@ -36,8 +36,11 @@ export class Reach {
     const groups = working.map(({ machine }) => working.filter((other) => this.connects(machine, other.machine)));
     const group = groups.sort((a, b) => b.length - a.length).find(({ length }) => length >= quorum) ?? [];
     this.quorum = group.map(({ name }) => name);
+    // An API server with a member on its own machine uses no other one.
+    const serves = (member: Machine, server: Machine): boolean =>
+      world.machines.etcd.includes(server) ? member === server : this.connects(server, member);
     this.apiServers = instancesOf(world, 'kube-apiserver').filter(
-      (server) => this.works(server) && group.some(({ machine }) => this.connects(server.machine, machine)),
+      (server) => this.works(server) && group.some(({ machine }) => serves(machine, server.machine)),
     );
     this.#balancers = instancesOf(world, 'api-load-balancer');
   }

@@ -2,7 +2,7 @@
 // Simplified: the probes of a paused process's container keep succeeding, so the kubelet does not restart it.
 import { defineFault, type Prediction } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';
-import { processNamed, processNames } from '../targets.ts';
+import { processNamed, processNames, programOf } from '../targets.ts';
 
 export const pause = defineFault({
   name: 'pause',
@@ -23,7 +23,7 @@ export const pause = defineFault({
       processes: [name],
       forecast(): readonly Prediction[] {
         const follows = consequences(world, { stops: [name], isSilent: true });
-        const losesLease = follows.some(({ sign }) => sign === 'leaderChanged');
+        const losesLease = follows.some(({ sign, names }) => sign === 'leaderChanged' && names?.[0] === programOf(name));
         return [
           { text: `The timers and messages of ${name} wait. Its clients get no refusal, but time out after up to 45 s.` },
           ...follows,

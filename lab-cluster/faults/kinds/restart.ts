@@ -1,7 +1,7 @@
 // Ends a process and starts it again. It shows that components keep no state of their own.
 import { defineFault } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';
-import { processNamed, processNames, startedAgainUs } from '../targets.ts';
+import { crash, processNamed, processNames, startedAgainUs } from '../targets.ts';
 import { containerRestart } from './kill.ts';
 
 export const restart = defineFault({
@@ -13,7 +13,6 @@ export const restart = defineFault({
   plan(world, name) {
     const process = processNamed(world, name);
     if (process?.up !== true) return `${name} is stopped. Repair the fault that stopped it`;
-    const { switches } = world;
     return {
       title: `${name} is restarted`,
       badge: 'restarting',
@@ -27,8 +26,7 @@ export const restart = defineFault({
         ...consequences(world, { stops: [name], isBrief: true }),
       ],
       begin(ctx) {
-        switches.changeProcess('SIGKILL', name, ctx);
-        if (!process.isSupervised) switches.changeProcess('restart', name, ctx);
+        crash(world, name, ctx);
         return () => {};
       },
       endedUs: () => startedAgainUs(world, process),

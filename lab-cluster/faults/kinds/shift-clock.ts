@@ -1,6 +1,8 @@
 // Sets the clock of a machine wrong. Timers and timeouts are not affected, because programs measure them with a monotonic clock.
 import type { Lease } from '../../api/coordination/lease/kind.ts';
+import { backendsOf } from '../../network/api-load-balancer.ts';
 import { dateOf } from '../../sim/calendar.ts';
+import type { ProcessState } from '../../sim/kernel.ts';
 import type { Machine } from '../../sim/machine.ts';
 import { listed } from '../../view/why/words.ts';
 import {
@@ -84,7 +86,7 @@ function timestamps(world: World, machine: Machine, seconds: number, amount: str
   const all: readonly (Prediction | false)[] = [
     { text: `Every time that ${machine.name} writes is ${amount}. Its timers and timeouts run as before.` },
     has('kubelet') && {
-      text: `Its Lease, events and logs show the wrong time. That does not make the node NotReady: the controller measures with its own clock.`,
+      text: `Its Lease, events and logs show the wrong time. That alone does not make the node NotReady: the controller measures with its own clock.`,
       ...(isValid(world, seconds) || !has('kube-apiserver') ? { sign: 'wrongTime' } : {}),
     },
     has('kube-apiserver') && {
@@ -115,8 +117,12 @@ function certificates(world: World, machine: Machine, seconds: number): readonly
   if (!servers.some((server) => server.machine === machine))
     return [{ text: `${state}. Open connections go on, but a process that restarts there cannot connect to the API server.` }];
   const text = `${state}. Its API server answers kubectl, the kubelets, the scheduler and the controller manager with 401.`;
-  if (servers.length > 1) return [{ text: `${text} Clients of the other API servers are not affected.`, concerns: ['all'] }];
-  const locksOut = namesOf(WITH_CERTIFICATE.flatMap((program) => instancesOf(world, program)));
+  const clients = WITH_CERTIFICATE.flatMap((program) => instancesOf(world, program));
+  const { loadBalancer } = world.machines;
+  // Behind a load balancer, a component keeps its connection to one server, whose health checks still succeed.
+  const own = loadBalancer && backendsOf(loadBalancer).find(({ process }) => process.endsWith(`/${machine.name}`))?.clients;
+  const isLocal = (client: ProcessState): boolean => client.machine === machine && programOf(client.name) !== 'kubelet';
+  const locksOut = namesOf(clients.filter((client) => own === undefined || own.has(client.name) || isLocal(client)));
   return [{ text, sign: 'certificateRejected' }, ...consequences(world, { locksOut })];
 }
 

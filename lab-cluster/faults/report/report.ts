@@ -2,6 +2,7 @@
 import { listed } from '../../view/why/words.ts';
 import type { FaultBoard, FaultRecord } from '../board.ts';
 import type { Observation, Prediction, Window, World } from '../fault.ts';
+import { observeElections } from '../members.ts';
 import { observeObjects } from './objects.ts';
 import { observeSteps } from './steps.ts';
 
@@ -16,9 +17,12 @@ function windowOf({ kernel: { nowUs } }: World, { beganUs, endedUs = nowUs }: Fa
 /** Oldest first. */
 export function observationsOf(world: World, record: FaultRecord): readonly Observation[] {
   const window = windowOf(world, record);
-  return [...observeObjects(world, window), ...observeSteps(world, window), ...(record.plan.observe?.(window) ?? [])].sort(
-    (a, b) => a.atUs - b.atUs,
-  );
+  return [
+    ...observeObjects(world, window),
+    ...observeSteps(world, window),
+    ...observeElections(world, window),
+    ...(record.plan.observe?.(window) ?? []),
+  ].sort((a, b) => a.atUs - b.atUs);
 }
 
 export function fulfils({ sign, names }: Observation, prediction: Prediction): boolean {

@@ -1,5 +1,6 @@
 // Reads the manifests of static pods again and again, from a folder of the node and from a URL.
 // Models pkg/kubelet/config/file.go and http.go.
+import type { Machine } from '../../sim/machine.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
 import { toBytes } from '../../unix/bytes.ts';
@@ -18,12 +19,19 @@ import { periodMs } from './settings.ts';
 import type { Manifests, StaticPods } from './static-pods.ts';
 
 const TIMEOUT_MS = 10_000;
+const NOTICE_SLOT = 'static pod notice';
 
-/** Simplified: upstream also gets notice of each change at once. */
+/** Makes the kubelet of the machine read its folder at once. */
+export function noticeStaticPods({ kernel }: Machine, cause: Context): void {
+  (kernel.get(NOTICE_SLOT) as ((ctx: Context) => void) | undefined)?.(cause);
+}
+
+/** Simplified: upstream also gets notice of each change at once. Here only faults give notice. */
 export function* followFolder(kubelet: Kubelet, pods: StaticPods, start: Context): Task<void> {
   const { sim, settings } = kubelet;
   if (settings.staticPodPath === '') return;
   const everyMs = periodMs(settings.fileCheckFrequency);
+  sim.machine.kernel.set(NOTICE_SLOT, (ctx: Context) => sim.clock.after(0, false, () => pods.set('file', readFolder(kubelet), ctx)));
   for (let ctx = start; ; ctx = { span: start.span, background: true }) {
     if (hasHostFiles(sim.machine)) pods.set('file', readFolder(kubelet), ctx);
     yield* sleep(sim, everyMs, true);

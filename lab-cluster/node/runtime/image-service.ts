@@ -1,5 +1,6 @@
 // Pulls images to the node's disk. The catalogue replaces all registries, and a pull takes as long as the download would.
 // Models containerd's internal/cri/server/images.
+import { diskCondition } from '../../sim/disk.ts';
 import { isOut } from '../../sim/outages.ts';
 import type { Context } from '../../sim/sim.ts';
 import type { CriImage, CriReply } from './cri.ts';
@@ -8,6 +9,8 @@ import { hexIdentifier } from './identifier.ts';
 import { shortImageName } from './products/image-names.ts';
 import type { RuntimeProduct } from './products/product.ts';
 
+/** Simplified: every image has as many layers and records. */
+export const FLUSHES_OF_A_PULL = 20;
 const REGISTRY_ADDRESS = '192.0.2.80:443';
 
 export function imageStatus(daemon: Daemon, name: string): CriImage | undefined {
@@ -40,7 +43,8 @@ export function pullImage(daemon: Daemon, name: string, ctx: Context, done: (rep
       sim.trace.end(span, { saw: 'The image on disk is the same as in the registry', code: 0 });
       return done(resolved, span);
     }
-    const transferMs = (image.sizeBytes / times.bytesPerSecond) * 1000 + resolved.extraPullMs;
+    const slowDiskMs = (diskCondition(sim.machine).syncDelayUs / 1000) * FLUSHES_OF_A_PULL;
+    const transferMs = (image.sizeBytes / times.bytesPerSecond) * 1000 + resolved.extraPullMs + slowDiskMs;
     sim.clock.after(aboutUs(sim, transferMs), ctx.background, () => {
       daemon.images.set(image.name, image);
       const megabytes = (image.sizeBytes / 1e6).toFixed(1);

@@ -1,0 +1,47 @@
+// Backups of etcd that the user takes for the fault `restore-backup`. They are outside the cluster, so no fault can damage them.
+import type { KeyValue } from '../etcd/api.ts';
+import { stateOf } from '../etcd/data.ts';
+import { slot } from '../sim/machine.ts';
+import type { World } from './fault.ts';
+import { instancesOf } from './targets.ts';
+
+export interface Backup {
+  readonly name: string;
+  readonly revision: number;
+  readonly date: string;
+  readonly keys: readonly KeyValue[];
+  /** By the IDs of the leases that keys are attached to. */
+  readonly ttlSeconds: ReadonlyMap<KeyValue['lease'], number>;
+}
+
+const SLOT = 'backups';
+const MOST_BACKUPS = 50;
+const LAST_KEY = '\uffff';
+
+export function backupsOf({ kernel }: World): readonly Backup[] {
+  return (kernel.surroundings.get(SLOT) as readonly Backup[] | undefined) ?? [];
+}
+
+/** The present content of etcd. */
+export function snapshot({ kernel, machines }: World, name: string): Backup {
+  const state = stateOf(machines.etcd);
+  const range = state?.store.range('', LAST_KEY);
+  const keys = range?.ok === true ? range.value.items : [];
+  const ttlSeconds = new Map(keys.map(({ lease }) => [lease, state?.lessor.get(lease)?.ttlSeconds ?? 0]));
+  return { name, revision: state?.store.revision ?? 0, date: kernel.calendar.timestamp(kernel.nowUs), keys, ttlSeconds };
+}
+
+/** Undefined if the backup can be taken. */
+export function backupProblem(world: World, name: string): string | undefined {
+  const backups = backupsOf(world);
+  if (!/^\w[\w.-]{0,62}$/.test(name)) return `the name of a backup has up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
+  if (backups.some((backup) => backup.name === name)) return `a backup is named "${name}" already`;
+  if (backups.length >= MOST_BACKUPS) return `the cluster has ${MOST_BACKUPS} backups, which is the limit`;
+  return instancesOf(world, 'etcd').some(({ up }) => up) ? undefined : 'no member of etcd runs, so none can give a backup';
+}
+
+export function takeBackup(world: World, name: string): boolean {
+  if (backupProblem(world, name) !== undefined) return false;
+  slot<Backup[]>(world.kernel.surroundings, SLOT, () => []).push(snapshot(world, name));
+  return true;
+}

@@ -1,0 +1,95 @@
+// What the faults of etcd share: they stop members so that these stay down, and read what the members did.
+import { journalOf } from '../etcd/server-log.ts';
+import { memberName } from '../lab/machines.ts';
+import { viewEtcd } from '../lab/observe-etcd.ts';
+import { noticeStaticPods } from '../node/kubelet/static-pod-sources.ts';
+import { hostFiles, STATIC_POD_PATH } from '../node/pod-volumes.ts';
+import type { Machine } from '../sim/machine.ts';
+import type { Context } from '../sim/sim.ts';
+import { filesOf } from '../unix/files/volume-files.ts';
+import { listed } from '../view/why/words.ts';
+import type { Observation, Plan, Window, World } from './fault.ts';
+import { consequences } from './forecast/consequences.ts';
+import { processNamed } from './targets.ts';
+
+const MANIFEST = `${STATIC_POD_PATH}/etcd.yaml`;
+const PARKED = '/etc/kubernetes/etcd.yaml';
+
+export function memberNames(world: World): readonly string[] {
+  return viewEtcd(world).members.flatMap(({ name, machine }) => (machine === '' ? [] : [name]));
+}
+
+export function machineOfMember({ machines }: World, member: string): Machine | undefined {
+  return machines.etcd.find((machine) => memberName(machine) === member);
+}
+
+/** Returns a sentence if a member does not run. */
+export function stopPlan(world: World, names: readonly string[]): Plan | string {
+  const { kernel } = world;
+  const down = names.find((name) => !kernel.isRunning(name));
+  if (down !== undefined) return `${down} is stopped already`;
+  const all = listed(names);
+  const beganUs = kernel.nowUs;
+  const hasStaticPods = names.some((name) => processNamed(world, name)?.isSupervised);
+  const how = hasStaticPods ? `The manifest of the static pod moves to ${PARKED}, so that the kubelet does not restart ${all}.` : '';
+  return {
+    title: `${all} ${names.length === 1 ? 'is' : 'are'} stopped`,
+    badge: 'stopped',
+    repair: `Start ${all}`,
+    action: ['stop', all],
+    reverse: ['start', all],
+    processes: names,
+    variant: all,
+    forecast: () => [{ text: `The data of ${all} stays on disk. ${how}`.trim() }, ...consequences(world, { stops: names })],
+    begin(ctx) {
+      const starts = names.map((name) => stop(world, name, ctx));
+      return (end) => starts.forEach((start) => start(end));
+    },
+    endedUs() {
+      const members = memberNames(world);
+      const starts = names.map((name) => (members.includes(name) ? processNamed(world, name)?.startedUs : kernel.nowUs) ?? -1);
+      return starts.every((startUs) => startUs >= beganUs) ? Math.max(...starts) : undefined;
+    },
+  };
+}
+
+/** Returns the reverse. An administrator stops a static pod by moving its manifest. */
+function stop(world: World, name: string, ctx: Context): (ctx: Context) => void {
+  const { switches } = world;
+  const process = processNamed(world, name);
+  const move = (from: string, to: string, cause: Context): void => {
+    if (process?.isSupervised !== true) return;
+    filesOf(hostFiles(process.machine), { nowS: 0 }).rename(from, to);
+    noticeStaticPods(process.machine, cause);
+  };
+  move(MANIFEST, PARKED, ctx);
+  switches.changeProcess('SIGKILL', name, ctx);
+  return (end) => (process?.isSupervised === true ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end));
+}
+
+/** The elections that a member won, and the leaders that stepped down while they ran. */
+export function observeElections(world: World, { beganUs, untilUs }: Window): readonly Observation[] {
+  const { etcd } = world.machines;
+  return (etcd.length === 1 ? [] : etcd).flatMap((machine) => {
+    const name = memberName(machine);
+    const startedUs = processNamed(world, name)?.startedUs ?? untilUs;
+    return (journalOf(machine)?.roles ?? []).flatMap(({ role, atUs, term }, index, roles): readonly Observation[] => {
+      if (atUs < beganUs || atUs > untilUs) return [];
+      if (role === 'leader') return [{ sign: 'etcdLeaderChanged', atUs, names: [name], text: `${name} became the leader of etcd in term ${term}` }];
+      const before = roles[index - 1];
+      return before?.role === 'leader' && before.atUs > startedUs ? [{ sign: 'logged', atUs, names: [], text: `${name} stepped down as the leader` }] : [];
+    });
+  });
+}
+
+/** The first line of a member's log in the window that contains `words`. */
+export function observeLog({ kernel }: World, machine: Machine, words: string, { beganUs, untilUs }: Window): readonly Observation[] {
+  const name = memberName(machine);
+  for (const line of journalOf(machine)?.lines.filter((each) => each.includes(words)) ?? []) {
+    const { ts, msg, error } = JSON.parse(line) as { ts: string; msg: string; error?: string };
+    const atUs = kernel.calendarOf(machine).instantOf(ts);
+    if (atUs < beganUs || atUs > untilUs) continue;
+    return [{ sign: 'logged', atUs, names: [name], text: `${name} logged "${msg}${error === undefined ? '' : `: ${error}`}"` }];
+  }
+  return [];
+}
