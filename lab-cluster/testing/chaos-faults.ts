@@ -1,4 +1,5 @@
 // The faults of a random history, each with the input that ends it.
+import { faultKinds } from '../faults/registry.ts';
 import type { Cluster, Input } from '../index.ts';
 import { changeableMachines } from '../lab/components.ts';
 import { INSTALLER } from '../lab/control-plane-programs.ts';
@@ -13,6 +14,7 @@ export const FAULT_KINDS = [
   'full disks',
   'cut links',
   'slow links',
+  'faults of the registry',
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -27,7 +29,7 @@ const CONTROL_PLANE = 'control-plane';
 const DELAYS_US = [50_000, 500_000, 3_000_000];
 
 export function randomFault(cluster: Cluster, rng: Rng): Fault {
-  const kind = pick(rng, ['killed processes', 'killed processes', ...FAULT_KINDS] as const);
+  const kind = pick(rng, ['killed processes', 'killed processes', ...FAULT_KINDS.slice(0, -1)] as const);
   const [machine, other] = pickMachines(cluster, rng);
   const link = (verb: string, change: (kernel: Kernel) => void): Input => ({
     type: 'action',
@@ -37,6 +39,8 @@ export function randomFault(cluster: Cluster, rng: Rng): Fault {
     run: ({ kernel }, _, answer) => answer(change(kernel)),
   });
   switch (kind) {
+    case 'faults of the registry':
+      return registeredFault(cluster, rng);
     case 'killed processes': {
       const running = cluster.picture().components.filter(({ up, name }) => up && name !== 'kubectl' && name !== INSTALLER);
       const { name } = pick(rng, running);
@@ -82,6 +86,17 @@ function pickMachines({ parts: { machines } }: Cluster, rng: Rng): readonly [str
 /** The cluster refuses many of these. */
 export function randomNodeChange(rng: Rng): Input {
   return { type: 'controlPlane', change: pick(rng, ['add', 'remove'] as const), node: controlPlaneName(1 + rng.below(5)) };
+}
+
+/** Any fault, with any target and any of the offered values. No history has a backup, because a restore rightly breaks invariants. */
+export function registeredFault({ faults: { world, records } }: Cluster, rng: Rng): Fault {
+  const possible = faultKinds.filter(({ targets }) => targets(world).length > 0);
+  const { name, targets, parameters = [] } = pick(rng, possible);
+  const target = pick(rng, targets(world));
+  const values = Object.fromEntries(parameters.map((each) => [each.name, pick(rng, each.choices(world, target))]));
+  const begin: Input = { type: 'fault', order: { fault: name, target, parameters: values } };
+  const end: Input = { type: 'repair', id: (records.at(-1)?.id ?? 0) + 1 };
+  return { kind: name === 'fill-disk' ? 'full disks' : 'faults of the registry', begin, end };
 }
 
 export function pick<T>(rng: Rng, from: readonly T[]): T {

@@ -4,7 +4,7 @@ import { type Cluster, type ClusterOptions, type Input, createCluster } from '..
 import { createRng } from '../sim/rng.ts';
 import type { Rng } from '../sim/sim.ts';
 import { isBooted } from './boot.ts';
-import { type FaultKind, pick, randomFault, randomNodeChange } from './chaos-faults.ts';
+import { type FaultKind, pick, randomFault, randomNodeChange, registeredFault } from './chaos-faults.ts';
 import { ChaosWorkloads } from './chaos-workloads.ts';
 import { WatchedRun } from './watched-run.ts';
 
@@ -17,6 +17,8 @@ export interface ChaosResult {
 
 const SECOND_US = 1_000_000;
 const ROUNDS = 16;
+/** Every tenth history draws its faults from the whole registry. */
+const REGISTRY_EVERY = 10;
 /** Most pauses between two rounds are short. In the long ones, nodes become NotReady, leaders change and pods are evicted. */
 const PAUSES_S = [1, 1, 1, 3, 3, 3, 3, 3, 3, 10, 10, 10, 90, 90, 500];
 const FAULT_DURATIONS_S = [5, 20, 90, 600];
@@ -50,7 +52,7 @@ export function runChaos(seed: number, preset = presetOfSeed(seed)): ChaosResult
       workloads.change();
       continue;
     }
-    const { kind, begin, end } = randomFault(cluster, rng);
+    const { kind, begin, end } = seed % REGISTRY_EVERY === 0 ? registeredFault(cluster, rng) : randomFault(cluster, rng);
     if ((maySurge && kind === 'full disks') || !takesEffect(cluster, begin)) continue;
     faults.push(kind);
     repairs.push({ input: end, atUs: cluster.nowUs + rng.below(pick(rng, FAULT_DURATIONS_S) * SECOND_US) });
