@@ -37,7 +37,9 @@ describe('with three members on machines of their own', () => {
 
   test('a restore removes newer objects, brings deleted ones back, and has a reverse', () => {
     const apps = (): readonly string[] => [
-      ...new Set(lab.list<Pod>('/api/v1/namespaces/default/pods').flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || [])),
+      ...new Set(
+        lab.list<Pod>('/api/v1/namespaces/default/pods').flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || []),
+      ),
     ];
     lab.ask({ action: 'backup', target: 'yesterday' });
     lab.post(DEPLOYMENTS, deploymentManifest('today', 1));

@@ -75,9 +75,12 @@ export function observeElections(world: World, { beganUs, untilUs }: Window): re
     const startedUs = processNamed(world, name)?.startedUs ?? untilUs;
     return (journalOf(machine)?.roles ?? []).flatMap(({ role, atUs, term }, index, roles): readonly Observation[] => {
       if (atUs < beganUs || atUs > untilUs) return [];
-      if (role === 'leader') return [{ sign: 'etcdLeaderChanged', atUs, names: [name], text: `${name} became the leader of etcd in term ${term}` }];
+      if (role === 'leader')
+        return [{ sign: 'etcdLeaderChanged', atUs, names: [name], text: `${name} became the leader of etcd in term ${term}` }];
       const before = roles[index - 1];
-      return before?.role === 'leader' && before.atUs > startedUs ? [{ sign: 'logged', atUs, names: [], text: `${name} stepped down as the leader` }] : [];
+      return before?.role === 'leader' && before.atUs > startedUs
+        ? [{ sign: 'logged', atUs, names: [], text: `${name} stepped down as the leader` }]
+        : [];
     });
   });
 }
