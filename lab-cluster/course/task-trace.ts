@@ -76,7 +76,9 @@ function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly Tra
     reporter = row.did === '' ? row.component : undefined;
     steps.unshift({ text, span: row.id });
   }
-  return steps.length <= MOST_STEPS ? steps : [...steps.slice(0, 1), ...steps.slice(1 - MOST_STEPS)];
+  if (steps.length <= MOST_STEPS) return steps;
+  const last = steps.slice(1 - MOST_STEPS).map((step, at) => (at === 0 ? { ...step, text: `Some steps later: ${step.text}` } : step));
+  return [...steps.slice(0, 1), ...last];
 }
 
 /** Empty for a step that only passes something on. A report of a status counts only as the last step. */

@@ -63,6 +63,7 @@ test.each<[string, string, string, Pod]>([
   ['broken', 'Error', 'it ended with an error', pod(ends(1, 'Error'))],
   ['broken', 'ExitCode:3', 'it ended with an error and without a reason', pod(ends(3))],
   ['broken', 'Evicted', 'its node evicted it', pod({ phase: 'Failed', reason: 'Evicted' })],
+  ['broken', 'Evicted', 'its node killed its container to evict it', pod({ ...ends(137, 'Error'), phase: 'Failed', reason: 'Evicted' })],
   ['broken', 'Unhealthy', 'it was ready and its readiness probe fails now', pod(notReady(30, runsSince10))],
   [
     'broken',

@@ -20,7 +20,7 @@ export function podHealth(pod: Pod, failedProbe?: FailedProbe): PodHealth {
   const { metadata, status } = pod;
   if (metadata.deletionTimestamp !== undefined || status.phase === 'Succeeded')
     return { health: 'ended', healthReason: printedStatus(pod) };
-  if (status.phase === 'Failed') return broken(failureOf(pod) ?? printedStatus(pod));
+  if (status.phase === 'Failed') return broken(status.reason ?? failureOf(pod) ?? printedStatus(pod));
   const unscheduled = schedulingFailure(pod);
   if (unscheduled !== undefined) return broken(unscheduled);
   const failure = failureOf(pod);

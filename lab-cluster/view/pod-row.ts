@@ -73,6 +73,8 @@ function reasonOf(pod: Pod, word: string): string {
   if (metadata.deletionTimestamp !== undefined) return '';
   const scheduled = podCondition(pod, 'PodScheduled');
   if (scheduled?.status === 'False') return scheduled.message ?? scheduled.reason ?? '';
+  // The containers of an evicted pod say only that they were killed.
+  if (status.phase === 'Failed' && status.reason !== undefined && status.message) return status.message;
   for (const each of [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]) {
     const text = containerReason(each);
     if (text !== '') return text;

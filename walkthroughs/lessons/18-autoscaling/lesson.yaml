@@ -103,7 +103,7 @@ tasks:
         mistake: kubectl scale deployment shop --replicas=3
       - say: "`kubectl get hpa` shows the measured usage beside the target."
     solution: kubectl scale deployment customers --replicas=1
-    explanation: The autoscaler computes pods × usage ÷ target, and rounds up. It wrote only `replicas` of the Deployment. The other controllers did the rest.
+    explanation: The autoscaler computes pods × usage ÷ target, and rounds up: 1 pod at 2.5 times its target would give 3. It wrote only `replicas` of the Deployment. The other controllers did the rest.
     trace: { object: deployment/shop }
 
   - title: Close the shop
@@ -122,7 +122,7 @@ tasks:
         kubectl scale deployment customers --replicas=0
         sleep 120
         kubectl get hpa
-    explanation: This wait is the stabilization window. If you skip four more minutes, the extra pods go. When pods fit on no node, another program, the cluster autoscaler, adds nodes.
+    explanation: This wait is the stabilization window. After four more minutes the extra pods go. To see it soon, raise the speed in the cluster view. When pods fit on no node, another program, the cluster autoscaler, adds nodes.
 review:
   - The metrics server measures what pods use.
   - An autoscaler compares that with their requests, and sets `replicas`.

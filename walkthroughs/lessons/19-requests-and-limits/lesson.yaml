@@ -36,7 +36,7 @@ tasks:
     open: cache.yaml
     text: Raise the memory limit to `200Mi`, and apply the file.
     goals:
-      - title: The cache runs with a limit of at least 160Mi
+      - title: The cache runs with a limit that is high enough
         holds:
           object: pods
           labels: app=cache

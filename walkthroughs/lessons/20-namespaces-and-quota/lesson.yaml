@@ -81,14 +81,14 @@ tasks:
           why: The quota counts pods, and kubectl changes only the Deployment. That request succeeds.
         - text: 3 pods run, and 2 are Pending
           why: A pending pod would count, too. The two pods are never created.
-        - text: 3 pods run, and no others exist
+        - text: 3 pods run, and `dev` has no others
           right: true
           why: The API server rejects the ReplicaSet controller's requests for the last two.
       outcome: |
         kubectl scale deployment web -n dev --replicas=5
         sleep 5
         kubectl get deployment web -n dev
-    explanation: Your command succeeded, and the error went to the controller. You find it in the events of the ReplicaSet, or with **Why?** on the Deployment.
+    explanation: The request for more pods succeeded, and the error went to the controller. You find it in the events of the ReplicaSet, or with **Why?** on the Deployment.
     trace: { object: replicasets, namespace: dev }
 
   - title: End the project
