@@ -11,7 +11,7 @@ startTime: 400ms
 memory: 20Mi
 stop: { after: 100ms }
 executables: [etcd]
-tools: [etcdctl]
+tools: [etcdctl, etcdutl, sh]
 contents: none
 logs:
   - { after: 20ms, line: '{"level":"info","ts":"{iso}","msg":"Running: ","args":["etcd"]}' }

@@ -47,7 +47,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/cloud': behindClient,
   // It tries out where the scheduler would put pods, and orders machines from the provider.
   'lab-cluster/autoscaler': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/scheduler', 'lab-cluster/cloud'] },
-  'lab-cluster/node': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix'] },
+  'lab-cluster/node': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/etcd-api/load-etcd-api.ts'] },
   // The view defines the type of a packet walk.
   'lab-cluster/network': {
     ...behindClient,

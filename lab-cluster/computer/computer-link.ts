@@ -1,6 +1,7 @@
 // How the user's computer reaches a cluster: its API server, its Services, its nodes, and the switches of its machines.
 import type { ClusterLink, SessionLink, SessionReceiver } from '../kubectl/cluster-link.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
+import type { OpenCall } from '../etcd-api/call-types.ts';
 import type { Action, Cluster } from '../lab/cluster-types.ts';
 import type { FaultInput } from '../faults/board.ts';
 import { ADMIN } from '../lab/kubectl-process.ts';
@@ -12,6 +13,7 @@ export interface ComputerLink extends ClusterLink {
   readonly cluster: Cluster;
   visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink;
   login(login: Login, receiver: SessionReceiver): SessionLink;
+  readonly etcd: OpenCall;
   /** `done` gets an error if the cluster is replaced before the action has its result. */
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */

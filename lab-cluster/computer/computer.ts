@@ -17,6 +17,7 @@ import { startInit } from '../unix/system/init.ts';
 import { defineTool, programsOf, type Tool } from '../unix/tool.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
+import { createEtcdTools } from './programs/etcd.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 
@@ -61,7 +62,15 @@ export class Computer {
     this.#link = link;
     // A later computer must not generate the same names in the same cluster again.
     this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
-    const own = [createKubectl(link), createKubelab(link), createSsh(link), createCrictl(link), sudo, ...(options.tools ?? [])];
+    const own = [
+      createKubectl(link),
+      createKubelab(link),
+      createSsh(link),
+      createCrictl(link),
+      ...createEtcdTools(link),
+      sudo,
+      ...(options.tools ?? []),
+    ];
     const ownNames = new Set(own.flatMap(({ names }) => names));
     const usual = loadPrograms().tools;
     const others = usual.map((tool) => ({

@@ -45,6 +45,14 @@ export function createDirectLink(cluster: Cluster): ComputerLink {
       begin((session) => ({ type: 'connect', session, request: { ...withUser(request), canUpgrade: true } }), receiver),
     visit: (visit, receiver) => begin((session) => ({ type: 'visit', session, visit }), receiver),
     login: (login, receiver) => begin((session) => ({ type: 'login', session, login }), receiver),
+    etcd(start, receive) {
+      const call = newNumber();
+      cluster.apply({ type: 'etcd', call, start }, (output) => output.type === 'etcd' && receive(output.event));
+      return {
+        send: (step) => cluster.apply({ type: 'etcd', call, step }),
+        close: () => cluster.apply({ type: 'etcd', call, step: 'close' }),
+      };
+    },
     act: (action, done) => cluster.act(action, done),
     applyFault(fault) {
       let isChanged = false;

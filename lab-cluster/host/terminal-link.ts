@@ -29,6 +29,7 @@ export function createTerminalLink(lab: LinkedLab): ComputerLink {
     connect: (request, receiver) => gateway.connect(withUser(request), receiver),
     visit: (visit, receiver) => gateway.visit(visit, receiver),
     login: (login, receiver) => gateway.login(login, receiver),
+    etcd: gateway.etcd,
     act(action, answer) {
       void lab.act(action).then(answer, answer).then(afterChange);
       afterChange();

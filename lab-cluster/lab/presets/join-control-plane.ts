@@ -1,5 +1,7 @@
 // What kubeadm does for the node of the control plane: it writes the manifests of the static pods, and marks the Node with its role.
 import { nodes } from '../../api/core/node/kind.ts';
+import { certificateFiles, ETCD_PKI } from '../../etcd-api/certificates.ts';
+import { ETCD_TOOLS, putFile, putProgram } from '../../node/runtime/image-files.ts';
 import { hasHostFiles, hostFiles } from '../../node/pod-volumes.ts';
 import { createNetTransport } from '../../client/net-transport.ts';
 import { createClient } from '../../client/rest-client.ts';
@@ -16,9 +18,15 @@ const RETRY_MS = 200;
 
 /** The files of a saved cluster are there already, with the changes of its users. */
 export function writeFiles(machine: Machine, node: ControlPlaneNode, etcd: readonly Machine[]): void {
-  if (hasHostFiles(machine)) return;
-  const files = filesOf(hostFiles(machine), { nowS: 0 });
-  for (const [path, text] of Object.entries(node.files(machine, etcd))) files.writeFile(path, text);
+  const isNew = !hasHostFiles(machine);
+  const volume = hostFiles(machine);
+  const files = filesOf(volume, { nowS: 0 });
+  if (isNew) for (const [path, text] of Object.entries(node.files(machine, etcd))) files.writeFile(path, text);
+  // Clusters that earlier releases saved lack these files, too.
+  if (files.facts(ETCD_PKI).ok) return;
+  for (const [path, text] of Object.entries(certificateFiles({ hasMember: etcd.includes(machine) })))
+    putFile(volume, path, text, path.endsWith('.key') ? 0o600 : 0o644);
+  for (const name of ETCD_TOOLS) putProgram(volume, name, name);
 }
 
 /** A kubelet may not set the labels of a role on its own Node. */

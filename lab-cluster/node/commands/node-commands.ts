@@ -6,12 +6,15 @@ import { appArmorParser } from './apparmor-parser.ts';
 import { crictl } from './crictl.ts';
 import { ctr } from './ctr.ts';
 import { dockerLike } from './docker.ts';
+import { etcdctl, etcdutl } from './etcd.ts';
 import { journalctl } from './journalctl.ts';
 import { systemctl } from './systemctl.ts';
 
 const NODE_COMMANDS: Readonly<Record<Bytes, NodeCommand>> = {
   apparmor_parser: appArmorParser,
   crictl,
+  etcdctl,
+  etcdutl,
   journalctl,
   systemctl,
   ctr,

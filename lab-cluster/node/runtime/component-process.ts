@@ -40,7 +40,12 @@ export function startComponent(daemon: Daemon, container: ContainerRecord, sandb
     startMs,
     argv: container.argv,
     variable: (name) => container.config.env.findLast((one) => one.name === name)?.value ?? '',
-    readFile: (path) => readMounted(daemon, container, sandbox, path),
+    readFile: (path) => {
+      const found = place.mounted(path);
+      const content = found?.files.readFile(found.path);
+      return content?.ok === true ? toText(content.value) : undefined;
+    },
+    mounted: (path) => findMounted(daemon, container, sandbox, path),
     print: (line) => logOf(daemon, container.id).write(1, toBytes(`${line}\n`), daemon.sim.clock.nowUs),
     ended: (by, exitCode) => endWith(daemon, container.id, by, exitCode),
   };
@@ -76,12 +81,16 @@ function endWith({ sim, table }: Daemon, id: string, cause: Context, exitCode: n
   table.exits.announce?.(id);
 }
 
-/** Undefined if no volume has the file. It touches only that volume, because others make their content at the first use. */
-function readMounted({ sim: { machine } }: Daemon, { config }: ContainerRecord, sandbox: CriSandbox, path: string): string | undefined {
+/** It touches only that volume, because others make their content at the first use. */
+function findMounted(
+  { sim: { machine, clock } }: Daemon,
+  { config }: ContainerRecord,
+  sandbox: CriSandbox,
+  path: string,
+): ReturnType<ComponentContainer['mounted']> {
   const mount = config.mounts.find((each) => isWithin(path, each.path));
   const found = podVolumes(machine).get(`${sandbox.config.podUid}/${mount?.volume}`);
   if (mount === undefined || found === undefined) return undefined;
   const inside = [found.path, toBytes(mount.subPath ?? ''), toBytes(path.slice(mount.path.length))].join('/').replace(/^\/*/, '/');
-  const content = filesOf(found.volume, { nowS: 0 }).readFile(inside);
-  return content.ok ? toText(content.value) : undefined;
+  return { files: filesOf(found.volume, { nowS: Math.floor(clock.calendar.dateUs(clock.nowUs) / 1_000_000) }), path: inside };
 }

@@ -1,5 +1,6 @@
 // What containerd knows of the simulated processes that run in containers, such as kube-proxy, and what they know of their container.
 import type { Context } from '../../sim/sim.ts';
+import type { Files } from '../../unix/files/files.ts';
 import type { ComponentName } from '../images/image-definition.ts';
 import type { CriSandbox } from './cri.ts';
 
@@ -31,6 +32,8 @@ export interface ComponentContainer {
   variable(name: string): string;
   /** Reads a file of a volume. Undefined if it does not exist. */
   readFile(path: string): string | undefined;
+  /** The files of the volume that a path is in, and the path among them. Undefined if it is in no volume. */
+  mounted(path: string): { readonly files: Files; readonly path: string } | undefined;
   /** Writes a line to the container's log. */
   print(line: string): void;
   /** Call this when the process has ended. */

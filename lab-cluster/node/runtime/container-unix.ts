@@ -69,7 +69,12 @@ function commandHostOf(system: System): CommandHost {
 }
 
 function allPrograms(): ReadonlyMap<Bytes, Program> {
-  return new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
+  const all = new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
+  const [ofNode, ofImage] = [all.get('etcdctl'), all.get(CLIENT_PROGRAM)] as [Program, Program];
+  // Only pods in the network of their node reach the cluster's own etcd.
+  return all.set('etcdctl', (process) =>
+    ((process.system as ContainerUnix).options.sandbox.config.hostNetwork ? ofNode : ofImage)(process),
+  );
 }
 
 /** `MaxContainerTerminationMessageLength` of the kubelet. */

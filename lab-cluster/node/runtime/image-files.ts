@@ -30,6 +30,9 @@ export const UNKNOWN_PROGRAM = 'unknown';
 /** Starts the simulated server of an image, with the lines that it prints at its start. */
 export const SERVER_ENTRY = '/usr/local/bin/start-server';
 
+/** Commands of a node that images have, too. */
+export const ETCD_TOOLS = ['etcdctl', 'etcdutl'];
+
 /** The files of an image are as old as its base system. */
 const BUILT = { nowS: BUILT_AT_S };
 
@@ -57,7 +60,7 @@ export function imageFiles(image: ImageDefinition): Volume {
     // An image that starts a shell has no server that its other programs could ask.
     const other = image.command === undefined ? CLIENT_PROGRAM : 'absent';
     for (const name of image.tools) {
-      const program = commonPrograms().has(name) ? name : (standInFor(name) ?? other);
+      const program = commonPrograms().has(name) || ETCD_TOOLS.includes(name) ? name : (standInFor(name) ?? other);
       putProgram(volume, name, program, '/', toolkitOf(image.contents));
     }
     for (const [path, content] of Object.entries(image.files)) putOwnFile(volume, toBytes(path), toBytes(content));
