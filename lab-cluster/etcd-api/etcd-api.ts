@@ -5,5 +5,6 @@ import { runEtcdctl } from './programs/etcdctl.ts';
 import { restoredContent, runEtcdutl, statusText } from './programs/etcdutl.ts';
 import { savedDataOf } from './snapshot/saved-snapshot.ts';
 import { readSnapshot } from './snapshot/snapshot-file.ts';
+import { keyBytes, valueBytes } from './stored-values.ts';
 
-export const etcdApi = { openCall, runEtcdctl, runEtcdutl, CommandLine, statusText, restoredContent, readSnapshot, savedDataOf } as const;
+export const etcdApi = { openCall, runEtcdctl, runEtcdutl, CommandLine, statusText, restoredContent, readSnapshot, savedDataOf, keyBytes, valueBytes } as const;

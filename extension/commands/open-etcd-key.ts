@@ -1,0 +1,14 @@
+// Opens a key of etcd as read-only YAML, with its revisions and its lease.
+import { defineCommand, when } from './command.ts';
+
+export const openEtcdKey = defineCommand({
+  id: 'kubelab.openEtcdKey',
+  title: 'Open a Key in etcd as YAML…',
+  palette: when.running,
+  async run(app, argument) {
+    if (!(await app.ensureCluster())) return;
+    const browser = (await import('../etcd/key-browser.ts')).keyBrowser(app);
+    const key = typeof argument === 'string' ? argument : await browser.pick();
+    if (key !== undefined) await browser.open(key);
+  },
+});

@@ -1,0 +1,10 @@
+// Lists the keys and folders directly below a prefix in etcd.
+import { listKeys } from '../../lab/etcd-keys.ts';
+import { amount, text } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const etcdKeys = defineMethod({
+  name: 'etcdKeys',
+  params: { prefix: text, limit: amount },
+  run: ({ cluster }, { prefix, limit }) => listKeys(cluster.parts.machines, prefix, limit),
+});

@@ -1,0 +1,10 @@
+// Describes one key of etcd as YAML: its revisions, its lease and its value.
+import { describeKey } from '../../lab/etcd-keys.ts';
+import { text } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const etcdValue = defineMethod({
+  name: 'etcdValue',
+  params: { key: text },
+  run: ({ cluster }, { key }) => ({ yaml: describeKey(cluster.parts.machines, key) }),
+});

@@ -1,0 +1,74 @@
+// `kubelab etcd snapshot status` and `restore`: what etcdutl does with a snapshot, for the data directory of `kubelab serve`.
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { loadEtcdApi } from '../../etcd-api/load-etcd-api.ts';
+import { DEFAULT_PRESET, DEFAULT_RUNTIME, type KubeObject, runtimeNames, type SavedState } from '../../index.ts';
+import { createRng } from '../../sim/rng.ts';
+import { STATE_FILE } from '../data-directory.ts';
+import { holdDirectory } from '../directory-lock.ts';
+import type { Output } from '../run.ts';
+import type { StateHead } from '../state-format.ts';
+import { StateLog } from '../state-log.ts';
+
+const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
+/** The longest string has 512 MB. */
+const MAX_FILE_BYTES = 500_000_000;
+
+/** `words` follow `kubelab etcd`. Returns the exit code. */
+export async function runSnapshotCommand([group, action, ...words]: readonly string[], output: Output): Promise<0 | 1> {
+  try {
+    if (group !== 'snapshot' || (action !== 'status' && action !== 'restore'))
+      throw new Error(`etcd takes "snapshot status FILE" or "snapshot restore FILE --data-dir DIR"\nSee 'kubelab etcd --help' for usage.`);
+    const { CommandLine, statusText, restoredContent, savedDataOf } = loadEtcdApi();
+    const line = new CommandLine(words, FLAGS[action]);
+    const [file, ...more] = line.all;
+    if (file === undefined || more.length > 0) throw new Error(`snapshot ${action} requires exactly one argument`);
+    if (statSync(file).size > MAX_FILE_BYTES) throw new Error(`${file} is larger than 500 MB`);
+    const bytes = readFileSync(file, 'latin1');
+    if (action === 'status') output.out(statusText(bytes, line).trimEnd());
+    else {
+      const dir = line.text('data-dir') ?? '';
+      if (dir === '') throw new Error('snapshot restore needs --data-dir, a new or empty directory');
+      const etcd = savedDataOf(restoredContent(bytes, line), { rng: createRng(1, 'restore'), clock: { timestamp: `${new Date().toISOString().slice(0, 19)}Z` } });
+      await writeDirectory(dir, etcd);
+      output.out(`Restored ${etcd.keys.length} keys at revision ${etcd.revision}. Start the cluster with: kubelab serve --data ${dir}`);
+    }
+    return 0;
+  } catch (error) {
+    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    return 1;
+  }
+}
+
+async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<void> {
+  if (existsSync(dir) && readdirSync(dir).length > 0) throw new Error(`data-dir "${dir}" not empty or could not be read`);
+  const release = holdDirectory(path.resolve(dir));
+  const draft = path.join(dir, `${STATE_FILE}.restored`);
+  try {
+    // The number of starts selects the random names. These must differ from all that the snapshot has.
+    const log = await StateLog.create(draft, headOf(etcd), { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: {} });
+    log.moveTo(path.join(dir, STATE_FILE));
+    log.close();
+  } finally {
+    rmSync(draft, { force: true });
+    release();
+  }
+}
+
+type Node = KubeObject & { readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string } } };
+
+/** A snapshot has only objects. Its Nodes and static pods show which machines the cluster had. */
+function headOf({ keys }: SavedState['etcd']): StateHead {
+  const has = (key: string): boolean => keys.some((each) => each.key === `/registry/${key}`);
+  const workers = keys.filter(({ key, value }) => /^\/registry\/minions\/node-[1-9]\d{0,2}$/.test(key) && typeof value === 'object');
+  const nodes = Math.max(0, ...workers.map(({ key }) => Number(/\d+$/.exec(key)?.[0])));
+  const version = (workers[0]?.value as Node | undefined)?.status?.nodeInfo?.containerRuntimeVersion ?? '';
+  const hasOwnEtcd = has('pods/kube-system/etcd-control-plane');
+  const own = hasOwnEtcd ? (has('minions/control-plane-2') ? 'stacked' : 'kubeadm') : 'external';
+  return {
+    seed: 1,
+    nodes: nodes === 0 ? 3 : nodes,
+    preset: has('minions/control-plane') ? own : DEFAULT_PRESET.name,
+    runtime: runtimeNames.find((name) => version.startsWith(name)) ?? DEFAULT_RUNTIME,
+  };
+}
