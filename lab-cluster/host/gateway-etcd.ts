@@ -6,6 +6,8 @@ import type { SessionHooks } from './gateway-sessions.ts';
 const CLOSED: EtcdCall = { send: () => {}, close: () => {} };
 /** While the cluster cannot be saved, only these are answered. */
 const READS: ReadonlySet<CallStart['method']> = new Set(['Range', 'Watch', 'Status', 'MemberList', 'Snapshot', 'Hash', 'HashKV']);
+/** These change what is saved, but need not create a revision. */
+const WITHOUT_REVISION = /^(LeaseGrant|LeaseRevoke|MemberAdd|MemberRemove|MemberPromote)$/;
 
 export class GatewayEtcd {
   readonly #hooks: SessionHooks;
@@ -38,6 +40,7 @@ export class GatewayEtcd {
       if (!this.#open.has(deliver)) return;
       if ('status' in event) this.#open.delete(deliver);
       answered();
+      if (WITHOUT_REVISION.test(start.method) && 'response' in event) saver.touch?.();
       saver.afterSave((failure) => {
         if (!mayWrite || failure === undefined) receive(event);
         else if ('status' in event) receive({ status: unsaved(failure) });

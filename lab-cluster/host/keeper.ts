@@ -26,7 +26,6 @@ export type KeepResult =
 
 export interface KeptFile extends Saver {
   follow(source: StateSource, options: ClusterOptions): void;
-  /** Makes the next `afterSave` save the cluster, also if no object has changed. */
   touch(): void;
   /** Saves once more, and unlocks the folder. */
   close(): Promise<void>;
@@ -126,9 +125,13 @@ export class Keeper implements Saver {
     hasWaited = true;
   }
 
+  touch(): void {
+    this.#file?.touch();
+  }
+
   /** Saves everything, also the clock and the volumes. Resolves with the problem if that fails. */
   save(): Promise<string | undefined> {
-    this.#file?.touch();
+    this.touch();
     return new Promise((resolve) => this.afterSave(resolve));
   }
 

@@ -13,4 +13,6 @@ export interface Saver {
    * nothing needs to be saved, `act` is called at once.
    */
   afterSave(act: (problem: string | undefined) => void): void;
+  /** Makes the next `afterSave` save the cluster, also if no object has changed. */
+  touch?(): void;
 }
