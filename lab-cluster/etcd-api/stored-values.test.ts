@@ -1,6 +1,5 @@
 // Tests that objects survive etcd's encoding, and that no damaged object which a client puts into etcd stops the cluster.
 import { expect, test } from 'vitest';
-import { objectText } from '../api/shared/go/json-text.ts';
 import { ScriptRunner } from '../computer/script-runner.ts';
 import { holdsObject } from '../etcd/api.ts';
 import { stateOf } from '../etcd/data.ts';
@@ -36,7 +35,7 @@ test('every object of a busy cluster is the same after etcd has encoded it, and 
     const bytes = valueBytes(value);
     const object = decodeStored(storedKey(keyBytes(key)), bytes)?.object;
     const again = { ...object, metadata: { ...object?.metadata, resourceVersion: String(modRevision) } };
-    expect(JSON.parse(objectText(again)), key).toEqual(JSON.parse(objectText(value as object)));
+    expect.soft(again, key).toEqual(value);
     expect(typeof storedValue(key, bytes, { rng, clock: { timestamp: '' } }), key).toBe('object');
   }
 });

@@ -107,6 +107,8 @@ export function decodeStored(key: string, bytes: Bytes): { readonly kind: Kind; 
     if (name === '' || kind.namespaced !== (namespace !== undefined) || registryKey(kind, namespace, name) !== key) return undefined;
     kind.setDefaults?.(object);
     fillStatus(kind, object);
+    // Protobuf has lost the empty serviceName, which is no default.
+    if (kind.kind === 'StatefulSet' && isProtobuf) kind.prepareForUpdate?.(object, { ...object });
     return { kind, object };
   }
   return undefined;

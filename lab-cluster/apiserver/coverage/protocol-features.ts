@@ -26,6 +26,16 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified: 'The timeouts are fixed, and a member keeps fewer log entries. See docs/etcd.md.',
     test: 'lab-cluster/etcd/replica.test.ts',
   },
+  {
+    name: "etcd's v3 API over gRPC: keys, transactions, watches, leases, quota, alarms, defragmentation, snapshots",
+    simplified: 'There are no users, roles or TLS, and sizes are estimates. See docs/etcdctl.md.',
+    test: 'lab-cluster/serve/etcd/ports.test.ts',
+  },
+  {
+    name: 'Backup and restore of etcd with etcdctl and etcdutl on a control-plane node',
+    simplified: 'The revision never goes back, so the components need no restart.',
+    test: 'lab-cluster/lab/etcd-folder.test.ts',
+  },
   { name: 'Members of etcd: add, remove, learners, a new leader on request', test: 'lab-cluster/etcd/member-changes.test.ts' },
   { name: 'Errors for invalid bodies, patches and paths, word for word', test: `${here}/rest/errors.test.ts` },
   { name: 'Deletes: propagation, preconditions, finalizers, collections', test: `${here}/rest/delete.test.ts` },
