@@ -14,6 +14,9 @@ export const lessonsViewId = 'kubelab.lessons';
 /** `when` is the context key that is true while the cluster has bookmarks. */
 export const bookmarksView = { id: 'kubelab.bookmarks', when: 'kubelab.hasBookmarks' } as const;
 
+/** `when` is the context key that is true once the user has asked for the view. */
+export const etcdView = { id: 'kubelab.etcd', when: 'kubelab.browsesEtcd' } as const;
+
 export const containers = [
   { id: 'kubelab', title: 'Kubelab', icon: 'media/activity-bar.svg' },
   { id: 'kubelab-course', title: 'Lessons', icon: 'media/lesson-dark.svg' },
@@ -22,6 +25,7 @@ export const containers = [
 export const views = [
   { container: 'kubelab', id: 'kubelab.explorer', name: 'Cluster', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  { container: 'kubelab', ...etcdView, name: 'Keys in etcd', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab-course', id: lessonsViewId, name: 'Lessons', icon: 'media/lesson-dark.svg', contextualTitle: 'Lessons' },
 ] as const;
 

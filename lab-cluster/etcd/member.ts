@@ -9,7 +9,7 @@ import { serveMemberRequest } from './member-changes.ts';
 import type { Stamp } from './mvcc.ts';
 import type { Greeting } from './peers.ts';
 import { Replica } from './replica.ts';
-import { foundRoster, type Member, memberOf, PEER_PORT, published } from './roster.ts';
+import { CLIENT_PORT, foundRoster, type Member, memberOf, PEER_PORT, published } from './roster.ts';
 import { ServerLog } from './server-log.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -109,7 +109,10 @@ function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quot
     else if (op === 'roster') exchange.reply(data.roster, exchange.ctx);
     else serve(exchange);
   };
-  for (const host of new Set([name, machine.name, machine.address])) net.listen(`${host}:${PEER_PORT}`, servePeer);
+  for (const host of new Set([name, machine.name, machine.address])) {
+    net.listen(`${host}:${PEER_PORT}`, servePeer);
+    net.listen(`${host}:${CLIENT_PORT}`, serve, onlyFrom);
+  }
   net.listen(address, serve, onlyFrom);
   replica.start();
   const own = memberOf(data.roster, data.raftId);

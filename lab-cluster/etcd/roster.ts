@@ -22,7 +22,7 @@ export interface RosterCommand {
 }
 
 export const PEER_PORT = 2380;
-const CLIENT_PORT = 2379;
+export const CLIENT_PORT = 2379;
 
 /** Every founding member computes the same roster. */
 export function foundRoster(names: readonly string[], generation: number): Roster {

@@ -18,6 +18,7 @@ import type { Machine } from '../sim/machine.ts';
 import type { Sim } from '../sim/sim.ts';
 import { outboundOf } from './api-outbound.ts';
 import type { NetworkSources } from './cluster-network.ts';
+import { flagOf, openDataFolder } from './etcd-folder.ts';
 import { instanceName, type Machines, memberName } from './machines.ts';
 import { schedulerConfiguration } from './scheduler-configuration.ts';
 
@@ -81,16 +82,23 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
   const { etcdQuotaBytes: quotaBytes, etcdHistoryLimit: historyLimit } = options;
   return {
     process: memberName(machine),
-    run: (sim, container) =>
+    run: (sim, container) => {
+      const problem = container && openDataFolder(sim, machines, container);
+      if (container !== undefined && problem !== undefined) {
+        container.print(JSON.stringify({ level: 'fatal', ts: sim.clock.timestamp, msg: 'cannot use the data directory', error: problem }));
+        return container.ended(sim.startedBy, 1);
+      }
+      const flagBytes = Number(container && flagOf(container, 'quota-backend-bytes'));
       startEtcdMember(sim, {
         address: memberAddress(machine),
-        quotaBytes,
+        quotaBytes: flagBytes > 0 ? flagBytes : quotaBytes,
         stamp: stampResourceVersion,
         ...(historyLimit !== undefined && { historyLimit }),
         initialCluster: machines.etcd.map(memberName),
         joins: machine.disk.has(JOINS_ETCD),
         ...(container && { print: (line) => container.print(line) }),
-      }),
+      });
+    },
   };
 }
 

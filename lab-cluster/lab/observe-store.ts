@@ -2,7 +2,7 @@
 import { kinds } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
-import { type KeyValue, prefixEnd } from '../etcd/api.ts';
+import { holdsObject, type KeyValue, prefixEnd } from '../etcd/api.ts';
 import type { StoreReader } from '../etcd/data.ts';
 import type { Micros, SpanId } from '../sim/sim.ts';
 import { ALL_KEYS, type Archive } from './time/archive.ts';
@@ -76,16 +76,16 @@ export class StoreObserver {
   objectAt(object: string, timeUs?: Micros): KubeObject | undefined {
     const key = keyOfObject(object);
     if (key === undefined) return undefined;
-    if (timeUs === undefined) return this.#store()?.get(key)?.value as KubeObject | undefined;
+    if (timeUs === undefined) return objectIn(this.#store()?.get(key));
     const history = this.#at(timeUs)?.history(key) ?? [];
-    return history[lastVersionAt(history, this.revisionAt(timeUs))]?.value as KubeObject | undefined;
+    return objectIn(history[lastVersionAt(history, this.revisionAt(timeUs))]);
   }
 
   /** The version of an object that `revision` wrote, and the one before it. */
   versionsAround(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined } {
     const history = (this.archive?.holding(revision) ?? this.#store())?.history(keyOfObject(object) ?? '') ?? [];
     const at = lastVersionAt(history, revision);
-    return { before: history[at - 1]?.value as KubeObject | undefined, after: history[at]?.value as KubeObject | undefined };
+    return { before: objectIn(history[at - 1]), after: objectIn(history[at]) };
   }
 
   /** All kept versions of an object, oldest first. */
@@ -96,7 +96,7 @@ export class StoreObserver {
     return (this.archive?.history(key) ?? store?.history(key).map(timed) ?? []).map(({ version, timeUs }) => ({
       revision: version.modRevision,
       timeUs,
-      value: version.value as KubeObject | undefined,
+      value: objectIn(version),
       isFirst: version.version === 1,
       span: version.commit.span,
     }));
@@ -109,13 +109,13 @@ export class StoreObserver {
     const segment = timeUs === undefined ? undefined : this.archive?.at(timeUs);
     const revision = timeUs === undefined ? undefined : Math.max(1, this.revisionAt(timeUs));
     const items = segment?.range(prefix, prefixEnd(prefix), revision ?? 0) ?? this.#stored(prefix, prefixEnd(prefix), revision);
-    return items?.map((item) => item.value as T) ?? [];
+    return items?.filter(holdsObject).map((item) => item.value as T) ?? [];
   }
 
   /** All objects of one kind at a revision. Undefined if the revision is not kept. */
   listAtRevision(plural: string, revision: number): readonly KubeObject[] | undefined {
     const prefix = prefixOf(plural);
-    return prefix === undefined ? undefined : this.#kept(prefix, prefixEnd(prefix), revision)?.map((item) => item.value as KubeObject);
+    return prefix === undefined ? undefined : this.#kept(prefix, prefixEnd(prefix), revision)?.filter(holdsObject).map((item) => item.value as KubeObject);
   }
 
   /** All keys at a revision. Undefined if the revision is not kept. */
@@ -131,7 +131,7 @@ export class StoreObserver {
     const changes: StoredChange[] = [];
     for (const event of archived ?? (events.ok ? events.value : [])) {
       const named = objectOfKey(event.key);
-      if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: event.value as KubeObject | undefined });
+      if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: objectIn(event) });
     }
     return changes;
   }
@@ -163,6 +163,10 @@ export class StoreObserver {
     const segment = this.archive?.holding(revision);
     return segment?.nearest(revision).revision === revision ? segment.range(start, end, revision) : undefined;
   }
+}
+
+function objectIn(version: KeyValue | undefined): KubeObject | undefined {
+  return version !== undefined && holdsObject(version) ? (version.value as KubeObject) : undefined;
 }
 
 function prefixOf(plural: string): string | undefined {

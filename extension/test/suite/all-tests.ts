@@ -6,6 +6,7 @@ import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { courseCommands } from './course.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
+import { etcdKeys } from './etcd-keys.ts';
 import { keeping } from './keeping.ts';
 import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
@@ -23,6 +24,7 @@ export const tests: readonly SuiteTest[] = [
   ...consequences,
   ...serving,
   ...time,
+  ...etcdKeys,
   ...userImages,
   ...badInput,
   ...inContainers,

@@ -1,6 +1,7 @@
 // The static pods of a control plane, as the manifests that kubeadm writes to its node.
 // Models cmd/kubeadm/app/phases/controlplane/manifests.go and etcd/local.go.
-// Simplified: the flags show how real components are configured. Only `--admission-control-config-file` has an effect.
+// Simplified: the flags show how real components are configured. Only `--admission-control-config-file`,
+// `--data-dir` and `--quota-backend-bytes` have an effect.
 import { RELEASE } from '../../api/shared/requests/release.ts';
 import type { Machine } from '../../sim/machine.ts';
 
