@@ -7,6 +7,7 @@ export const browseEtcd = defineCommand({
   icon: '$(database)',
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '4_etcd@1' }],
   async run(app, folder) {
-    if (await app.ensureCluster()) await (await import('../etcd/key-browser.ts')).keyBrowser(app).show(typeof folder === 'string' ? folder : undefined);
+    if (await app.ensureCluster())
+      await (await import('../etcd/key-browser.ts')).keyBrowser(app).show(typeof folder === 'string' ? folder : undefined);
   },
 });

@@ -8,6 +8,7 @@ import { takeBackup } from './take-backup.ts';
 import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
 import { applySelection } from './apply-selection.ts';
+import { browseEtcd } from './browse-etcd.ts';
 import { checkLesson } from './check-lesson.ts';
 import type { Command } from './command.ts';
 import { deleteDocument } from './delete-document.ts';
@@ -32,6 +33,7 @@ import { openService } from './open-service.ts';
 import { openShell } from './open-shell.ts';
 import { openKubelabTerminal } from './open-kubelab-terminal.ts';
 import { openTerminal } from './open-terminal.ts';
+import { openEtcdKey } from './open-etcd-key.ts';
 import { openYaml } from './open-yaml.ts';
 import { pause } from './pause.ts';
 import { plugMachine } from './plug-machine.ts';
@@ -98,6 +100,8 @@ export const commands: readonly Command[] = [
   describe,
   openYaml,
   editObject,
+  browseEtcd,
+  openEtcdKey,
   scale,
   restartWorkload,
   undoRollout,

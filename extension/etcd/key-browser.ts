@@ -55,7 +55,10 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
 
   async open(key: string): Promise<void> {
     // The path only names the tab. JSON keeps every character of the key.
-    const name = key.slice(-200).replace(/[^\w./:@-]/g, '_').replace(/\/+/g, '/');
+    const name = key
+      .slice(-200)
+      .replace(/[^\w./:@-]/g, '_')
+      .replace(/\/+/g, '/');
     const uri = vscode.Uri.from({ scheme, path: `/etcd/${name.replace(/^\//, '')}.yaml`, query: JSON.stringify(key) });
     await vscode.window.showTextDocument(uri, { preview: true, viewColumn: await this.#app.columns.forFiles() });
   }
@@ -64,7 +67,8 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
   async pick(prefix = ''): Promise<string | undefined> {
     const { rows } = await this.#app.lab.call('etcdKeys', { prefix, limit: 20 * ROWS_AT_ONCE });
     const items = rows.map((row) => ({ label: row.name, description: descriptionOf(row), row }));
-    const { row } = (await vscode.window.showQuickPick(items, { title: `Keys in etcd: ${prefix}`, placeHolder: 'Which key or folder?' })) ?? {};
+    const { row } =
+      (await vscode.window.showQuickPick(items, { title: `Keys in etcd: ${prefix}`, placeHolder: 'Which key or folder?' })) ?? {};
     return row?.count === undefined ? row?.path : this.pick(row.path);
   }
 

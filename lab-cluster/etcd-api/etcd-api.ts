@@ -7,4 +7,15 @@ import { savedDataOf } from './snapshot/saved-snapshot.ts';
 import { readSnapshot } from './snapshot/snapshot-file.ts';
 import { keyBytes, valueBytes } from './stored-values.ts';
 
-export const etcdApi = { openCall, runEtcdctl, runEtcdutl, CommandLine, statusText, restoredContent, readSnapshot, savedDataOf, keyBytes, valueBytes } as const;
+export const etcdApi = {
+  openCall,
+  runEtcdctl,
+  runEtcdutl,
+  CommandLine,
+  statusText,
+  restoredContent,
+  readSnapshot,
+  savedDataOf,
+  keyBytes,
+  valueBytes,
+} as const;

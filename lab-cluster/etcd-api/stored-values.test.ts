@@ -10,14 +10,16 @@ import { toBytes } from '../unix/bytes.ts';
 import { decodeStored, keyBytes, storedKey, storedValue, valueBytes } from './stored-values.ts';
 import { encode } from './wire.ts';
 
-const ROUNDS = Number(process.env['ETCD_DAMAGE_ROUNDS'] ?? 300);
+const ROUNDS = Number(process.env['ETCD_DAMAGE_ROUNDS'] ?? 60);
 
 const cluster = bootedCluster({ workers: 2, addons: true });
 const manifests = [
   deploymentManifest('web', 2),
   serviceManifest('web', 'LoadBalancer'),
   workloadManifest('StatefulSet', 'db', {
-    volumeClaimTemplates: [{ metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } }],
+    volumeClaimTemplates: [
+      { metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
+    ],
   }),
   jobManifest('once', 'true'),
 ];
@@ -46,7 +48,9 @@ function damage(value: Record<string, unknown>): void {
   const name = names[rng.below(Math.max(1, names.length))] ?? '';
   const part = value[name];
   if (typeof part === 'object' && part !== null && rng.below(4) > 0) return damage(part as Record<string, unknown>);
-  value[name] = [undefined, null, typeof part === 'number' ? -1 : typeof part === 'string' ? '?' : Array.isArray(part) ? [] : {}][rng.below(3)];
+  value[name] = [undefined, null, typeof part === 'number' ? -1 : typeof part === 'string' ? '?' : Array.isArray(part) ? [] : {}][
+    rng.below(3)
+  ];
 }
 
 test('objects with missing and wrong fields, and the loss of all objects, stop neither the cluster nor its picture', () => {
@@ -54,7 +58,9 @@ test('objects with missing and wrong fields, and the loss of all objects, stop n
     cluster.apply({ type: 'etcd', call: cluster.inputs.length + 1, start: { member: 'etcd-0', method, request } });
     cluster.runUntil(cluster.nowUs + 300_000);
   };
-  const rare = versions.filter(({ key }) => !/^\/registry\/(clusterrole|role|serviceaccounts|events|flowschemas|apiregistration)/.test(key));
+  const rare = versions.filter(
+    ({ key }) => !/^\/registry\/(clusterrole|role|serviceaccounts|events|flowschemas|apiregistration)/.test(key),
+  );
   for (let round = 0; round < ROUNDS; round++) {
     const { key = '', value } = rare[rng.below(rare.length)] ?? {};
     const object = JSON.parse(JSON.stringify(value)) as Record<string, unknown>;

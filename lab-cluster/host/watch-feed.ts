@@ -22,6 +22,7 @@ export class WatchFeed {
   readonly #post: (message: LabMessage) => void;
   readonly #open = new Map<number, OpenWatch>();
   #next = 1;
+  #generation = 0;
 
   constructor(post: (message: LabMessage) => void) {
     this.#post = post;
@@ -32,6 +33,7 @@ export class WatchFeed {
     const response = cluster.read({ method: 'GET', path });
     if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
     if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
+    if (this.#open.size === 0) this.#generation = cluster.parts.store.generation;
     const parts = path.split('/');
     const plural = parts.at(-1) ?? '';
     const namespace = parts.at(-3) === 'namespaces' ? parts.at(-2) : undefined;
@@ -45,8 +47,9 @@ export class WatchFeed {
     this.#open.delete(id);
   }
 
-  /** After a rewind, tells observers that the earlier events are no longer valid, and sends all objects again. */
+  /** After a rewind or a restore, tells observers that the earlier events are no longer valid, and sends all objects again. */
   restart(cluster: Cluster): void {
+    this.#generation = cluster.parts.store.generation;
     for (const watch of this.#open.values()) {
       watch.sentRevision = -1;
       watch.sent.clear();
@@ -56,6 +59,7 @@ export class WatchFeed {
   }
 
   update(cluster: Cluster): void {
+    if (this.#open.size > 0 && cluster.parts.store.generation !== this.#generation) return this.restart(cluster);
     for (const watch of this.#open.values()) {
       if (watch.sentRevision === cluster.revision) continue;
       const frames = watch.sentRevision < 0 ? this.#everything(cluster, watch) : this.#changes(cluster, watch);

@@ -14,6 +14,7 @@ function start(preset: string): (script: string) => string {
   return run;
 }
 
+const ADDRESSES = ['10.0.0.10', '10.0.0.11', '10.0.0.12'];
 const CHANGE = 'kubectl delete deployment old; kubectl create deployment new --image nginx; sleep 40';
 const pointAt = (folder: string): string => `"sed -i 's,path: /var/lib/etcd[a-z-]*,path: ${folder},' /etc/kubernetes/manifests/etcd.yaml"`;
 
@@ -25,7 +26,7 @@ describe('on a kubeadm node', () => {
     expect(run(`ssh control-plane etcdctl --cacert ${PKI}/ca.crt member list`)).toContain('certificate required');
     expect(run(`ssh control-plane etcdctl ${TLS.replace('ca.crt', 'peer.crt')} member list`)).toContain('signed by unknown authority');
     expect(run(`ssh control-plane etcdctl ${TLS.replace('server.key', 'peer.key')} member list`)).toContain('does not match');
-    expect(run(`ssh control-plane etcdctl --endpoints https://10.0.0.10:2379 ${TLS} endpoint health`)).toContain('is healthy');
+    expect(run(`ssh control-plane etcdctl --endpoints 10.0.0.10:2379 ${TLS} endpoint health`)).toContain('is healthy');
   });
 
   test('the etcd pod saves a snapshot in a folder of the node', () => {
@@ -60,7 +61,7 @@ describe('on a kubeadm node', () => {
 
 test('three members that restore one snapshot form a new cluster', () => {
   const run = start('stacked');
-  const nodes = ['control-plane', 'control-plane-2', 'control-plane-3'].map((name, at) => ({ name, url: `https://10.0.0.1${at}:2380` }));
+  const nodes = ['control-plane', 'control-plane-2', 'control-plane-3'].map((name, at) => ({ name, url: `https://${ADDRESSES[at]}:2380` }));
   run(`etcdctl snapshot save backup.db; ${CHANGE}`);
   for (const { name, url } of nodes) {
     const flags = `--name ${name} --initial-advertise-peer-urls ${url} --initial-cluster ${nodes.map((node) => `${node.name}=${node.url}`).join()}`;

@@ -64,7 +64,10 @@ export function describeKey(machines: Machines, key: string): string {
     `createRevision: ${version.createRevision}  # the revision of the whole store at which this key was created\n`,
     `modRevision: ${version.modRevision}  # its last change${holdsObject(version) ? '. The API server shows it as resourceVersion' : ''}\n`,
     `version: ${version.version}  # how often it was written\n`,
-    `revisions: [${all.slice(-MAX_REVISIONS).map(({ modRevision }) => modRevision).join(', ')}]  # ${kept}\n`,
+    `revisions: [${all
+      .slice(-MAX_REVISIONS)
+      .map(({ modRevision }) => modRevision)
+      .join(', ')}]  # ${kept}\n`,
     leaseLine(state, version),
     `bytes: ${bytes.length}\n`,
     valueLines(version, bytes),

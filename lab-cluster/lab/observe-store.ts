@@ -62,6 +62,11 @@ export class StoreObserver {
     return this.#store()?.revision ?? 0;
   }
 
+  /** Grows with each restore, which replaces all objects at once. */
+  get generation(): number {
+    return this.#store()?.generation ?? 0;
+  }
+
   get archive(): Archive | undefined {
     this.#archive?.catchUp();
     return this.#archive;
@@ -115,7 +120,11 @@ export class StoreObserver {
   /** All objects of one kind at a revision. Undefined if the revision is not kept. */
   listAtRevision(plural: string, revision: number): readonly KubeObject[] | undefined {
     const prefix = prefixOf(plural);
-    return prefix === undefined ? undefined : this.#kept(prefix, prefixEnd(prefix), revision)?.filter(holdsObject).map((item) => item.value as KubeObject);
+    return prefix === undefined
+      ? undefined
+      : this.#kept(prefix, prefixEnd(prefix), revision)
+          ?.filter(holdsObject)
+          .map((item) => item.value as KubeObject);
   }
 
   /** All keys at a revision. Undefined if the revision is not kept. */

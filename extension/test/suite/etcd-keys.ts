@@ -18,7 +18,11 @@ export const etcdKeys: readonly SuiteTest[] = [
       assert.equal(document.languageId, 'yaml');
       assert.match(document.getText(), /^version: 1 .*^lease: null.*^encoding: protobuf.*colour: blue/ms);
       await app.api.request({ method: 'DELETE', path: `${configMaps}/in-etcd` });
-      await until('the document says that the key is gone', () => document.getText(), (text) => text.includes('does not have this key'));
+      await until(
+        'the document says that the key is gone',
+        () => document.getText(),
+        (text) => text.includes('does not have this key'),
+      );
       assert.deepEqual(vscode.languages.getDiagnostics(document.uri), []);
       await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
       await vscode.commands.executeCommand('setContext', 'kubelab.browsesEtcd', false);

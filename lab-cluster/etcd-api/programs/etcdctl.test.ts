@@ -26,11 +26,14 @@ describe('keys', () => {
   });
 
   test('may be any bytes', () => {
-    expect(run(`printf '\\0\\377' | etcdctl put $'/b/\\xff'; etcdctl get /b/ --prefix --hex`)).toBe('OK\n\\x2f\\x62\\x2f\\xff\n\\x00\\xff\n');
+    expect(run(`printf '\\0\\377' | etcdctl put $'/b/\\xff'; etcdctl get /b/ --prefix --hex`)).toBe(
+      'OK\n\\x2f\\x62\\x2f\\xff\n\\x00\\xff\n',
+    );
   });
 
   test('change together in a transaction, whose reads see its writes', () => {
-    const txn = (value: string): string => run(`printf 'value("/k/b") = "${value}"\\n\\nput /t 1\\nget /t\\n\\ndel /t\\n\\n' | etcdctl txn`);
+    const txn = (value: string): string =>
+      run(`printf 'value("/k/b") = "${value}"\\n\\nput /t 1\\nget /t\\n\\ndel /t\\n\\n' | etcdctl txn`);
     expect(txn('1')).toBe('SUCCESS\n\nOK\n\n/t\n1\n');
     expect(txn('2')).toBe('FAILURE\n\n1\n');
   });
@@ -39,7 +42,9 @@ describe('keys', () => {
     const first = cluster.revision + 1;
     const watch = `timeout 1 etcdctl watch /w --rev ${first} --prev-kv`;
     expect(run(`etcdctl put /w 1; etcdctl del /w; ${watch}`)).toBe('OK\n1\nPUT\n/w\n1\nDELETE\n/w\n1\n/w\n\n');
-    expect(run(`etcdctl compact ${cluster.revision} >/dev/null; ${watch}`)).toContain('watch was canceled (etcdserver: mvcc: required revision has');
+    expect(run(`etcdctl compact ${cluster.revision} >/dev/null; ${watch}`)).toContain(
+      'watch was canceled (etcdserver: mvcc: required revision has',
+    );
   });
 
   test('end with their lease, unless it is renewed', () => {
@@ -119,14 +124,19 @@ test('a full database rejects writes until it is compacted, defragmented and dis
   expect(small.run('kubectl create configmap c')).toContain(full);
   expect(small.run('etcdctl alarm list; etcdctl endpoint health')).toMatch(/alarm:NOSPACE.*Active Alarm\(s\): NOSPACE/s);
   const isSparse = 'etcdctl endpoint status -w json | jq ".[0].Status | .dbSize > .dbSizeInUse + 300000"';
-  expect(small.run(`etcdctl compact ${small.cluster.revision} >/dev/null; ${isSparse}; etcdctl defrag >/dev/null; ${isSparse}`)).toBe('true\nfalse\n');
+  expect(small.run(`etcdctl compact ${small.cluster.revision} >/dev/null; ${isSparse}; etcdctl defrag >/dev/null; ${isSparse}`)).toBe(
+    'true\nfalse\n',
+  );
   expect(small.run('etcdctl alarm disarm >/dev/null; kubectl create configmap c')).toBe('configmap/c created\n');
 });
 
 test('three members have one hash, hand over the leadership, and take a learner', () => {
   const three = start({ etcdMembers: 3 });
-  const idOf = (isLeader: boolean): string => three.run(`etcdctl endpoint status --cluster | awk -F', ' '$9 == "${isLeader}" { print $2; exit }'`).trim();
-  expect(three.run(`etcdctl endpoint hashkv --cluster --rev ${three.cluster.revision - 1} | cut -d, -f2 | uniq -c`)).toMatch(/^ *3 +\d+\n$/);
+  const idOf = (isLeader: boolean): string =>
+    three.run(`etcdctl endpoint status --cluster | awk -F', ' '$9 == "${isLeader}" { print $2; exit }'`).trim();
+  expect(three.run(`etcdctl endpoint hashkv --cluster --rev ${three.cluster.revision - 1} | cut -d, -f2 | uniq -c`)).toMatch(
+    /^ *3 +\d+\n$/,
+  );
   const follower = idOf(false);
   expect(three.run(`etcdctl --endpoints etcd-0:2379,etcd-1:2379,etcd-2:2379 move-leader ${follower}`)).toContain('Leadership transferred');
   expect(idOf(true)).toBe(follower);

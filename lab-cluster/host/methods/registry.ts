@@ -25,6 +25,8 @@ import { closeTerminal } from './close-terminal.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
 import { etcdMembers } from './etcd-members.ts';
+import { etcdKeys } from './etcd-keys.ts';
+import { etcdValue } from './etcd-value.ts';
 import { explain } from './explain.ts';
 import { fault } from './fault.ts';
 import { flows } from './flows.ts';
@@ -128,6 +130,8 @@ export const methods = [
   spans,
   requests,
   flows,
+  etcdKeys,
+  etcdValue,
   explain,
   why,
   etcdMembers,

@@ -29,7 +29,9 @@ async function start(...flags: readonly string[]) {
   const client = new Client(new URL(url).host, credentials.createInsecure(), { 'grpc.max_receive_message_length': -1 });
   const send = (method: Method, bytes: Bytes): Promise<Bytes> =>
     new Promise((resolve, reject) =>
-      client.makeUnaryRequest(pathOf(method), toBuffer, fromBuffer, bytes, (error: ServiceError | null, value) => (error === null ? resolve(value ?? '') : reject(error))),
+      client.makeUnaryRequest(pathOf(method), toBuffer, fromBuffer, bytes, (error: ServiceError | null, value) =>
+        error === null ? resolve(value ?? '') : reject(error),
+      ),
     );
   return {
     url,
@@ -124,10 +126,15 @@ test('a port that is taken is named', async () => {
 });
 
 describe('an unmodified etcdctl', () => {
-  const binary = (process.env['PATH'] ?? '').split(path.delimiter).map((dir) => path.join(dir, 'etcdctl')).find((file) => existsSync(file));
+  const binary = (process.env['PATH'] ?? '')
+    .split(path.delimiter)
+    .map((dir) => path.join(dir, 'etcdctl'))
+    .find((file) => existsSync(file));
   const etcdctl = (...words: readonly string[]): Promise<string> =>
     new Promise((resolve) =>
-      execFile(binary ?? '', ['--endpoints', served.url, '--command-timeout', '60s', '--dial-timeout', '60s', ...words], (_, out, err) => resolve(out || err)),
+      execFile(binary ?? '', ['--endpoints', served.url, '--command-timeout', '60s', '--dial-timeout', '60s', ...words], (_, out, err) =>
+        resolve(out || err),
+      ),
     );
 
   test.skipIf(binary === undefined)('uses keys, locks and all members', async () => {

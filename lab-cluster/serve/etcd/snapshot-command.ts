@@ -1,9 +1,9 @@
 // `kubelab etcd snapshot status` and `restore`: what etcdutl does with a snapshot, for the data directory of `kubelab serve`.
+import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { loadEtcdApi } from '../../etcd-api/load-etcd-api.ts';
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, type KubeObject, runtimeNames, type SavedState } from '../../index.ts';
-import { createRng } from '../../sim/rng.ts';
 import { STATE_FILE } from '../data-directory.ts';
 import { holdDirectory } from '../directory-lock.ts';
 import type { Output } from '../run.ts';
@@ -29,7 +29,10 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
     else {
       const dir = line.text('data-dir') ?? '';
       if (dir === '') throw new Error('snapshot restore needs --data-dir, a new or empty directory');
-      const etcd = savedDataOf(restoredContent(bytes, line), { rng: createRng(1, 'restore'), clock: { timestamp: `${new Date().toISOString().slice(0, 19)}Z` } });
+      const etcd = savedDataOf(restoredContent(bytes, line), {
+        rng: { uuid: randomUUID },
+        clock: { timestamp: `${new Date().toISOString().slice(0, 19)}Z` },
+      });
       await writeDirectory(dir, etcd);
       output.out(`Restored ${etcd.keys.length} keys at revision ${etcd.revision}. Start the cluster with: kubelab serve --data ${dir}`);
     }
