@@ -68,6 +68,7 @@ export type Arguments =
   | CourseArguments
   | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
+  | { readonly command: 'etcd'; readonly words: readonly string[] }
   | { readonly command: 'version' }
   | Wrong;
 
@@ -120,6 +121,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     return { command: 'help', usage: usageTopic === undefined ? [OVERVIEW, ...Object.values(USAGE)].join('\n\n') : USAGE[usageTopic] };
   if (command === '--version' || command === 'version') return { command: 'version' };
   if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
+  if (usageTopic === 'etcd') return { command: 'etcd', words: rest };
   const parsed = parse(usageTopic, rest);
   return typeof parsed === 'string' ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` } : parsed;
 }
@@ -128,7 +130,7 @@ function isTopic(word: string): word is keyof typeof USAGE {
   return Object.hasOwn(USAGE, word);
 }
 
-function parse(command: keyof typeof USAGE, rest: readonly string[]): Parsed {
+function parse(command: Exclude<keyof typeof USAGE, 'etcd'>, rest: readonly string[]): Parsed {
   if (isClusterCommand(command)) return parseClusterCommand(command, rest);
   const line = readCommandLine(rest, VALUE_FLAGS[command]);
   if (typeof line === 'string') return line;

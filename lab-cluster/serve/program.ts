@@ -2,6 +2,7 @@
 import { version } from '../../package.json';
 import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
+import { runSnapshotCommand } from './etcd/snapshot-command.ts';
 import { grade } from './grade.ts';
 import { checkLessons } from './lesson.ts';
 import { run } from './run.ts';
@@ -40,6 +41,8 @@ async function main(): Promise<number> {
     case 'replay':
     case 'save':
       return runSessionCommand(args, output);
+    case 'etcd':
+      return runSnapshotCommand(args.words, output);
     case 'lesson':
       return checkLessons(args, output);
     case 'grade':

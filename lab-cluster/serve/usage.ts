@@ -14,6 +14,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab control-plane add    adds a control-plane node to that cluster. With remove NODE, it removes one
   kubelab save FILE            saves that cluster with its history as a session file
   kubelab replay FILE          runs a session file again and prints the hash of its history
+  kubelab etcd snapshot …      prints the status of a snapshot of etcd, or restores it for kubelab serve
   kubelab check FILE…          prints the errors in manifests, without a cluster
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
@@ -79,7 +80,7 @@ ${PRESET_LINES}
   --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
                      the file gets only the stored state
   --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
-                     port). The line of JSON names it as "etcd". It has no TLS and no password (docs/etcd.md)
+                     port). The line of JSON names it as "etcd". It has no TLS and no password (docs/etcdctl.md)
   --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
@@ -131,12 +132,22 @@ mistake gets its hint. docs/teachers.md describes the format.
 
 Exits with 0 if all of that holds, otherwise with 1.`;
 
+const ETCD_USAGE = `kubelab etcd snapshot status FILE [-w table|json|fields]
+kubelab etcd snapshot restore FILE --data-dir DIR [--bump-revision N --mark-compacted] [--skip-hash-check]
+
+Does what etcdutl does with a file of "etcdctl snapshot save". status prints its hash, revision, number of keys and size.
+restore makes a data directory for "kubelab serve --data DIR". DIR must be new or empty.
+
+  --bump-revision N  continue N revisions later, so that clients of the old cluster notice the restore
+  --skip-hash-check  accept a file without the SHA-256 at its end, or with a wrong one`;
+
 export const USAGE = {
   run: RUN_USAGE,
   serve: SERVE_USAGE,
   ...CLUSTER_USAGE,
   save: SAVE_USAGE,
   replay: REPLAY_USAGE,
+  etcd: ETCD_USAGE,
   check: CHECK_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,
