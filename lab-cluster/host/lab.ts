@@ -157,6 +157,7 @@ export class Lab {
       ...(options.maxWorkers === undefined ? {} : { maxWorkers: options.maxWorkers }),
       ...(options.standby === undefined ? {} : { standby: options.standby }),
       ...(options.etcdMembers === undefined ? {} : { etcdMembers: options.etcdMembers }),
+      ...(options.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: options.etcdQuotaBytes }),
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),
