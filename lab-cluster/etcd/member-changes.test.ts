@@ -81,6 +81,19 @@ describe('the members of etcd', () => {
     expect(names(lab, 'etcd-2')).toEqual(['etcd-0', 'etcd-1', 'etcd-2']);
   });
 
+  test('replace the data of a failed member on a machine without a shell, once it is added again', () => {
+    const lab = new EtcdLab(3);
+    lab.ask('etcd-0', put('a', 1));
+    setDiskCondition(lab.machine('etcd-2'), { isCorrupt: true });
+    lab.act((ctx) => lab.kernel.kill('etcd-2', ctx) && lab.kernel.restart('etcd-2', ctx));
+    lab.wait(12);
+    expect(lab.view.members[2]?.failure).toContain('walpb: crc mismatch');
+    lab.ask('etcd-0', { op: 'memberRemove', id: lab.idOf('etcd-2') });
+    lab.ask('etcd-0', add('etcd-2'));
+    lab.wait(6);
+    expect(lab.get('etcd-2', 'a')).toBe(1);
+  });
+
   test('move the leadership when the leader is asked', () => {
     const lab = new EtcdLab(5);
     const id = lab.idOf('etcd-3');

@@ -10,7 +10,7 @@ import type { Stamp } from './mvcc.ts';
 import type { Greeting } from './peers.ts';
 import { Replica } from './replica.ts';
 import { CLIENT_PORT, foundRoster, type Member, memberOf, PEER_PORT, published } from './roster.ts';
-import { ServerLog } from './server-log.ts';
+import { journalOf, ServerLog } from './server-log.ts';
 import { StateMachine } from './state-machine.ts';
 
 export interface EtcdOptions {
@@ -26,6 +26,8 @@ export interface EtcdOptions {
   readonly initialCluster?: readonly string[];
   /** A member without data asks the others of `initialCluster` for its ID, after `memberAdd`. Models `--initial-cluster-state=existing`. */
   readonly joins?: boolean;
+  /** Simplified: a failed member that was removed and added again deletes its old data itself. For machines without a shell. */
+  readonly replacesData?: boolean;
   /** --quota-backend-bytes. Default: 2 GiB. */
   readonly quotaBytes?: number | undefined;
   /** Gets each line of etcd's log. */
@@ -43,7 +45,8 @@ export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
     return log.fail(startedBy, 'discovery failed', 'cannot access data directory: open /var/lib/etcd/.touch: no space left on device');
   const stored = dataOf(machine);
   if (stored !== undefined) stored.state.historyLimit = options.historyLimit ?? stored.state.historyLimit;
-  if (stored !== undefined) return recover(sim, stored, log) ? run(sim, stored, log, options) : undefined;
+  const resume = (data: EtcdData): void => (recover(sim, data, log) ? run(sim, data, log, options) : undefined);
+  if (stored !== undefined && (options.replacesData !== true || journalOf(machine)?.failure === undefined)) return resume(stored);
   const state = StateMachine.empty(options.stamp, options.historyLimit);
   const wiped = wipedOf(machine);
   const names = [...new Set([...(options.initialCluster ?? [name]), ...(wiped?.peers ?? [])])];
@@ -53,14 +56,20 @@ export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
     if (diskCondition(machine).isCorrupt) setDiskCondition(machine, { isCorrupt: false });
     run(sim, data, log, options);
   };
-  const joins = wiped === undefined ? options.joins === true || !names.includes(name) : wiped.peers.length > 0;
+  const joins = stored !== undefined || (wiped === undefined ? options.joins === true || !names.includes(name) : wiped.peers.length > 0);
   if (!joins) return create(foundData(name, foundRoster(wiped === undefined ? names : [name], (wiped?.generation ?? -1) + 1), state));
   function* joinOthers(): Task<void> {
     const joined = yield* join(sim, names, state);
-    if (typeof joined === 'string') log.fail(startedBy, 'discovery failed', joined);
+    if (stored !== undefined && (typeof joined === 'string' || !isAddedAgain(stored, joined))) resume(stored);
+    else if (typeof joined === 'string') log.fail(startedBy, 'discovery failed', joined);
     else create(joined);
   }
   sim.spawn(joinOthers());
+}
+
+/** Later members have higher numbers. */
+function isAddedAgain(stored: EtcdData, joined: EtcdData): boolean {
+  return joined.roster.clusterId === stored.roster.clusterId && joined.raftId > stored.raftId;
 }
 
 /** Returns false if the member cannot start with this data. */

@@ -96,6 +96,7 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
         ...(historyLimit !== undefined && { historyLimit }),
         initialCluster: machines.etcd.map(memberName),
         joins: machine.disk.has(JOINS_ETCD),
+        replacesData: container === undefined,
         ...(container && { print: (line) => container.print(line) }),
       });
     },

@@ -54,7 +54,7 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
   const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
   if (member === undefined && machine === undefined) return undefined;
-  const removed = { text: 'is no member of the cluster', next: 'Delete its data, and add it again with etcdctl member add' };
+  const removed = { text: 'is no member of the cluster', next: `${addAgain(name)}, then start it again` };
   const trouble = member === undefined ? removed : troubleOf(parts, view, member);
   const text = trouble?.text ?? stateOf(member as MemberView);
   return { isProblem: trouble !== undefined, text: `${name} ${text}.`, because: trouble?.text ?? '', steps, next: trouble?.next ?? '' };
@@ -78,7 +78,7 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Troubl
     return { text: `is down, because ${machine.name} is switched off`, next: `kubelab machine ${machine.name} on` };
   const { isFull, syncDelayUs } = diskCondition(machine);
   if (role === 'down' && failure !== undefined) {
-    const replace = view.voters === 1 ? 'Restore a backup' : `Replace ${name}: remove the member, delete its data, and add it again`;
+    const replace = view.voters === 1 ? 'Restore a backup' : `Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`;
     return { text: `has exited: ${failure}`, next: isFull ? `Free the disk of ${machine.name}` : replace };
   }
   const process = kernel.processes().find((each) => each.name === name);
@@ -97,6 +97,10 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Troubl
     text: `${stateOf(member)}, but each write to its disk takes ${syncDelayUs / 1000} ms longer`,
     next: `Repair the disk of ${machine.name}`,
   };
+}
+
+function addAgain(name: string): string {
+  return `etcdctl member add ${name} --peer-urls=https://${name}:2380 (on a node, also delete its data folder)`;
 }
 
 function stateOf({ role, term, appliedIndex }: MemberView): string {

@@ -36,7 +36,7 @@ export class EtcdLab {
     this.machines.push(machine);
     const joins = !this.#founders.includes(name);
     const initialCluster = joins ? this.machines.map((each) => each.name) : this.#founders;
-    const options = { address: `${name}:2379`, stamp: () => {}, initialCluster, joins };
+    const options = { address: `${name}:2379`, stamp: () => {}, initialCluster, joins, replacesData: true };
     this.kernel.start(machine, { name, run: (sim) => startEtcdMember(sim, options) });
   }
 
