@@ -24,6 +24,8 @@ export interface EtcdData {
   roster: Roster;
   /** The last log entry that `state` and `roster` contain. */
   applied: number;
+  /** Set when the member has exited because it was removed. */
+  hasLeft?: true;
   /** The member's newest run, only for observers. It may have ended. */
   run: { readonly node: MemberNode; readonly sim: Sim } | undefined;
 }
@@ -73,6 +75,14 @@ export function installSnapshot(data: EtcdData, { index, data: { state, roster }
   data.roster = roster;
   data.applied = index;
   data.wal.snapshot = undefined;
+}
+
+/**
+ * True for a removed member that must stay until the last voter knows of the removal. Until then that voter needs its vote.
+ * Simplified: etcd exits after 1 s, and a last voter that has missed the commit never becomes the leader.
+ */
+export function awaitsLastVoter({ roster, raftId, hasLeft }: EtcdData): boolean {
+  return hasLeft !== true && roster.removed.includes(raftId) && roster.members.filter(({ isLearner }) => !isLearner).length === 1;
 }
 
 /** The Raft core of a member whose process runs. */

@@ -56,6 +56,20 @@ describe('the members of etcd', () => {
     expect(lab.logOf('etcd-0')).toContain('permanently removed');
   });
 
+  test('keep a removed leader running until the last voter knows of the removal', () => {
+    const lab = new EtcdLab(2);
+    const { kernel } = lab;
+    const id = lab.idOf('etcd-0');
+    kernel.input('remove', '', (ctx) => lab.send('etcd-0', { op: 'memberRemove', id }, ctx, () => {}));
+    while (lab.view.voters === 2) kernel.step();
+    kernel.kill('etcd-1');
+    lab.wait(10);
+    lab.act((ctx) => kernel.kill('etcd-0', ctx) && kernel.restart('etcd-0', ctx) && kernel.restart('etcd-1', ctx));
+    lab.wait(10);
+    expect(lab.ask('etcd-1', put('a', 1))).toMatchObject({ succeeded: true });
+    expect(kernel.isRunning('etcd-0')).toBe(false);
+  });
+
   test('tell a member that was removed while it was down', () => {
     const lab = new EtcdLab(3);
     lab.act((ctx) => lab.kernel.kill('etcd-2', ctx));

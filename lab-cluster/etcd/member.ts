@@ -3,7 +3,7 @@ import { diskCondition, setDiskCondition } from '../sim/disk.ts';
 import type { Context, Exchange, Sim, Task } from '../sim/sim.ts';
 import type { EtcdReply, EtcdRequest } from './api.ts';
 import { clusterFailure } from './cluster-api.ts';
-import { dataOf, type EtcdData, foundData, installSnapshot, setData, wipedOf } from './data.ts';
+import { awaitsLastVoter, dataOf, type EtcdData, foundData, installSnapshot, setData, wipedOf } from './data.ts';
 import { join, type RosterRequest } from './join.ts';
 import { serveMemberRequest } from './member-changes.ts';
 import type { Stamp } from './mvcc.ts';
@@ -91,7 +91,7 @@ function recover(sim: Sim, data: EtcdData, log: ServerLog): boolean {
     log.write('info', 'repaired WAL', { error: 'unexpected EOF' });
   }
   if (wal.snapshot !== undefined) installSnapshot(data, wal.snapshot);
-  if (!data.roster.removed.includes(data.raftId)) return true;
+  if (!data.roster.removed.includes(data.raftId) || awaitsLastVoter(data)) return true;
   log.stopAsRemoved(startedBy);
   return false;
 }

@@ -5,7 +5,7 @@ import type { MemberId, Ready } from '../raft/types.ts';
 import type { Context, Exchange, Micros, Sim, SpanStart, Timer } from '../sim/sim.ts';
 import { Applier } from './applier.ts';
 import type { RaftStatus } from './cluster-api.ts';
-import type { EtcdData, MemberNode } from './data.ts';
+import { awaitsLastVoter, type EtcdData, type MemberNode } from './data.ts';
 import { Elections } from './elections.ts';
 import { contextOfEntries, type LogWrite, type PeerMessage, type Proposal, type ReplicatedState, ROUTINE } from './log.ts';
 import { Peers } from './peers.ts';
@@ -46,6 +46,7 @@ export class Replica implements Replication {
   #leaderTerm = 0;
   /** Waits for another member to take over. */
   #handedOver: ((ctx: Context) => void) | undefined;
+  #removedBy: Context | undefined;
   #isWorking = false;
   #isStopped = false;
 
@@ -86,6 +87,7 @@ export class Replica implements Replication {
     const { clock, startedBy } = this.#sim;
     this.#handleSigterm();
     this.#work(startedBy);
+    if (awaitsLastVoter(this.#data)) return this.#leave(startedBy);
     if (node.role === 'leader' || node.membership.voters[0] !== this.#data.raftId) return;
     clock.after(FIRST_CAMPAIGN_US, true, () => {
       this.#tick();
@@ -267,14 +269,25 @@ export class Replica implements Replication {
     this.peers.dropRemoved();
     this.#elections.noteRole();
     this.#handleSigterm();
-    // The delay lets the last replies and messages arrive.
-    if (roster.removed.includes(raftId)) this.#sim.clock.after(TICK_US, ctx.background, () => this.#stopAsRemoved(ctx));
+    if (roster.removed.includes(raftId)) this.#leave(ctx);
+  }
+
+  /** The delay lets the last replies and messages arrive. A peer that knows of the removal refuses the connection, which stops the member. */
+  #leave(ctx: Context, attempt = 1): void {
+    this.#removedBy = ctx;
+    this.#sim.clock.after(TICK_US, ctx.background, () => {
+      if (!awaitsLastVoter(this.#data)) return this.#stopAsRemoved(ctx);
+      this.peers.connectAll();
+      // Later attempts are those of every member without a leader.
+      if (attempt < 2) this.#leave(ctx, attempt + 1);
+    });
   }
 
   #stopAsRemoved(ctx: Context): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
-    this.#log.stopAsRemoved(ctx);
+    this.#data.hasLeft = true;
+    this.#log.stopAsRemoved(this.#removedBy ?? ctx);
   }
 
   /** A leader first hands over to the follower that has most entries, which saves the cluster an election timeout. */

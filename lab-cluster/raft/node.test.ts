@@ -349,6 +349,15 @@ describe('reads', () => {
     expect(node.status().vote).toBe(3);
   });
 
+  test('lose their lease when the leader asks another member to take over', () => {
+    const group = new Group(3, { readMode: 'lease' });
+    group.tick(1);
+    group.drops = ({ type }) => type === 'timeoutNow';
+    group.node(1).transferLeadership(2);
+    group.tick(20);
+    expect([group.node(1).role, group.node(1).canReadNow]).toEqual(['leader', false]);
+  });
+
   test('on a follower ignore the reply to a read from before its restart', () => {
     const group = new Group(3);
     group.node(2).read(1);

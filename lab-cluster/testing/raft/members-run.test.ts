@@ -1,6 +1,7 @@
 // Runs a slice of the random runs of etcd members, and shows that their checks find damage in a whole cluster.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { dataOf, type EtcdData } from '../../etcd/data.ts';
+import { RaftNode } from '../../raft/node.ts';
 import { bootedCluster } from '../boot.ts';
 import { WatchedRun } from '../watched-run.ts';
 import { runMembers } from './members-run.ts';
@@ -14,6 +15,16 @@ describe('random runs of etcd members', () => {
     for (const feature of ['snapshots installed', 'logs repaired', 'members replaced', 'watch events']) {
       expect(tally.features.get(feature), feature).toBeGreaterThan(0);
     }
+  });
+
+  test('find that members answer reads without asking the leader', () => {
+    const planted = vi.spyOn(RaftNode.prototype, 'canReadNow', 'get').mockImplementation(function (this: RaftNode<unknown, unknown>) {
+      return this.role === 'follower';
+    });
+    onTestFinished(() => planted.mockRestore());
+    expect(() => {
+      for (let seed = 1; seed <= 100; seed++) runMembers(seed, new Tally());
+    }).toThrow('linearizability');
   });
 
   test('a watched cluster reports a member whose store has a write that is not in the log', () => {
