@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import type { DebugSupport } from './debug/debug-support.ts';
 import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
@@ -43,6 +44,7 @@ export interface App {
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;
   readonly columns: EditorColumns;
+  readonly debug: DebugSupport;
   readonly course: CourseLoader;
   /** Fires after the editor has applied or deleted manifests. */
   readonly sentManifests: Emitter<SentManifests>;

@@ -3,7 +3,7 @@ import { liveLanguage, liveScheme } from '../lab-cluster/manifests/live-edit.ts'
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
-import { clusterViewType, containers, lessonPageType, terminalProfile, views, welcomes } from './views/registry.ts';
+import { clusterViewType, containers, debugConfiguration, lessonPageType, terminalProfile, views, welcomes } from './views/registry.ts';
 
 const category = 'Kubelab';
 
@@ -29,6 +29,20 @@ const liveObjects = {
     },
   ],
   grammars: [{ language: liveLanguage, scopeName: 'source.yaml.kubelab', path: 'media/live-object.tmLanguage.json' }],
+} as const;
+
+/** With `languages`, F5 in a manifest starts the debugger without a launch.json. */
+const debugging = {
+  breakpoints: [{ language: 'yaml' }, { language: liveLanguage }],
+  debuggers: [
+    {
+      type: debugConfiguration.type,
+      label: debugConfiguration.name,
+      languages: ['yaml', liveLanguage],
+      configurationAttributes: { attach: { properties: {} } },
+      initialConfigurations: [debugConfiguration],
+    },
+  ],
 } as const;
 
 /** Auto Save would send half-typed changes to the cluster. */
@@ -67,6 +81,7 @@ export function contribution(): Contribution {
   return {
     activationEvents: [
       'onLanguage:yaml',
+      `onDebugResolve:${debugConfiguration.type}`,
       `onFileSystem:${liveScheme}`,
       `onTerminalProfile:${terminalProfile.id}`,
       `onWebviewPanel:${clusterViewType}`,
@@ -89,6 +104,7 @@ export function contribution(): Contribution {
       walkthroughs: [getStarted],
       configuration: { title: 'Kubelab', properties: settings },
       ...liveObjects,
+      ...debugging,
       configurationDefaults: {
         [`[${liveLanguage}]`]: liveSettings,
         'workbench.editor.autoLockGroups': { [`mainThreadWebview-${clusterViewType}`]: true },

@@ -3,6 +3,7 @@ import * as path from 'node:path';
 import { vscode } from './vscode.ts';
 import type { App, Question } from './app.ts';
 import { commands } from './commands/registry.ts';
+import { DebugSupport } from './debug/debug-support.ts';
 import { createCodeLenses } from './editor/code-lens.ts';
 import { createDiagnostics } from './editor/diagnostics.ts';
 import { createFieldHelp } from './editor/field-help.ts';
@@ -85,6 +86,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     liveFiles,
     diffs,
     columns,
+    debug: new DebugSupport(() => app, lab),
     course: new CourseLoader(file('extension/course.cjs'), () => app),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
@@ -98,11 +100,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   extension.subscriptions.push(
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
-    columns,
-    documents,
-    liveFiles,
-    clusterView,
-    app.course,
+    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug),
     vscode.workspace.onDidGrantWorkspaceTrust(() => addresses.openPorts()),
     ...createViews(app, new KindNotes(reader)),
     manifests,

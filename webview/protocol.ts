@@ -55,6 +55,8 @@ export type ObjectCommand =
   | 'restartWorkload'
   | 'undoRollout'
   | 'editObject'
+  | 'addBreakpoint'
+  | 'runBack'
   | 'showHistory'
   | 'sendPacketFrom'
   | 'switchMachine'

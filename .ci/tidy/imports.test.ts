@@ -67,6 +67,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
     packages: [],
   },
   'lab-cluster/faults': { ours: ['lab-cluster'], packages: pure },
+  'lab-cluster/debug': { ours: ['lab-cluster'], packages: [] },
   'lab-cluster/course': { ours: ['lab-cluster'], packages: pure },
   // Checks manifest files with the API server's rules, for the editor and the command.
   'lab-cluster/manifests': { ours: [labIndex, 'lab-cluster/api', 'lab-cluster/kubectl'], packages: ['yaml'] },
@@ -102,7 +103,7 @@ const rules: Readonly<Record<string, ImportRule>> = {
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
     ],
-    packages: ['vscode', 'node:*', 'yaml'],
+    packages: ['vscode', '@vscode/debugprotocol', 'node:*', 'yaml'],
   },
   webview: { ours: [], types: [labIndex, protocol], packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'] },
 };

@@ -67,6 +67,7 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
   }
   if (!(await app.ensureCluster())) return undefined;
   if (verb === 'delete' && !(await confirmDeletion(app, refsOf(app, objects), source))) return undefined;
+  await app.debug.attachFor(document);
   app.log('', `$ kubectl ${verb} -f ${source}`);
   try {
     const act = verb === 'apply' ? applyManifests : deleteManifests;

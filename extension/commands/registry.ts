@@ -60,6 +60,9 @@ import { skipTask } from './skip-task.ts';
 import { speed } from './speed.ts';
 import { start } from './start.ts';
 import { startPreset } from './start-preset.ts';
+import { addBreakpoint } from './add-breakpoint.ts';
+import { debugCluster } from './debug-cluster.ts';
+import { runBack } from './run-back.ts';
 import { step } from './step.ts';
 import { stop } from './stop.ts';
 import { stopRecording } from './stop-recording.ts';
@@ -110,6 +113,9 @@ export const commands: readonly Command[] = [
   pause,
   resume,
   step,
+  debugCluster,
+  addBreakpoint,
+  runBack,
   speed,
   skip,
   rewind,

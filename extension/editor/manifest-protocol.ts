@@ -4,6 +4,7 @@ import type { Status } from '../../lab-cluster/index.ts';
 import type { JsonMap } from '../../lab-cluster/kubectl/values.ts';
 import type { Completions } from '../../lab-cluster/manifests/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/manifests/assist/definition.ts';
+import type { LineField } from '../../lab-cluster/manifests/assist/field-of-line.ts';
 import type { FieldHelp } from '../../lab-cluster/manifests/assist/hover.ts';
 import type { RenameStart, Renaming } from '../../lab-cluster/manifests/assist/rename-label.ts';
 import type { FieldPath, Range } from '../../lab-cluster/manifests/field-ranges.ts';
@@ -50,6 +51,9 @@ export interface ManifestMethods {
   definitions: { params: Position; result: Answer<readonly Definition[]> };
   /** Finds a field in the text of one object. */
   locate: { params: { readonly text: string; readonly path: FieldPath }; result: Range };
+  /** The object and field that a line sets, or why there is none. Lines count from 0. */
+  fieldOfLine: { params: { readonly text: string; readonly line: number; readonly namespace: string }; result: LineField | string };
+  lineOfField: { params: { readonly text: string; readonly field: string }; result: number };
   renamable: { params: { readonly text: string; readonly offset: number }; result: RenameStart | null };
   rename: { params: { readonly text: string; readonly offset: number; readonly name: string }; result: Renaming };
   /** Updates files of the workspace; null removes one. The result is the number of files that the worker has. */

@@ -7,6 +7,7 @@ import { apiVersionOf, storedResources } from '../../lab-cluster/kubectl/resourc
 import { textOf } from '../lab/errors.ts';
 import { completionsAt } from '../../lab-cluster/manifests/assist/completion.ts';
 import { definitionsAt, rangeOfField } from '../../lab-cluster/manifests/assist/definition.ts';
+import { fieldOfLine, lineOfField } from '../../lab-cluster/manifests/assist/field-of-line.ts';
 import { helpAt } from '../../lab-cluster/manifests/assist/hover.ts';
 import { renamableAt, renameLabel } from '../../lab-cluster/manifests/assist/rename-label.ts';
 import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
@@ -60,6 +61,8 @@ const handlers: Handlers = {
   complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),
   definitions: (at) => workspace.answer(at, (around) => definitionsAt(at.text, at.offset, around)),
   locate: ({ text, path }) => rangeOfField(text, path),
+  fieldOfLine: ({ text, line, namespace }) => fieldOfLine(text, line, namespace),
+  lineOfField: ({ text, field }) => lineOfField(text, field),
   renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
   rename: ({ text, offset, name }) => renameLabel(text, offset, name),
   index: ({ files }) => workspace.update(files),

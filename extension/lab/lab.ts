@@ -5,7 +5,16 @@ import { Emitter } from './emitter.ts';
 import { WorkerChannel } from './worker-channel.ts';
 
 /** Methods that replace the cluster with one of another timeline. */
-const rewindMethods: ReadonlySet<LabMethod> = new Set(['rewind', 'undoInLesson', 'restore', 'fork', 'goToBookmark', 'openSessionFile']);
+const rewindMethods: ReadonlySet<LabMethod> = new Set([
+  'rewind',
+  'undoInLesson',
+  'restore',
+  'fork',
+  'goToBookmark',
+  'openSessionFile',
+  'debugMove',
+  'runBack',
+]);
 /** Inputs that may kill or start processes. */
 const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', ...rewindMethods]);
 

@@ -55,6 +55,8 @@ const objectCommands: ReadonlySet<string> = new Set<ObjectCommand>([
   'restartWorkload',
   'undoRollout',
   'editObject',
+  'addBreakpoint',
+  'runBack',
   'showHistory',
   'sendPacketFrom',
   'switchMachine',

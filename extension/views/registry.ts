@@ -9,6 +9,14 @@ export const terminalProfile = { id: 'kubelab.terminal', title: 'Kubelab', icon:
 /** The panel of the lesson page. */
 export const lessonPageType = 'kubelab.lesson';
 
+/** The session of the Run and Debug view. */
+export const debugConfiguration = {
+  type: 'kubelab',
+  request: 'attach',
+  name: 'Kubelab cluster',
+  internalConsoleOptions: 'neverOpen',
+} as const;
+
 export const lessonsViewId = 'kubelab.lessons';
 
 /** `when` is the context key that is true while the cluster has bookmarks. */

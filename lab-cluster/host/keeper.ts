@@ -1,5 +1,5 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
-import type { Cluster, ClusterOptions, Progress } from '../index.ts';
+import { applyLasting, type Cluster, type ClusterOptions, type Progress } from '../index.ts';
 import { type KeptCluster, optionsToContinue, withNotes } from './kept-notes.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
@@ -50,7 +50,7 @@ export class Keeper implements Saver {
   readonly #owner: KeeperOwner;
   #file: KeptFile | undefined;
   #kept: KeptCluster | undefined;
-  /** The faults of the kept cluster, until it is created. */
+  /** The faults of the kept cluster, until they are applied. */
   #faults: KeptCluster['faults'] = [];
   #lastState: LabState | undefined;
 
@@ -98,9 +98,7 @@ export class Keeper implements Saver {
   /** Call this with each new cluster, before it runs. */
   follow(cluster: Cluster, options: ClusterOptions): void {
     const { isBooting, progress } = this.#owner;
-    for (const fault of this.#faults) cluster.apply(fault);
-    if (this.#faults.length > 0) cluster.forgetEpisodes();
-    this.#faults = [];
+    this.#faults = applyLasting(cluster, this.#faults);
     this.#kept = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
     const source: StateSource = {
@@ -113,6 +111,12 @@ export class Keeper implements Saver {
       },
     };
     this.#file?.follow(source, options);
+  }
+
+  /** Call this when a cluster has started. Faults of containers need them running. */
+  afterBoot(cluster: Cluster): void {
+    applyLasting(cluster, this.#faults);
+    this.#faults = [];
   }
 
   afterSave(act: (problem: string | undefined) => void): void {

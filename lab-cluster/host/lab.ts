@@ -2,6 +2,7 @@
 import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, type Input, type SavedState } from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
+import { Debugger } from './debugger.ts';
 import { Keeper, type OpenKept } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import { Pace, type Platform } from './pace.ts';
@@ -58,6 +59,7 @@ export class Lab {
   readonly terminals: TerminalFeed;
   readonly time: TimeTravel;
   readonly keeper: Keeper;
+  readonly debugger = new Debugger(this);
   /** Grows with each input and rewind. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
   readonly #packets: PacketFeed;
@@ -178,6 +180,7 @@ export class Lab {
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     this.#isBooting = false;
+    this.keeper.afterBoot(cluster);
     if (this.#failure === '' && resume === undefined && !cluster.boot().every((step) => step.done))
       this.#failure = `the cluster did not start within ${BOOT_LIMIT_US / 1_000_000} virtual seconds`;
     try {
@@ -311,6 +314,7 @@ export class Lab {
     if (cluster.apiServer !== 'starting') this.#serving?.setOpen(cluster.apiServer === 'up');
     if (this.lesson.observe()) this.#pace?.set({ paused: true });
     this.lesson.update();
+    this.debugger.skipWrites();
     this.watches.update(cluster);
     this.pictures.update(cluster);
     this.#servicePorts?.update(cluster);
@@ -366,7 +370,11 @@ export class Lab {
       (error) => this.#fail(error),
       this.#followsDate,
     );
-    this.#pace.afterEvent = () => this.lesson.observe();
+    this.debugger.skipWrites();
+    this.#pace.afterEvent = () => {
+      const isHit = this.debugger.observe();
+      return this.lesson.observe() || isHit;
+    };
     this.pictures.reset();
   }
 

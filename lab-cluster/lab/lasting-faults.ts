@@ -1,19 +1,31 @@
-// Lists what the user has stopped or broken in a cluster, as the inputs that do the same to a restored one.
-import { isDiskFilled } from '../node/disk-use.ts';
-import type { Cluster, Input } from './cluster-types.ts';
-import type { MachineChange } from './faults.ts';
+// Lists what the user has stopped or broken in a cluster, and does the same to a restored one.
+import type { FaultInput } from '../faults/board.ts';
+import { planOrder } from '../faults/order.ts';
+import type { Cluster } from './cluster-types.ts';
 
-export type LastingFault = Extract<Input, { readonly type: 'kill' | 'machine' }>;
+export type LastingFault = FaultInput;
 
-export function lastingFaults({ parts: { kernel, machines } }: Cluster): readonly LastingFault[] {
-  const faults: LastingFault[] = [];
-  for (const { name, machine, up, isSupervised } of kernel.processes())
-    if (!up && !isSupervised && kernel.isOn(machine)) faults.push({ type: 'kill', process: name });
-  for (const machine of kernel.machines) {
-    const add = (change: MachineChange): void => void faults.push({ type: 'machine', machine: machine.name, change });
-    if (machines.nodes.includes(machine) && isDiskFilled(machine)) add('fillDisk');
-    if (!kernel.isPlugged(machine)) add('unplug');
-    if (!kernel.isOn(machine)) add('switchOff');
+/** Simplified: a fault with a duration gets all of it again. */
+export function lastingFaults({ parts: { kernel }, faults }: Cluster): readonly LastingFault[] {
+  const ordered = faults.active.flatMap(({ kind, target, values, plan }): readonly LastingFault[] => {
+    // A fault of the whole etcd chooses its members when it begins, and a backup must not be restored twice.
+    if (kind.target === 'etcd' || kind.target === 'backup')
+      return (plan.ends ?? []).map((member) => ({ type: 'fault', order: { fault: 'stop-member', target: member } }));
+    const given = Object.entries(values).filter(([, value]) => value !== '');
+    return [{ type: 'fault', order: { fault: kind.name, target, parameters: Object.fromEntries(given) } }];
+  });
+  // `systemctl stop` ends a process without a fault.
+  const down = kernel.processes().filter(({ machine, up, isSupervised }) => !up && !isSupervised && kernel.isOn(machine));
+  return [...ordered, ...down.map(({ name }) => ({ type: 'kill', process: name }) as const)];
+}
+
+/** Returns the faults that are impossible now, for example because their process runs in a container that has not started. */
+export function applyLasting(cluster: Cluster, faults: readonly LastingFault[]): readonly LastingFault[] {
+  const left: LastingFault[] = [];
+  for (const fault of faults) {
+    if (fault.type === 'fault' && typeof planOrder(cluster.faults.world, fault.order, cluster.faults.active) === 'string') left.push(fault);
+    else cluster.apply(fault);
   }
-  return faults;
+  if (left.length < faults.length) cluster.forgetEpisodes();
+  return left;
 }

@@ -5,7 +5,7 @@ import { createRng } from '../sim/rng.ts';
 import { KillRun } from './kills/kill-run.ts';
 import { serveTarget, workerTarget } from './kills/targets.ts';
 
-const MEMBERS = [1];
+const MEMBERS = [1, 3];
 
 const [dist = '', ...flags] = process.argv.slice(2);
 const valueOf = (flag: string): string | undefined => (flags.includes(flag) ? (flags[flags.indexOf(flag) + 1] ?? '') : undefined);

@@ -63,5 +63,7 @@ function liveChoices(view: ViewData, object: string, actions: UserActions): read
     ...(plural === 'nodes' ? faults() : []),
     ...offered(workloadCommands, workload).map(([label, command]) => run(`${label} ${nameOf(workload)}`, command, workload)),
     run('Edit', 'editObject'),
+    run('Add a breakpoint…', 'addBreakpoint'),
+    run('Run back to a write…', 'runBack'),
   ];
 }

@@ -1,5 +1,6 @@
-// Lists the steps of a window that is reloaded.
+// Lists the steps of a window that is reloaded, and whose cluster is debugged.
+import { debugging } from './debugging.ts';
 import { keptCluster, keptLesson } from './kept-cluster.ts';
 import type { Step } from './step.ts';
 
-export const keepAndDebug: readonly Step[] = [...keptCluster, ...keptLesson];
+export const keepAndDebug: readonly Step[] = [...keptCluster, ...debugging, ...keptLesson];

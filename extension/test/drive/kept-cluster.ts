@@ -1,5 +1,8 @@
 // Tests that a cluster and a lesson continue after the window was reloaded.
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Page } from 'playwright-core';
+import { deploymentText } from '../manifests.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
 import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
@@ -7,12 +10,13 @@ import { clickLens, codeLens, openFile, runCommand, statusItem } from './workben
 export const keptCluster: readonly Step[] = [
   {
     name: 'the cluster continues with its Deployment after a reload of the window',
-    async act({ page }) {
+    async act({ page, folder }) {
+      writeFileSync(path.join(folder, 'kept.yaml'), deploymentText('web', 3));
       const isReady = (timeout?: number): Promise<void> =>
         codeLens(page, '3/3 ready')
           .first()
           .waitFor(timeout === undefined ? {} : { timeout });
-      await openFile(page, 'deployment.yaml');
+      await openFile(page, 'kept.yaml');
       await clickLens(page, 'Apply', isReady);
       await reload(page);
       await statusItem(page, /\d\d:\d\d:\d\d/).waitFor();
@@ -33,8 +37,8 @@ export const keptLesson: readonly Step[] = [
       await untilText(await lessonPage(page), 'Task 1 of');
       await runCommand(page, 'Stop Cluster');
       await runCommand(page, 'Kubelab: Start Cluster');
-      await openFile(page, 'deployment.yaml');
-      await codeLens(page, '3/3 ready').first().waitFor();
+      await openFile(page, 'kept.yaml');
+      await codeLens(page, '4/4 ready').first().waitFor();
     },
   },
 ];

@@ -31,6 +31,12 @@ import { explain } from './explain.ts';
 import { fault } from './fault.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
+import { breakpointChoices } from './breakpoint-choices.ts';
+import { callStack } from './call-stack.ts';
+import { checkBreakpoint } from './check-breakpoint.ts';
+import { debugMove } from './debug-move.ts';
+import { runBack } from './run-back.ts';
+import { setBreakpoints } from './set-breakpoints.ts';
 import { keep } from './keep.ts';
 import { kill } from './kill.ts';
 import { packet } from './packet.ts';
@@ -113,6 +119,12 @@ export const methods = [
   unserve,
   keep,
   unkeep,
+  setBreakpoints,
+  checkBreakpoint,
+  breakpointChoices,
+  debugMove,
+  runBack,
+  callStack,
   reachServices,
   kill,
   restart,

@@ -1,7 +1,7 @@
 // Starts and kills what saves a cluster: the built `kubelab serve`, and the built worker of the extension.
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { EventEmitter } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Client } from 'undici';
@@ -41,7 +41,9 @@ export function serveTarget(dist: string, members: number): Target {
     start(dir) {
       let child: ChildProcess | undefined;
       const clients: Client[] = [];
-      const flags = existsSync(path.join(dir, 'state.jsonl')) ? [] : ['--nodes', '1'];
+      const flags = existsSync(path.join(dir, 'state.jsonl'))
+        ? []
+        : ['--nodes', '1', ...(members > 1 ? ['--etcd-members', String(members)] : [])];
       const server = startServe(path.join(dist, 'serve/kubelab.cjs'), ['--data', dir, ...flags], (spawned) => (child = spawned));
       return {
         started: server.then((ready) => httpsClients(() => ready.connect(), clients)),
@@ -59,6 +61,9 @@ export function workerTarget(dist: string, members: number): Target {
     name: `the extension's worker, ${membersText(members)}`,
     start(dir, { overHttps }) {
       const clients: Client[] = [];
+      // The lock of a killed thread names this process, which still runs. Only a thread of the same process may take it over.
+      const lock = path.join(dir, 'holder.pid');
+      if (overHttps && existsSync(lock) && Number.parseInt(readFileSync(lock, 'utf8'), 10) === process.pid) rmSync(lock);
       const { worker, post, end } = (overHttps ? inProcess : inThread)(path.join(dist, 'host/node.cjs'));
       const calls = new LabCalls(post);
       worker.on('message', (message: LabMessage) => calls.take(message));
@@ -67,7 +72,7 @@ export function workerTarget(dist: string, members: number): Target {
       const start = async (): Promise<Started> => {
         const kept = await call('keep', { dir, holder: 'kills' });
         if (kept.outcome !== 'kept') throw new Error(kept.problem);
-        const { failure } = await call('start', { workers: 1, timeOfDay: true });
+        const { failure } = await call('start', { workers: 1, timeOfDay: true, ...(members > 1 && { etcdMembers: members }) });
         if (failure !== '') throw new Error(failure);
         const hasNamedDamage = kept.damagedFile !== undefined && existsSync(kept.damagedFile);
         if (overHttps) {

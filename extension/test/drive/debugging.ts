@@ -1,0 +1,71 @@
+// Tests breakpoints and VS Code's debug toolbar with a running Deployment.
+import path from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import type { Step } from './step.ts';
+import { clickLens, clickText, codeLens, openFile, pick, runCommand, typeOver } from './workbench-actions.ts';
+
+const topFrame = (page: Page, text: RegExp): Locator =>
+  page.locator('.debug-call-stack .monaco-list-row[data-index="0"]').filter({ hasText: text });
+const press = (page: Page, title: string): Promise<void> => page.locator(`.debug-toolbar [aria-label^="${title}"]`).first().click();
+
+export const debugging: readonly Step[] = [
+  {
+    name: 'a breakpoint on a line of a manifest pauses the cluster at the write of its field, without a launch.json',
+    async act({ page, screenshots }) {
+      await openFile(page, 'kept.yaml');
+      await typeOver(page, 'replicas', 'replicas: 4');
+      await page.keyboard.press('Control+s');
+      await page.keyboard.press('F9');
+      await page.locator('.debug-toolbar').waitFor();
+      await clickLens(page, 'Apply', (timeout) => topFrame(page, /You changed Deployment web/).waitFor({ timeout }));
+      await page.locator('.debug-top-stack-frame-line').first().waitFor();
+      await page.screenshot({ path: path.join(screenshots, '40-line-breakpoint-dark.png') });
+    },
+  },
+  {
+    name: 'a breakpoint from the palette pauses at a write of the scheduler, with its causes and its decision',
+    async act({ page, screenshots }) {
+      await runCommand(page, 'Kubelab: Add a Breakpoint');
+      await pick(page, 'A component writes');
+      await page.locator('.quick-input-widget:visible input[placeholder="Which component?"]').fill('kube-scheduler');
+      await pick(page, 'kube-scheduler');
+      await page.locator('.debug-breakpoints .monaco-list-row').filter({ hasText: 'write kube-scheduler' }).waitFor();
+      await press(page, 'Continue');
+      await topFrame(page, /Scheduler changed Pod web-/).waitFor();
+      await page.locator('.debug-call-stack .monaco-list-row').filter({ hasText: 'ReplicaSet controller created Pod' }).waitFor();
+      await page
+        .locator('.debug-variables .monaco-list-row')
+        .filter({ hasText: /decided.*node-\d/ })
+        .waitFor();
+      await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
+    },
+  },
+  {
+    name: 'the debug toolbar steps forwards and backwards, and reverses to the earlier breakpoint',
+    async act({ page }) {
+      await press(page, 'Step Over');
+      await topFrame(page, /^(?!.*Scheduler changed Pod).*revision/).waitFor();
+      await press(page, 'Step Back');
+      await topFrame(page, /Scheduler changed Pod web-/).waitFor();
+      await press(page, 'Reverse');
+      await topFrame(page, /You changed Deployment web/).waitFor();
+      await runCommand(page, 'Remove All Breakpoints');
+      await press(page, 'Continue');
+      await codeLens(page, '4/4 ready').first().waitFor();
+      await press(page, 'Pause');
+      await topFrame(page, /./).waitFor();
+    },
+  },
+  {
+    name: 'the cluster runs back to the write of the field at the cursor, and runs on when the session ends',
+    async act({ page }) {
+      await openFile(page, 'kept.yaml');
+      await clickText(page, 'replicas');
+      await runCommand(page, 'Run Back to the Write of a Field');
+      await topFrame(page, /You changed Deployment web/).waitFor();
+      await press(page, 'Disconnect');
+      await openFile(page, 'kept.yaml');
+      await codeLens(page, '4/4 ready').first().waitFor();
+    },
+  },
+];

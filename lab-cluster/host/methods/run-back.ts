@@ -1,0 +1,12 @@
+// Goes back to the write that gave a field of an object its value, and pauses there.
+import { text } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const runBack = defineMethod({
+  name: 'runBack',
+  params: { object: text, field: text },
+  async run(lab, { object, field }) {
+    await lab.debugger.runBack(object, field);
+    return lab.state();
+  },
+});
