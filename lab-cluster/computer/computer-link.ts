@@ -4,6 +4,7 @@ import type { ApiRequest } from '../api/shared/requests/request.ts';
 import type { OpenCall } from '../etcd-api/call-types.ts';
 import type { Action, Cluster } from '../lab/cluster-types.ts';
 import type { FaultInput } from '../faults/board.ts';
+import type { ControlPlaneChange } from '../lab/control-plane-changes.ts';
 import { ADMIN } from '../lab/kubectl-process.ts';
 import type { Login } from '../lab/logins.ts';
 import type { AnyVisit, Visit } from '../lab/visits.ts';
@@ -17,7 +18,7 @@ export interface ComputerLink extends ClusterLink {
   /** `done` gets an error if the cluster is replaced before the action has its result. */
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */
-  applyFault(fault: FaultInput): boolean;
+  applyFault(fault: FaultInput | ControlPlaneChange): boolean;
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
 }

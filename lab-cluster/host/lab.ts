@@ -228,7 +228,9 @@ export class Lab {
   }
 
   /** Changes a process or machine. Returns false if it does not exist, or is already in the wanted state. */
-  applyFault(fault: Extract<Input, { readonly type: 'fault' | 'repair' | 'backup' | 'kill' | 'restart' | 'machine' }>): boolean {
+  applyFault(
+    fault: Extract<Input, { readonly type: 'fault' | 'repair' | 'backup' | 'kill' | 'restart' | 'machine' | 'controlPlane' }>,
+  ): boolean {
     let changed = false;
     this.#input().apply(fault, (output) => {
       changed = output.type === 'process' && output.changed;

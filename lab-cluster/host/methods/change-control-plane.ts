@@ -6,5 +6,5 @@ import { defineMethod } from './method.ts';
 export const changeControlPlane = defineMethod({
   name: 'changeControlPlane',
   params: { remove: optional(text) },
-  run: (lab, { remove }) => changes.changeControlPlane(lab.cluster.parts, remove, (input) => lab.applyFault(input as never)),
+  run: (lab, { remove }) => changes.changeControlPlane(lab.cluster.parts, remove, (input) => lab.applyFault(input)),
 });
