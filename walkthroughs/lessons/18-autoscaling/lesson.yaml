@@ -103,7 +103,7 @@ tasks:
         mistake: kubectl scale deployment shop --replicas=3
       - say: "`kubectl get hpa` shows the measured usage beside the target."
     solution: kubectl scale deployment customers --replicas=1
-    explanation: The autoscaler computes pods × usage ÷ target, and rounds up: 1 pod at 2.5 times its target would give 3. It wrote only `replicas` of the Deployment. The other controllers did the rest.
+    explanation: The autoscaler computes pods × usage ÷ target and rounds up, so 1 pod at 2.5 times its target would give 3. It wrote only `replicas` of the Deployment. The other controllers did the rest.
     trace: { object: deployment/shop }
 
   - title: Close the shop
