@@ -24,10 +24,10 @@ export const why = defineCommand({
 const explainButton = 'Explain in the Cluster View';
 const copyButton = 'Copy Command';
 
-async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next }: Why): Promise<void> {
+async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, faults = [] }: Why): Promise<void> {
   const command = commandIn(next);
   const buttons = [explainButton, ...(command === undefined ? [] : [copyButton])];
-  const message = [text, ...(isProblem ? [] : steps), next].filter((part) => part !== '').join(' ');
+  const message = [text, ...(isProblem ? faults : steps), next].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? vscode.window.showWarningMessage : vscode.window.showInformationMessage)(message, ...buttons);
   if (picked === explainButton) await app.clusterView.select(refText(ref));
   if (picked === copyButton && command !== undefined) await vscode.env.clipboard.writeText(command);

@@ -10,7 +10,7 @@ const threeColumnsPx = 1200;
 const leastAreaPx = 850;
 
 /** The URI schemes of documents from the cluster, and of new files. */
-const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'untitled']);
+const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'kubelab-fault', 'untitled']);
 
 /** The result of the command `vscode.getEditorLayout`. */
 export interface EditorLayout {

@@ -173,7 +173,7 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     const row = this.#model.row(id);
     // The cluster may end meanwhile.
     const answer = row?.ref === undefined ? undefined : await this.#why(row.ref).catch(() => undefined);
-    item.tooltip = [row?.tooltip ?? '', ...(answer?.isProblem === true ? [answer.text, answer.next] : [])]
+    item.tooltip = [row?.tooltip ?? '', ...(answer?.isProblem === true ? [answer.text, ...(answer.faults ?? []), answer.next] : [])]
       .filter((line) => line !== '')
       .join('\n');
     return item;

@@ -5,6 +5,7 @@ import type { FaultMark } from '../view/picture-types.ts';
 import type { ActiveFault } from '../view/why/question.ts';
 import { takeBackup } from './backups.ts';
 import type { Prediction, World } from './fault.ts';
+import { putManifestsBack } from './members.ts';
 import { type FaultOrder, forecastOf, type Planned, planOrder } from './order.ts';
 import { millisOf } from './parameters.ts';
 
@@ -52,6 +53,7 @@ export class FaultBoard {
   constructor(world: World, onInput: (span: SpanId) => void) {
     this.world = world;
     this.#onInput = onInput;
+    putManifestsBack(world);
   }
 
   /** Oldest first. */

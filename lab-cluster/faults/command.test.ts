@@ -1,6 +1,8 @@
 // Tests `kubelab fault` in the shell of the user's computer, and what faults do to kubectl and to the traffic of pods.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../computer/script-runner.ts';
+import type { Verdict, World } from '../course/check.ts';
+import { testCheck } from '../course/checks/registry.ts';
 import { FaultLab } from '../testing/fault-lab.ts';
 
 const lab = new FaultLab({ addons: true });
@@ -81,4 +83,15 @@ test('a container prints the time of its machine', () => {
   expect(sh(`kubelab fault apply shift-clock node-2 --by -30d >/dev/null; ${year}; kubelab fault repair all >/dev/null; ${year}`)).toBe(
     '2025\n2026\n',
   );
+});
+
+test('a goal of a lesson tells whether a fault is active or repaired', () => {
+  const verdict = (name: string, target: string | undefined, state: string): Verdict =>
+    testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: lab.cluster } as World);
+  expect(verdict('unplug', 'node-3', 'repaired')).toEqual({ holds: false, text: 'The cluster has had no fault unplug on node-3.' });
+  sh('kubelab machine node-3 unplug');
+  expect(verdict('unplug', 'node-3', 'active')).toEqual({ holds: true, text: 'Active: node-3 is unplugged.' });
+  expect([verdict('unplug', 'node-1', 'active').holds, verdict('any', undefined, 'repaired').holds]).toEqual([false, false]);
+  sh('kubelab fault repair unplug node-3');
+  expect([verdict('unplug', 'node-3', 'repaired').holds, verdict('any', undefined, 'repaired').holds]).toEqual([true, true]);
 });

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Pod } from '../api/core/pod/types.ts';
 import { isPodReady } from '../api/core/pod/readiness.ts';
 import { viewEtcd } from '../lab/observe-etcd.ts';
+import type { SavedState } from '../lab/saved-state.ts';
+import { bootedCluster } from '../testing/boot.ts';
 import { DEPLOYMENTS, FaultLab } from '../testing/fault-lab.ts';
 import { deploymentManifest } from '../testing/manifests.ts';
 import type { Sign } from './fault.ts';
@@ -58,10 +60,13 @@ describe('with three members on machines of their own', () => {
 describe('with three control-plane nodes', () => {
   const lab = new FaultLab({ preset: 'stacked' });
 
-  test('a stopped member in a static pod stays down, and takes its API server and the leaders there with it', () => {
+  test('a stopped member in a static pod takes its API server and the leaders there with it, and stays down until the cluster restarts', () => {
     const record = lab.begin('stop-member etcd-0');
     expect(lab.expectForecast(record, 45)).toContain('leaderChanged');
     expect(lab.cluster.parts.kernel.isRunning('etcd-0')).toBe(false);
+    const resumed = bootedCluster({ preset: 'stacked', resume: lab.cluster.save() as SavedState });
+    resumed.runUntil(resumed.nowUs + 5_000_000);
+    expect(resumed.parts.kernel.isRunning('etcd-0')).toBe(true);
     lab.expectRecovery();
   });
 

@@ -58,8 +58,10 @@ test('the forecast follows the tolerations of pods, and spares them when all nod
   expect(lab.story(record)).toMatch(/After about 6\d s 1 pod is evicted: hasty\.\nNothing replaces hasty/);
   lab.expectRecovery();
   lab.begin('unplug node-1');
-  lab.run(60);
-  expect(lab.story(lab.begin('unplug node-2'))).toContain('No pod is evicted');
+  const last = lab.begin('unplug node-2');
+  expect(lab.story(last)).toContain('No pod is evicted');
+  lab.run(400);
+  expect(lab.seen(last, 'evicted')).toEqual([]);
 });
 
 test('an overload spares system:masters and the users of an exempt FlowSchema, and tells others to retry', () => {

@@ -3,7 +3,7 @@ import { journalOf } from '../etcd/server-log.ts';
 import { memberName } from '../lab/machines.ts';
 import { viewEtcd } from '../lab/observe-etcd.ts';
 import { noticeStaticPods } from '../node/kubelet/static-pod-sources.ts';
-import { hostFiles, STATIC_POD_PATH } from '../node/pod-volumes.ts';
+import { hasHostFiles, hostFiles, STATIC_POD_PATH } from '../node/pod-volumes.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Context } from '../sim/sim.ts';
 import { filesOf } from '../unix/files/volume-files.ts';
@@ -13,7 +13,7 @@ import { consequences } from './forecast/consequences.ts';
 import { processNamed } from './targets.ts';
 
 const MANIFEST = `${STATIC_POD_PATH}/etcd.yaml`;
-const PARKED = '/etc/kubernetes/etcd.yaml';
+const PARKED = '/etc/kubernetes/stopped-etcd.yaml';
 
 export function memberNames(world: World): readonly string[] {
   return viewEtcd(world).members.flatMap(({ name, machine }) => (machine === '' ? [] : [name]));
@@ -65,6 +65,11 @@ function stop(world: World, name: string, ctx: Context): (ctx: Context) => void 
   move(MANIFEST, PARKED, ctx);
   switches.changeProcess('SIGKILL', name, ctx);
   return (end) => (process?.isSupervised === true ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end));
+}
+
+/** A saved cluster has the files of its machines but no faults. So nothing else would start a member that a fault has stopped. */
+export function putManifestsBack({ machines }: World): void {
+  for (const machine of machines.etcd) if (hasHostFiles(machine)) filesOf(hostFiles(machine), { nowS: 0 }).rename(PARKED, MANIFEST);
 }
 
 /** The elections that a member won, and the leaders that stepped down while they ran. */

@@ -42,7 +42,7 @@ function findServer(sources: NetworkSources, host: string): { readonly address: 
   if (machine === undefined) return { problem: `Could not resolve hostname ${host}: Name or service not known` };
   const failed = (why: string): { readonly problem: string } => ({ problem: `connect to host ${host} port 22: ${why}` });
   if (!machines.nodes.includes(machine)) return failed('Connection refused (the cloud provider runs this control plane)');
-  if (!kernel.isOn(machine) || !kernel.isPlugged(machine)) return failed('No route to host');
+  if (!kernel.isOn(machine) || !kernel.connects(machines.laptop, machine)) return failed('No route to host');
   // Simplified: the server has no process that users can stop. It starts at the first login after the kubelet's first start.
   const sim = servicesOf(machine).get('kubelet')?.sim.onMachine('sshd');
   if (sim === undefined) return failed('Connection refused');

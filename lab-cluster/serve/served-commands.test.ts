@@ -148,3 +148,10 @@ test('kubelab component stops and starts a process, but not the API server', asy
   expect(await kubelab('component kubelet stop')).toBe('1 error: no component is named "kubelet". Did you mean kubelet/node-1?');
   expect(await kubelab('component kube-apiserver stop')).toMatch(/^1 error: kube-apiserver keeps running/);
 });
+
+test('kubelab fault applies and repairs a fault, and one that closes its own port only with an end', async () => {
+  expect(await kubelab('fault apply expire-certificate admin')).toMatch(/^0 Fault \d+: the certificate of the administrator has expired/);
+  expect((await lab.request('GET', `${CORE}/pods`)).code).toBe(401);
+  expect(await kubelab('fault repair expire-certificate')).toContain('1 request got 401 Unauthorized (kubectl)');
+  expect(await kubelab('fault apply switch-off control-plane')).toMatch(/^1 error: this fault closes the API server's port.*--for 60s/);
+});

@@ -3,6 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deleting } from './deleting.ts';
+import { faults } from './faults.ts';
 import { clickLens, clickText, codeLens, openFile, quickFix, until } from './workbench-actions.ts';
 import type { Step } from './step.ts';
 
@@ -52,4 +53,4 @@ const restricted: readonly Step[] = [
   },
 ];
 
-export const untrustedFolder: readonly Step[] = [...restricted, ...deleting];
+export const untrustedFolder: readonly Step[] = [...restricted, ...deleting, ...faults];

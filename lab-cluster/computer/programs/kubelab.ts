@@ -80,6 +80,7 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
 }
 
 function faultChoices({ faults }: ComputerLink['cluster'], action: string, [name, ...more]: readonly string[]): readonly string[] {
+  if (action === 'backup') return [];
   if (name !== undefined) return more.length > 0 ? [] : (faultKinds.find((kind) => kind.name === name)?.targets(faults.world) ?? []);
   if (action !== 'repair' && action !== 'report') return faultKinds.map((kind) => kind.name);
   return [...(action === 'repair' ? faults.active : faults.records).map(({ id }) => String(id)), 'all'];

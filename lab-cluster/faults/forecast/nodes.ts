@@ -1,5 +1,4 @@
 // Forecasts what the node lifecycle controller and the taint eviction controller do with nodes that fail.
-import type { Lease } from '../../api/coordination/lease/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { tolerates } from '../../api/core/pod/placement.ts';
 import { isPodTerminal } from '../../api/core/pod/readiness.ts';
@@ -8,7 +7,8 @@ import { controllerOf } from '../../api/shared/object/object.ts';
 import { outageOf, ZoneTally } from '../../controllers/zone-outage.ts';
 import { counted, listed } from '../../view/why/words.ts';
 import type { Prediction, World } from '../fault.ts';
-import { machineNamed } from '../targets.ts';
+import { instancesOf } from '../targets.ts';
+import { Reach } from './reach.ts';
 
 /** --node-monitor-grace-period */
 const GRACE_S = 50;
@@ -29,8 +29,8 @@ export function silentNodes(world: World, silent: readonly string[], { isWatched
   const stop = `The heartbeats of ${listed(names)} stop`;
   if (!isWatched) return [{ text: `${stop}, but no controller manager is left to notice it.`, concerns }];
   const afterS = takeoverS === undefined ? Math.max(...names.map((name) => graceLeftS(world, name))) : takeoverS + GRACE_S;
-  const text = `${stop}. After about ${afterS} s ${names.length === 1 ? 'the node is' : 'the nodes are'} NotReady, and Services drop the pods there.`;
-  return [{ text, sign: 'nodeNotReady', names, afterS, concerns }, ...evictions(world, names, 'unreachable', afterS)];
+  const text = `After about ${afterS} s ${listed(names)} ${names.length === 1 ? 'is' : 'are'} NotReady, and Services drop the pods there.`;
+  return [{ text: `${stop}.`, concerns }, { text, sign: 'nodeNotReady', names, afterS }, ...evictions(world, names, 'unreachable', afterS)];
 }
 
 export function readyNodes({ store }: World): readonly string[] {
@@ -88,19 +88,23 @@ function toleratedS({ spec }: Pod, key: string): number {
     : Math.max(0, Math.min(...fitting.map(({ tolerationSeconds }) => tolerationSeconds ?? Number.POSITIVE_INFINITY)));
 }
 
-function graceLeftS(world: World, node: string): number {
-  const { kernel, store } = world;
-  const renewTime = (store.objectAt(`leases/kube-node-lease/${node}`) as Lease | undefined)?.spec.renewTime;
-  const ageS = renewTime === undefined ? 0 : (kernel.nowUs - kernel.calendarOf(machineNamed(world, node)).instantOf(renewTime)) / 1_000_000;
-  // The clock of the node may have been shifted since.
-  return ageS >= 0 && ageS < GRACE_S ? Math.round(GRACE_S - ageS) : GRACE_S;
+/** The controller measures from the arrival of a heartbeat, whatever time the node wrote into it. */
+function graceLeftS({ kernel, store }: World, node: string): number {
+  const revision = Number(store.objectAt(`leases/kube-node-lease/${node}`)?.metadata.resourceVersion ?? store.revision);
+  const ageS = (kernel.nowUs - (store.revisions(revision - 1)[0]?.timeUs ?? kernel.nowUs)) / 1_000_000;
+  return Math.max(0, Math.round(GRACE_S - ageS));
 }
 
-function isOutage({ store }: World, failing: readonly string[]): boolean {
+/** Nodes whose kubelet an earlier fault has silenced count, too, though they may still be Ready. */
+function isOutage(world: World, failing: readonly string[]): boolean {
+  const { store } = world;
+  const reach = new Reach(world);
+  const silent = new Set(instancesOf(world, 'kubelet').flatMap((kubelet) => (reach.hasApi(kubelet) ? [] : [kubelet.machine.name])));
   const tally = new ZoneTally();
   const nodes = store.listAt<KubeNode>('nodes');
   const fails = ({ metadata }: KubeNode): boolean => failing.includes(metadata.name);
-  for (const node of nodes) tally.see(fails(node) ? { ...node, status: { ...node.status, conditions: [] } } : node);
+  for (const node of nodes)
+    tally.see(fails(node) || silent.has(node.metadata.name) ? { ...node, status: { ...node.status, conditions: [] } } : node);
   const outages = tally.outages();
   return nodes.filter(fails).every((node) => outageOf(node, outages) !== 'none');
 }

@@ -1,9 +1,12 @@
 // Computes which parts of the control plane can work, now or after a loss: the quorum of etcd, the API servers, and their clients.
 import { viewEtcd } from '../../lab/observe-etcd.ts';
 import type { ProcessState } from '../../sim/kernel.ts';
-import type { Machine } from '../../sim/machine.ts';
+import { type Machine, slot } from '../../sim/machine.ts';
 import type { World } from '../fault.ts';
 import { instancesOf, programOf } from '../targets.ts';
+
+const LOCKED_OUT = 'locked out';
+const NONE: ReadonlySet<string> = new Set();
 
 /** What a fault takes away. */
 export interface Loss {
@@ -16,6 +19,18 @@ export interface Loss {
   readonly isSilent?: boolean;
   /** The processes are back within seconds. */
   readonly isBrief?: boolean;
+}
+
+/** The processes that an active fault keeps from the API server. */
+function lockedOut({ kernel }: World): ReadonlySet<string> {
+  return (kernel.surroundings.get(LOCKED_OUT) as ReadonlySet<string> | undefined) ?? NONE;
+}
+
+/** Tells later forecasts that the API server rejects the process. Returns the reverse. */
+export function lockOut({ kernel }: World, process: string): () => void {
+  const processes = slot(kernel.surroundings, LOCKED_OUT, () => new Set<string>());
+  processes.add(process);
+  return () => void processes.delete(process);
 }
 
 export class Reach {
@@ -56,6 +71,7 @@ export class Reach {
   /** Whether the process can read and write objects. */
   hasApi(process: ProcessState): boolean {
     if (!this.works(process) || this.#loss.locksOut?.includes(process.name) === true) return false;
+    if (lockedOut(this.#world).has(process.name)) return false;
     const reachesServer = (from: Machine): boolean => this.apiServers.some(({ machine }) => this.connects(from, machine));
     if (this.#balancers.length === 0) return reachesServer(process.machine);
     // These use the API server of their own machine.

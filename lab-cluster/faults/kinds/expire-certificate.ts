@@ -2,6 +2,7 @@
 import { connectsAfter, failedHandshake, hinder, observeRejections, rejectedClient, WITH_CERTIFICATE, x509Error } from '../certificates.ts';
 import { defineFault, type Prediction, type World } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';
+import { lockOut } from '../forecast/reach.ts';
 import { instancesOf, namesOf, processNamed, programOf } from '../targets.ts';
 
 /** The target for the certificate in the user's kubeconfig. */
@@ -32,7 +33,8 @@ export const expireCertificate = defineFault({
       begin() {
         const sinceUs = kernel.nowUs;
         const validity = { fromUs: Number.NEGATIVE_INFINITY, untilUs: kernel.calendar.dateUs(sinceUs) - 1_000_000 };
-        return hinder(world, ({ from, server, user, hasCertificate }) => {
+        const letIn = isServer ? undefined : lockOut(world, process);
+        const renew = hinder(world, ({ from, server, user, hasCertificate }) => {
           if (isServer) {
             if (server.name !== name || !connectsAfter(world, from, name, sinceUs)) return undefined;
             return failedHandshake(x509Error(world, processNamed(world, from)?.machine ?? server.machine, validity));
@@ -41,6 +43,10 @@ export const expireCertificate = defineFault({
           const isIts = from === process && (name !== ADMIN || (hasCertificate && user.name === 'kubernetes-admin'));
           return isIts ? rejectedClient(x509Error(world, server.machine, validity)) : undefined;
         });
+        return () => {
+          renew();
+          letIn?.();
+        };
       },
       observe: (window) => observeRejections(world, window),
     };

@@ -16,6 +16,8 @@ export interface Why {
   readonly steps: readonly string[];
   /** What the user can do. Empty if the cluster goes on by itself. */
   readonly next: string;
+  /** The steps that name an active fault. Absent without one. */
+  readonly faults?: readonly string[];
 }
 
 /** Protects against objects that wait for each other. */
@@ -33,7 +35,14 @@ export function whyOf(source: WhySource, object: KubeObject): Why {
   const text = sentence(`${name} ${state}: ${because}`);
   const repair = faults.at(-1)?.repair;
   const advice = repair === undefined || next.includes(repair) ? next : repair;
-  return { isProblem: true, text, because, steps: [...steps.map(sentence), ...named], next: advice };
+  return {
+    isProblem: true,
+    text,
+    because,
+    steps: [...steps.map(sentence), ...named],
+    next: advice,
+    ...(named.length > 0 && { faults: named }),
+  };
 }
 
 /** Adds the objects that have a problem to `troubled`. */
