@@ -101,7 +101,7 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
     case 'setFault':
       return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
     case 'changeControlPlane':
-      return changeControlPlane(cluster.parts, question.params.remove, (input) => link.applyFault(input as never));
+      return changeControlPlane(cluster.parts, question.params.remove, (input) => link.applyFault(input));
     case 'setMachine':
       checkMachineName(cluster.parts, question.params.machine);
       return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };
