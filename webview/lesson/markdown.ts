@@ -20,6 +20,8 @@ parser.renderer.rules['fence'] = (tokens, index, _options, { canRun, waitsForAns
   return `<div class="block"><pre><code>${codeHtml(content)}</code></pre>${button}</div>\n`;
 };
 
+parser.renderer.rules['code_inline'] = (tokens, index) => `<code>${codeHtml(tokens[index]?.content ?? '')}</code>`;
+
 // The page has its own headings, and those of a text would break their order.
 parser.renderer.rules['heading_open'] = () => '<p class="strong">';
 parser.renderer.rules['heading_close'] = () => '</p>\n';

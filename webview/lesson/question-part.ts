@@ -15,7 +15,7 @@ export function openQuestion({ ask, choices }: Question, send: Send): TemplateRe
 }
 
 /** Without `answer`, the learner has skipped the question. */
-export function answeredQuestion({ ask, choices }: Question, { answer, outcome }: TaskState): TemplateResult {
+export function answeredQuestion({ ask, choices, outcome: script }: Question, { answer, outcome }: TaskState): TemplateResult {
   const chosen = answer === undefined ? undefined : choices[answer];
   const right = choices.find(({ isRight }) => isRight);
   const wrong =
@@ -24,5 +24,13 @@ export function answeredQuestion({ ask, choices }: Question, { answer, outcome }
       : html`<div class="note wrong"><p><b>Not quite:</b> ${inline(chosen.text)}</p>${text(chosen.why)}</div>`;
   return html`<p class="strong">${inline(ask)}</p>${wrong}
     <div class="note right"><p><b>${chosen === right ? 'Right:' : 'The answer:'}</b> ${inline(right?.text ?? '')}</p>${text(right?.why ?? '')}</div>
-    ${outcome.trim() === '' ? nothing : html`<p class="muted">The lesson tried the question's case for you:</p>${code(outcome)}`}`;
+    ${outcome.trim() === '' ? nothing : triedCase(script, outcome)}`;
+}
+
+/** Shows the commands of the script, but not how it waits. Of a script with loops or variables it shows only the output. */
+function triedCase(script: string, output: string): TemplateResult {
+  const commands = script.split('\n').filter((line) => !/^(?:sleep \d+|#.*)?$/.test(line));
+  return commands.every((line) => /^(?:kubectl|kubelab|curl|etcdctl) [^$]*$/.test(line))
+    ? html`<p class="muted">The lesson ran this for you:</p>${code(commands.join('\n'))}<p class="muted">It printed:</p>${code(output)}`
+    : html`<p class="muted">The lesson tried the question's case for you:</p>${code(output)}`;
 }

@@ -45,7 +45,7 @@ function answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, s
   if (!completed.ok) return refusal(call, completed.status);
   return {
     response: { code: 201, body: representObject(kind, completed.value, form.value, server.sim.clock) },
-    end: { decided: 'Answered; nothing is stored.', code: 201, detail: call.detail },
+    end: { decided: 'Answered the question. Such a request stores nothing.', code: 201, detail: call.detail },
   };
 }
 

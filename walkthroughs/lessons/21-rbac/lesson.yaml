@@ -118,7 +118,7 @@ tasks:
     text: |
       Programs in pods use a **ServiceAccount** as their user. The account `monitor` must see the pods of **all** namespaces.
 
-      That needs a **ClusterRoleBinding**. Create one for the built-in ClusterRole `view`, with `--serviceaccount=default:monitor`.
+      That needs a **ClusterRole**, which belongs to no namespace, and a **ClusterRoleBinding**. Create such a binding, with `--clusterrole=view` for the built-in role and `--serviceaccount=default:monitor`.
     goals:
       - title: monitor may list pods everywhere
         can: list

@@ -112,7 +112,7 @@ tasks:
   - title: Allow DNS
     open: egress.yaml
     text: |
-      Select the last three lines, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file. Then try again:
+      The last three lines allow port 53, which DNS uses, and nothing else. Select them, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file. Then try again:
 
       ```sh
       kubectl exec api -- redis-cli -h db ping
@@ -125,7 +125,7 @@ tasks:
         namespace: kube-system
         port: 53
         from: { object: pod/api }
-      - title: api still cannot reach the metrics server
+      - title: api still cannot reach others, such as the metrics server
         not: { reach: service/metrics-server, namespace: kube-system, from: { object: pod/api } }
     hints:
       - when: { not: { object: networkpolicy/api-egress } }

@@ -110,7 +110,7 @@ tasks:
 
   - title: Plan the next outage
     text: |
-      `node-2` needs an update. `kubectl drain` stops new pods from landing on a node, and evicts those that it has. Their replacements start at once.
+      `node-2` needs an update. `kubectl drain` **cordons** a node, so that it gets no new pods, and evicts those that it has. Their replacements start at once.
 
       Drain `node-2`. If kubectl refuses, its message names the flags that it needs.
     goals:
