@@ -112,7 +112,8 @@ function unreadable(line: string): Outcome {
 
 async function showRequest(app: App, changes: number): Promise<void> {
   const wanted = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
-  if (!wanted && !app.clusterView.isOpen) return;
+  // While the user steps through the cluster, a replay of the request would show another instant than the debugger.
+  if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached) return;
   await app.clusterView.showNewestEpisode(changes);
 }
 

@@ -13,7 +13,6 @@ const capabilities: DebugProtocol.Capabilities = {
   supportsFunctionBreakpoints: true,
   supportsConditionalBreakpoints: true,
   supportsStepBack: true,
-  supportsRestartRequest: true,
 };
 /** The buttons of the debug toolbar. */
 const moves = new Map<string, LabMethods['debugMove']['params']['how']>([
@@ -121,9 +120,6 @@ export class DebugAdapter implements vscode.DebugAdapter {
         this.dispose();
         // Like a program that a debugger leaves, the cluster runs on.
         return void (lab.isRunning && (await lab.call('resume', null)));
-      case 'restart':
-        this.#shown = 'restarted';
-        return void setTimeout(() => void this.#follow(lab.state, 'pause'));
       case 'evaluate':
         throw new Error('The cluster evaluates no expressions. Use kubectl in a Kubelab terminal.');
       default:
@@ -168,6 +164,7 @@ export class DebugAdapter implements vscode.DebugAdapter {
     this.#stop = new StopView(this.#services, stop, hits.find((hit) => hit.place !== undefined)?.place, field || hitField);
     const why =
       hits.length === 0 ? { reason } : { reason: 'breakpoint', hitBreakpointIds: hits.map(({ id }) => id), text: stop.hits.join(', ') };
+    this.#services.clusterView.showLive();
     this.#event('stopped', { ...why, threadId, allThreadsStopped: true });
   }
 

@@ -30,6 +30,10 @@ export class DebugSupport implements vscode.Disposable {
     ];
   }
 
+  get isAttached(): boolean {
+    return this.#session !== undefined;
+  }
+
   /** Starts the session unless it runs. Resolves when the breakpoints are set. Undefined if it did not start. */
   attach(): Promise<DebugAdapter | undefined> {
     return (this.#starting ??= this.#start().finally(() => (this.#starting = undefined)));

@@ -9,6 +9,7 @@ export interface DebugServices {
   readonly keeper: ClusterKeeper;
   readonly reader: ManifestClient;
   readonly manifests: Manifests;
+  readonly clusterView: { showLive(): void };
   readonly namespace: string;
   ensureCluster(): Promise<boolean>;
 }

@@ -38,7 +38,7 @@ export class StopView {
         const common = { id: index + 1, name: frame.title, column: 1 };
         if (index === 0 && this.#place !== undefined) return { ...common, ...this.#place };
         const name = `${frame.object?.metadata.name ?? 'step'}.yaml`;
-        const source = { name, sourceReference: this.#firstSource + index, origin: `at ${clockText(frame.timeUs, true)}` };
+        const source = { name, path: name, sourceReference: this.#firstSource + index, origin: `at ${clockText(frame.timeUs, true)}` };
         const changed = frame.changes.find(({ path }) => path !== 'metadata.generation')?.path ?? '';
         const field = (index === 0 && this.#field) || changed;
         const line = field === '' ? 0 : await this.#services.reader.call('lineOfField', { text: await this.#textOf(frame), field });

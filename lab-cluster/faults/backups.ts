@@ -2,6 +2,7 @@
 import type { KeyValue } from '../etcd/api.ts';
 import { stateOf } from '../etcd/data.ts';
 import { slot } from '../sim/machine.ts';
+import type { Kernel } from '../sim/kernel.ts';
 import type { World } from './fault.ts';
 import { instancesOf } from './targets.ts';
 
@@ -14,11 +15,14 @@ export interface Backup {
   readonly ttlSeconds: ReadonlyMap<KeyValue['lease'], number>;
 }
 
+/** The name among a cluster's saved files. */
+export const BACKUPS = 'etcd backups';
+
 const SLOT = 'backups';
 const MOST_BACKUPS = 50;
 const LAST_KEY = '\uffff';
 
-export function backupsOf({ kernel }: World): readonly Backup[] {
+export function backupsOf({ kernel }: Pick<World, 'kernel'>): readonly Backup[] {
   return (kernel.surroundings.get(SLOT) as readonly Backup[] | undefined) ?? [];
 }
 
@@ -44,4 +48,27 @@ export function takeBackup(world: World, name: string): boolean {
   if (backupProblem(world, name) !== undefined) return false;
   slot<Backup[]>(world.kernel.surroundings, SLOT, () => []).push(snapshot(world, name));
   return true;
+}
+
+type SavedBackup = Omit<Backup, 'ttlSeconds'> & { readonly ttlSeconds: readonly (readonly [KeyValue['lease'], number])[] };
+
+/** A backup never changes, and a saved cluster asks for its text at each flush. */
+const texts = new WeakMap<Backup, string>();
+
+export function saveBackups(kernel: Kernel): Readonly<Record<string, string>> {
+  const saved = backupsOf({ kernel }).map((backup) => {
+    const text = texts.get(backup) ?? JSON.stringify({ ...backup, ttlSeconds: [...backup.ttlSeconds] } satisfies SavedBackup);
+    texts.set(backup, text);
+    return text;
+  });
+  return saved.length === 0 ? {} : { [BACKUPS]: `[${saved.join(',')}]` };
+}
+
+export function loadBackups(kernel: Kernel, text: string | undefined): void {
+  if (text === undefined) return;
+  const saved = JSON.parse(text) as readonly SavedBackup[];
+  kernel.surroundings.set(
+    SLOT,
+    saved.map((backup): Backup => ({ ...backup, ttlSeconds: new Map(backup.ttlSeconds) })),
+  );
 }

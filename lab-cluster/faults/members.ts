@@ -26,7 +26,7 @@ export function machineOfMember({ machines }: World, member: string): Machine | 
 /** Returns a sentence if a member does not run. */
 export function stopPlan(world: World, names: readonly string[]): Plan | string {
   const { kernel } = world;
-  const down = names.find((name) => !kernel.isRunning(name));
+  const down = names.find((name) => !kernel.isRunning(name) && parkedOn(world, name) === undefined);
   if (down !== undefined) return `${down} is stopped already`;
   const all = listed(names);
   const beganUs = kernel.nowUs;
@@ -53,18 +53,25 @@ export function stopPlan(world: World, names: readonly string[]): Plan | string 
   };
 }
 
+/** The machine of a member that was stopped when its cluster was saved. The fault begins again, so that it has its reverse. */
+function parkedOn(world: World, name: string): Machine | undefined {
+  const machine = processNamed(world, name) === undefined ? machineOfMember(world, name) : undefined;
+  return machine !== undefined && filesOf(hostFiles(machine), { nowS: 0 }).readFile(PARKED).ok ? machine : undefined;
+}
+
 /** Returns the reverse. An administrator stops a static pod by moving its manifest. */
 function stop(world: World, name: string, ctx: Context): (ctx: Context) => void {
   const { switches } = world;
   const process = processNamed(world, name);
+  const node = process?.isSupervised === true ? process.machine : parkedOn(world, name);
   const move = (from: string, to: string, cause: Context): void => {
-    if (process?.isSupervised !== true) return;
-    filesOf(hostFiles(process.machine), { nowS: 0 }).rename(from, to);
-    noticeStaticPods(process.machine, cause);
+    if (node === undefined) return;
+    filesOf(hostFiles(node), { nowS: 0 }).rename(from, to);
+    noticeStaticPods(node, cause);
   };
   move(MANIFEST, PARKED, ctx);
   switches.changeProcess('SIGKILL', name, ctx);
-  return (end) => (process?.isSupervised === true ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end));
+  return (end) => (node !== undefined ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end));
 }
 
 /** A saved cluster has the files of its machines but no faults. So nothing else would start a member that a fault has stopped. */

@@ -8,9 +8,11 @@ export type LastingFault = FaultInput;
 /** Simplified: a fault with a duration gets all of it again. */
 export function lastingFaults({ parts: { kernel }, faults }: Cluster): readonly LastingFault[] {
   const ordered = faults.active.flatMap(({ kind, target, values, plan }): readonly LastingFault[] => {
-    // A fault of the whole etcd chooses its members when it begins, and a backup must not be restored twice.
-    if (kind.target === 'etcd' || kind.target === 'backup')
-      return (plan.ends ?? []).map((member) => ({ type: 'fault', order: { fault: 'stop-member', target: member } }));
+    // The saved state has the restored content already.
+    if (kind.target === 'backup') return [];
+    // A fault of the whole etcd would choose other members now.
+    if (kind.target === 'etcd')
+      return (plan.processes ?? []).map((member) => ({ type: 'fault', order: { fault: 'stop-member', target: member } }));
     const given = Object.entries(values).filter(([, value]) => value !== '');
     return [{ type: 'fault', order: { fault: kind.name, target, parameters: Object.fromEntries(given) } }];
   });

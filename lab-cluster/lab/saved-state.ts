@@ -1,6 +1,7 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
 import { saveData, type SavedData } from '../etcd/saved-data.ts';
+import { BACKUPS, loadBackups, saveBackups } from '../faults/backups.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
 import type { Machines } from './machines.ts';
@@ -29,7 +30,7 @@ export function saveState(kernel: Kernel, machines: Machines, starts: number, si
     timeUs: kernel.nowUs,
     starts,
     etcd,
-    files: { ...files, ...saveMachines(machines), ...saveControlPlane(machines), ...saveMembers(machines), ...saveVolumes(machines) },
+    files: { ...files, ...saveMachines(machines), ...saveControlPlane(machines), ...saveMembers(machines), ...saveVolumes(machines), ...saveBackups(kernel) },
   };
 }
 
@@ -40,9 +41,10 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   kernel.advanceTo(saved.timeUs);
   loadMachines(machines, saved.files[MACHINES]);
   for (const [name, content] of Object.entries(saved.files)) {
-    if (![MACHINES, CONTROL_PLANE_NODES, ETCD_MEMBERS].includes(name) && !loadVolume(machines, name, content))
+    if (![MACHINES, CONTROL_PLANE_NODES, ETCD_MEMBERS, BACKUPS].includes(name) && !loadVolume(machines, name, content))
       controlPlane.disk.set(name, content);
   }
+  loadBackups(kernel, saved.files[BACKUPS]);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }
 

@@ -78,6 +78,28 @@ test('continues with the answered writes, options, clock, date and faults of the
   await next.end();
 });
 
+test.each([{ etcdMembers: 3 }, { preset: 'stacked' }])('continues without a quorum, and with its backup, with %o', async (options) => {
+  const dir = mkdtempSync(path.join(root, 'members-'));
+  const first = worker();
+  await first.keep(dir);
+  await first.call('start', { workers: 1, ...options });
+  await first.call('fault', { action: 'backup', target: 'yesterday' });
+  await first.create('today');
+  await first.call('fault', { action: 'apply', fault: 'lose-quorum' });
+  const stopped = (await first.call('activeFaults', null)).flatMap(({ processes }) => processes);
+  const next = worker();
+  await next.keep(copyOf(dir));
+  await first.end();
+  await next.call('start', {});
+  expect((await next.call('activeFaults', null)).flatMap(({ processes }) => processes)).toEqual(stopped);
+  expect([stopped.length, await next.names()]).toEqual([2, ['kube-root-ca.crt', 'today']]);
+  await next.call('fault', { action: 'repair', fault: 'all' });
+  await next.call('skip', { ms: 30_000 });
+  await next.call('fault', { action: 'apply', fault: 'restore-backup', target: 'yesterday' });
+  expect(await next.names()).toEqual(['kube-root-ca.crt']);
+  await next.end();
+});
+
 test('saves the new history after a rewind, and sets the file aside for a new cluster', async () => {
   const dir = copyOf(original);
   const next = worker();

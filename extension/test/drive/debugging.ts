@@ -37,6 +37,7 @@ export const debugging: readonly Step[] = [
         .locator('.debug-variables .monaco-list-row')
         .filter({ hasText: /decided.*node-\d/ })
         .waitFor();
+      await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor();
       await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
     },
   },
