@@ -61,6 +61,8 @@ export class ClusterKeeper implements vscode.Disposable {
 
   /** Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start continues one. */
   async open(shelf: Shelf, { afresh }: { readonly afresh: boolean }): Promise<LabOptions | undefined> {
+    const window = this.#window;
+    const isExpected = !afresh && this.running?.shelf === shelf;
     const result = await this.#lock(shelf, afresh);
     this.#isKept = result.outcome === 'kept';
     if (afresh || this.running?.shelf !== shelf) this.running = { shelf };
@@ -70,6 +72,9 @@ export class ClusterKeeper implements vscode.Disposable {
       return undefined;
     }
     if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
+    // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
+    else if (isExpected && result.options === undefined && window === this.#window)
+      void this.#warn(`A new cluster starts, because ${this.#storage} has no saved one. Another window of this workspace may use it.`);
     return result.options;
   }
 

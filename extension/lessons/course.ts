@@ -196,8 +196,8 @@ export class Course implements vscode.Disposable {
     const replaced = isContinued ? [] : await files.replace({ ...lesson.files, ...changed });
     await reloadFiles(files.folder);
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
-    // VS Code restores the tabs of a lesson that continues.
-    if (!isContinued) await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
+    // A lesson that continues does not open a page that the learner has closed.
+    if (!isContinued || this.#panel.isOpen) await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
     this.#session = new Session({
@@ -212,7 +212,7 @@ export class Course implements vscode.Disposable {
       onChange: () => this.#sessionChanged(),
     });
     this.#attempts += 1;
-    this.#wasOver = false;
+    this.#wasOver = isContinued && this.#session.isOver;
     this.#place = { at: 'lesson' };
     if (this.progress.hasClock) this.#session.drill?.startClock();
     void vscode.commands.executeCommand('setContext', 'kubelab.lesson', lesson.kind);

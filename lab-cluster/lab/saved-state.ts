@@ -30,7 +30,14 @@ export function saveState(kernel: Kernel, machines: Machines, starts: number, si
     timeUs: kernel.nowUs,
     starts,
     etcd,
-    files: { ...files, ...saveMachines(machines), ...saveControlPlane(machines), ...saveMembers(machines), ...saveVolumes(machines), ...saveBackups(kernel) },
+    files: {
+      ...files,
+      ...saveMachines(machines),
+      ...saveControlPlane(machines),
+      ...saveMembers(machines),
+      ...saveVolumes(machines),
+      ...saveBackups(kernel),
+    },
   };
 }
 

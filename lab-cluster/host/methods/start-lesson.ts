@@ -39,6 +39,8 @@ function continueKept(lab: Lab, lesson: Lesson, options: LabOptions): Promise<St
     // Goals are tested only when the containers run again, because the restart is not the learner's doing.
     cluster.runToIdle(RESTART_LIMIT_US);
     lab.lesson.set(new Progress(lesson, cluster, attempts));
+    // The editor needs the progress before the answer.
+    lab.lesson.update();
   };
   const started = lab.start(lab.keeper.continue(kept, { ...options, images }), follow, kept.state);
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
