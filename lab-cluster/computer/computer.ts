@@ -45,7 +45,7 @@ const sudo = defineTool({
   *run(process) {
     const words = process.argv.slice(1);
     while (words[0]?.startsWith('-') === true) words.splice(0, words[0] === '-u' ? 2 : 1);
-    yield* process.exec(words.length === 0 ? ['bash'] : words);
+    yield* process.exec(words.length === 0 ? ['bash'] : /^\w+=/.test(words[0] ?? '') ? ['env', ...words] : words);
     yield* process.complain(`sudo: ${words[0]}: command not found\n`);
     return 1;
   },

@@ -26,7 +26,7 @@ describe('on a kubeadm node', () => {
     expect(run(`ssh control-plane etcdctl --cacert ${PKI}/ca.crt member list`)).toContain('certificate required');
     expect(run(`ssh control-plane etcdctl ${TLS.replace('ca.crt', 'peer.crt')} member list`)).toContain('signed by unknown authority');
     expect(run(`ssh control-plane etcdctl ${TLS.replace('server.key', 'peer.key')} member list`)).toContain('does not match');
-    expect(run(`ssh control-plane etcdctl --endpoints 10.0.0.10:2379 ${TLS} endpoint health`)).toContain('is healthy');
+    expect(run(`ssh control-plane sudo ETCDCTL_API=3 etcdctl --endpoints 10.0.0.10:2379 ${TLS} endpoint health`)).toContain('is healthy');
   });
 
   test('the etcd pod saves a snapshot in a folder of the node', () => {
@@ -37,7 +37,7 @@ describe('on a kubeadm node', () => {
   });
 
   test('a restored folder brings the old objects back, and their pods run', () => {
-    run(`${CHANGE}; ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`);
+    run(`${CHANGE}; ssh control-plane etcdctl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`);
     run(`ssh control-plane ${pointAt('/var/lib/etcd-restored')}; sleep 120`);
     expect(run(NAMES)).toBe('deployment.apps/old\nRunning Running');
     expect(run('kubectl exec deploy/old -- echo alive; crictl --node node-1 ps -q | wc -l')).toBe('alive\n2\n');

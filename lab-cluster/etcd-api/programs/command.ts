@@ -2,7 +2,7 @@
 import type { Task } from '../../sim/sim.ts';
 import type { Process } from '../../unix/program.ts';
 import { type Int64, int64Of } from '../messages.ts';
-import { badArguments, type CommandLine, type CommandSyntax } from './command-line.ts';
+import { badArguments, type CommandLine, type CommandSyntax, Failure } from './command-line.ts';
 import type { Connection } from './connection.ts';
 import type { Output } from './formats.ts';
 
@@ -32,4 +32,16 @@ export function hexIdOf(text: string, what: 'lease' | 'member'): Int64 {
   if (isHex && BigInt(`0x${text}`) >> (what === 'lease' ? 63n : 64n) === 0n) return int64Of(BigInt(`0x${text}`));
   const problem = `strconv.Parse${what === 'lease' ? 'Int' : 'Uint'}: parsing ${JSON.stringify(text)}: ${isHex ? 'value out of range' : 'invalid syntax'}`;
   throw badArguments(`bad ${what} ID arg (${problem}), expecting ID in Hex`);
+}
+
+/** Prints the error of a Failure. */
+export function* exitCodeOf(process: Process, task: Task<unknown>): Task<number> {
+  try {
+    yield* task;
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    if (error.message !== '') yield* process.complain(`Error: ${error.message}\n`);
+    return error.exitCode;
+  }
 }

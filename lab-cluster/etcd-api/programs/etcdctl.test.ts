@@ -72,7 +72,7 @@ test.each([
   ['etcdctl role list', 'unknown command "role"'],
   ['etcdctl lease revoke xyz', 'expecting ID in Hex'],
   ['etcdctl get a --endpoints node-1:2379', 'context deadline exceeded'],
-  ['etcdctl snapshot restore f', 'Use: etcdutl snapshot restore'],
+  ['etcdctl snapshot restore f', 'open f: no such file or directory'],
   ['echo no > f; etcdutl snapshot status f', 'invalid database'],
   ['etcdctl snapshot save s.db; head -c 9000 s.db > f; etcdutl snapshot status f', 'integrity check failed'],
   ['(head -c -1 s.db; printf x) > f; etcdutl snapshot restore f', 'expected sha256'],

@@ -2,9 +2,10 @@
 import type { Task } from '../../sim/sim.ts';
 import type { Process } from '../../unix/program.ts';
 import { ETCD_VERSION } from '../answers.ts';
-import type { Command } from './command.ts';
-import { CommandLine, Failure, findCommand, variableOf } from './command-line.ts';
+import { type Command, exitCodeOf } from './command.ts';
+import { CommandLine, findCommand, variableOf } from './command-line.ts';
 import { Connection, type EtcdHost } from './connection.ts';
+import { snapshotCommands } from './etcdutl.ts';
 import { formatOf, outputText } from './formats.ts';
 import { keyCommands } from './key-commands.ts';
 import { leaseCommands } from './lease-commands.ts';
@@ -26,7 +27,19 @@ const version: Command = {
   },
 };
 
-const commands = [...keyCommands, watchCommand, ...leaseCommands, ...memberCommands, ...maintenanceCommands, version];
+/** Simplified: etcd 3.6 has these only in etcdutl. Most tutorials still use them, so they work as in 3.5. */
+const movedCommands = snapshotCommands.map(
+  (moved): Command => ({
+    ...moved,
+    summary: `Deprecated: use etcdutl ${moved.name}`,
+    *run({ process, line }) {
+      yield* process.complain(`Deprecated: Use \`etcdutl ${moved.name}\` instead. The real etcdctl 3.6 does not have this command.\n\n`);
+      yield* moved.run(process, line);
+    },
+  }),
+);
+
+const commands = [...keyCommands, watchCommand, ...leaseCommands, ...memberCommands, ...maintenanceCommands, ...movedCommands, version];
 
 export function runEtcdctl(process: Process, host: EtcdHost): Task<number> {
   return exitCodeOf(process, run(process, host));
@@ -46,16 +59,4 @@ function* run(process: Process, host: EtcdHost): Task<unknown> {
   formatOf(line);
   const etcd = new Connection(process, host, line);
   return yield* found.command.run({ process, line, etcd, show: (output) => process.print(outputText(line, output)) });
-}
-
-/** Prints the error of a Failure. */
-export function* exitCodeOf(process: Process, task: Task<unknown>): Task<number> {
-  try {
-    yield* task;
-    return 0;
-  } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    if (error.message !== '') yield* process.complain(`Error: ${error.message}\n`);
-    return error.exitCode;
-  }
 }

@@ -8,9 +8,8 @@ import { ETCD_VERSION } from '../answers.ts';
 import { DATA_FOLDERS, DATABASE_FILE, LOG_FILE, markText } from '../data-folder.ts';
 import type { Bytes } from '../messages.ts';
 import { hashProblem, readSnapshot, type SnapshotContent, snapshotStatus, writeDatabase } from '../snapshot/snapshot-file.ts';
-import { operandOf } from './command.ts';
+import { exitCodeOf, operandOf } from './command.ts';
 import { badArguments, CommandLine, type CommandSyntax, Failure, findCommand } from './command-line.ts';
-import { exitCodeOf } from './etcdctl.ts';
 import { fieldLines, logLine, outputText, sizeText } from './formats.ts';
 
 const FLAGS = ['write-out,w='];
@@ -18,7 +17,7 @@ const DEFAULT_PEER_URL = 'http://localhost:2380';
 /** Revisions must stay exact in a number. */
 const MAX_BUMP = 1e15;
 
-const commands: readonly (CommandSyntax & { readonly run: (process: Process, line: CommandLine) => Task<unknown> })[] = [
+export const snapshotCommands: readonly (CommandSyntax & { readonly run: (process: Process, line: CommandLine) => Task<unknown> })[] = [
   {
     name: 'snapshot status',
     operands: '<filename>',
@@ -36,6 +35,10 @@ const commands: readonly (CommandSyntax & { readonly run: (process: Process, lin
     ],
     run: restore,
   },
+];
+
+const commands: typeof snapshotCommands = [
+  ...snapshotCommands,
   {
     name: 'version',
     summary: 'Prints the version of etcdutl',

@@ -84,7 +84,9 @@ export function sizeText(bytes = 0): string {
   if (bytes < 10) return `${bytes} B`;
   const power = Math.min(4, Math.floor((String(bytes).length - 1) / 3));
   const value = Math.round((bytes / 1000 ** power) * 10) / 10;
-  return `${value.toFixed(value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
+  // Go rounds a half to the even number.
+  const whole = value % 2 === 0.5 ? Math.floor(value) : Math.round(value);
+  return `${value < 10 ? value.toFixed(1) : whole} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
 }
 
 /** Both programs log to standard error. */

@@ -87,16 +87,6 @@ export const maintenanceCommands: readonly Command[] = [
     },
   },
   { name: 'snapshot save', operands: '<filename>', summary: 'Saves all keys of one member in a file', run: saveSnapshot },
-  ...['status', 'restore'].map(
-    (name): Command => ({
-      name: `snapshot ${name}`,
-      summary: `Moved to etcdutl snapshot ${name}`,
-      flags: ['data-dir='],
-      run: () => {
-        throw new Failure(`etcdctl has no "snapshot ${name}" since etcd 3.6. Use: etcdutl snapshot ${name}`);
-      },
-    }),
-  ),
 ];
 
 interface Asked {

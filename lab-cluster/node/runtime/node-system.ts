@@ -41,7 +41,7 @@ while :; do
     *) break ;;
   esac
 done
-exec "$@"
+exec env "$@"
 `;
 
 /** Adds what is missing: the commands of Debian, and those of Kubernetes' components. */
