@@ -50,6 +50,14 @@ describe('on a kubeadm node', () => {
     expect(run(NAMES)).toBe('deployment.apps/new\nRunning');
   });
 
+  test('a pod that was starting at the time of the backup gets its present status', () => {
+    run('kubectl run late --image redis; sleep 0.2; etcdctl snapshot save early.db; sleep 30');
+    run("ssh control-plane 'cat > early.db; etcdutl snapshot restore early.db --data-dir /var/lib/etcd-early' < early.db");
+    run(`ssh control-plane ${pointAt('/var/lib/etcd-early')}; sleep 60`);
+    expect(run('kubectl get pod late --no-headers')).toMatch(/1\/1 +Running +0/);
+    run(`ssh control-plane ${pointAt('/var/lib/etcd')}; sleep 40`);
+  });
+
   test('a restore in place works while the manifests are moved away', () => {
     const restore = 'etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd --bump-revision 1000000 --mark-compacted';
     const manifests = '/etc/kubernetes/manifests';

@@ -105,6 +105,8 @@ export interface PodWorker {
   /** The status that the API server has. */
   reported: PodStatus;
   reportedVersion: number;
+  /** The version that the watch delivered last. */
+  watchedVersion: number;
   /** The status that the API server should have, while the two differ. */
   wanted: PodStatus | undefined;
   wantedCtx: Context;
@@ -144,6 +146,7 @@ export function newWorker(pod: Pod, ctx: Context): PodWorker {
     deadline: undefined,
     reported: pod.status,
     reportedVersion: Number(pod.metadata.resourceVersion ?? 0),
+    watchedVersion: Number(pod.metadata.resourceVersion ?? 0),
     wanted: undefined,
     wantedCtx: ctx,
     sending: false,

@@ -34,7 +34,7 @@ import { ServiceVariables } from './service-variables.ts';
 import { allocatableOf } from './settings.ts';
 import { followFolder, followUrl } from './static-pod-sources.ts';
 import { isMirrorPod, StaticPods } from './static-pods.ts';
-import { recordReported } from './status-manager.ts';
+import { recordWatched } from './status-manager.ts';
 import { volumesFollowPod } from './volume-refresh.ts';
 import { removeVolumes } from './volumes.ts';
 import { awaitedVolumes, reportVolumesInUse } from './volumes-in-use.ts';
@@ -264,7 +264,7 @@ function addPod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
 function updatePod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   const worker = kubelet.workers.get(pod.metadata.uid);
   if (worker === undefined) return addPod(kubelet, pod, ctx);
-  recordReported(kubelet, worker, pod, ctx);
+  recordWatched(kubelet, worker, pod, ctx);
   const previous = worker.pod;
   worker.pod = allocate(kubelet, worker, pod);
   volumesFollowPod(kubelet, worker, previous, ctx);

@@ -14,7 +14,7 @@ import type { Bytes } from '../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
 import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
-import { recordReported } from './status-manager.ts';
+import { recordWatched } from './status-manager.ts';
 
 const HASH = 'kubernetes.io/config.hash';
 const NO_EXECUTE = { operator: 'Exists', effect: 'NoExecute' } as const;
@@ -109,7 +109,7 @@ export class StaticPods {
     const isNew = worker.mirrorUid !== mirror.metadata.uid;
     worker.mirrorUid = mirror.metadata.uid;
     if (isNew) worker.reportedVersion = 0;
-    recordReported(this.#kubelet, worker, mirror, ctx);
+    recordWatched(this.#kubelet, worker, mirror, ctx);
     if (isNew) this.#kubelet.sync(worker, ctx);
   }
 

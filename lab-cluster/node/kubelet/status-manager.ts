@@ -25,8 +25,18 @@ export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodSta
   kubelet.sim.spawn(sendStatus(kubelet, worker, patch && { from: worker.reported, to: status, patch }));
 }
 
+/** Records the status of a pod from the watch. A watch goes back only after a restore of etcd, and the pod then needs its status again. */
+export function recordWatched(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Context): void {
+  const version = Number(pod.metadata.resourceVersion);
+  const isRestored = version < worker.watchedVersion;
+  worker.watchedVersion = version;
+  if (isRestored) worker.reportedVersion = 0;
+  recordReported(kubelet, worker, pod, ctx);
+  if (isRestored) kubelet.sync(worker, ctx);
+}
+
 /** Records the status that the API server has, unless a newer version is known. */
-export function recordReported(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Context): void {
+function recordReported(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Context): void {
   const version = Number(pod.metadata.resourceVersion);
   if (version <= worker.reportedVersion) return;
   worker.reported = pod.status;
