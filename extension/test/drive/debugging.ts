@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
-import { clickLens, clickText, codeLens, openFile, pick, runCommand, typeOver } from './workbench-actions.ts';
+import { clickLens, clickText, codeLens, openFile, pick, retry, runCommand, typeOver } from './workbench-actions.ts';
 
 const topFrame = (page: Page, text: RegExp): Locator =>
   page.locator('.debug-call-stack .monaco-list-row[data-index="0"]').filter({ hasText: text });
@@ -33,10 +33,12 @@ export const debugging: readonly Step[] = [
       await press(page, 'Continue');
       await topFrame(page, /Scheduler changed Pod web-/).waitFor();
       await page.locator('.debug-call-stack .monaco-list-row').filter({ hasText: 'ReplicaSet controller created Pod' }).waitFor();
-      await page
-        .locator('.debug-variables .monaco-list-row')
-        .filter({ hasText: /decided.*node-\d/ })
-        .waitFor();
+      const variables = page.locator('.debug-variables .monaco-list-row');
+      // VS Code expands the first scope only if the view was open before the pause.
+      await retry(async (timeout) => {
+        if ((await variables.first().getAttribute('aria-expanded')) === 'false') await variables.first().click();
+        await variables.filter({ hasText: /decided.*node-\d/ }).waitFor({ timeout });
+      });
       await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor();
       await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
     },

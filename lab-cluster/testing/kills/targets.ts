@@ -64,7 +64,7 @@ export function workerTarget(dist: string, members: number): Target {
       // The lock of a killed thread names this process, which still runs. Only a thread of the same process may take it over.
       const lock = path.join(dir, 'holder.pid');
       if (overHttps && existsSync(lock) && Number.parseInt(readFileSync(lock, 'utf8'), 10) === process.pid) rmSync(lock);
-      const { worker, post, end } = (overHttps ? inProcess : inThread)(path.join(dist, 'host/node.cjs'));
+      const { worker, post, end } = (overHttps ? inProcess : inThread)([path.join(dist, 'host/node.cjs'), path.join(dir, 'compiled.v8')]);
       const calls = new LabCalls(post);
       worker.on('message', (message: LabMessage) => calls.take(message));
       const ended = new Promise<never>((_, reject) => worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))));
@@ -103,17 +103,33 @@ interface Hosted {
   readonly end: () => Promise<unknown>;
 }
 
-function inThread(file: string): Hosted {
-  const worker = new Worker(file, { resourceLimits: { maxYoungGenerationSizeMb: 64 } });
+/** The worker's bundle, and the file for its compiled code. */
+type Files = readonly [bundle: string, compiled: string];
+
+/** Runs the bundle with the compiled code of its first start, because compiling takes half of the time of a round. */
+const LOADER = `const { existsSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
+  const { parentPort, workerData: [bundle, compiled] } = require('node:worker_threads');
+  const { createRequire, wrap } = require('node:module');
+  const cachedData = existsSync(compiled) ? readFileSync(compiled) : undefined;
+  const script = new (require('node:vm').Script)(wrap(readFileSync(bundle, 'utf8')), { filename: bundle, cachedData });
+  script.runInThisContext()({}, createRequire(bundle), {}, bundle, require('node:path').dirname(bundle));
+  parentPort.on('message', ({ method }) => {
+    if (method === 'keep' || method === 'start' || existsSync(compiled)) return;
+    writeFileSync(compiled + '.tmp', script.createCachedData());
+    renameSync(compiled + '.tmp', compiled);
+  });`;
+
+function inThread(files: Files): Hosted {
+  const worker = new Worker(LOADER, { eval: true, workerData: files, resourceLimits: { maxYoungGenerationSizeMb: 64 } });
   return { worker, post: (call) => worker.postMessage(call), end: () => worker.terminate() };
 }
 
 /** A process that only passes messages to the worker and back. */
-function inProcess(file: string): Hosted {
-  const program = `const worker = new (require('node:worker_threads').Worker)(process.argv[1]);
+function inProcess(files: Files): Hosted {
+  const program = `const worker = new (require('node:worker_threads').Worker)(process.argv[1], { eval: true, workerData: process.argv.slice(2) });
     worker.on('message', (message) => process.send(message));
     process.on('message', (call) => worker.postMessage(call)).on('disconnect', () => process.exit());`;
-  const child = spawn(process.execPath, ['-e', program, file], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+  const child = spawn(process.execPath, ['-e', program, LOADER, ...files], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   return { worker: child, post: (call) => void child.send(call), end: () => endServe(child, 'SIGKILL') };
 }
 
