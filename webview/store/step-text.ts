@@ -2,7 +2,7 @@
 import { isUser, rejection, withoutDefault } from './facts.ts';
 import { placeOf } from './places.ts';
 import type { RequestStep } from './request-steps.ts';
-import { sentence, withShortNames } from './format.ts';
+import { nameOf, sentence, withShortNames } from './format.ts';
 
 /** The name of the actor is between two asterisks. */
 export function stepText(step: RequestStep): string {
@@ -19,7 +19,18 @@ export function actionText({ span: main, verb, object }: RequestStep): string {
     return ` ${sentence(withoutDefault(withShortNames(shortRejection(main.did))))}`;
   }
   const other = main.decided || main.wrote || main.saw;
-  return other === '' ? ` ${verb} ${object}.` : `: ${sentence(withoutDefault(withShortNames(other)))}`;
+  return other === '' ? ` ${requestText(verb, object, main.object)}.` : `: ${sentence(withoutDefault(withShortNames(other)))}`;
+}
+
+/** For reads and sessions, whose spans say nothing until they end. `target`: `plural/namespace/name`. */
+function requestText(verb: string, object: string, target: string): string {
+  if (/^(?:get|list|watch)$/.test(verb)) {
+    return `asked the API server for ${target.split('/')[0]}`;
+  }
+  if (verb === 'exec') {
+    return target.startsWith('nodes/') ? `logged in to ${nameOf(target)}` : 'started a command in a container';
+  }
+  return `${verb} ${object}`;
 }
 
 /** Shortens the reason in `rejected the request: REASON`, as for a problem. */

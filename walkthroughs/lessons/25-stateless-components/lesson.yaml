@@ -55,7 +55,7 @@ tasks:
         kubelab component kube-scheduler start
         sleep 20
         kubectl get pods
-    explanation: The scheduler is **stateless**. It waited until the Lease of its predecessor had run out, read the cluster from the API server, and did what was left to do.
+    explanation: The scheduler is **stateless**. Only one scheduler may act at a time, and a Lease says which. The new one waited until the old Lease had run out, read the cluster from the API server, and did what was left to do.
     trace: { object: pods, labels: app=web }
 
   - title: Stop the controllers
@@ -130,7 +130,6 @@ tasks:
       kubelab component kube-apiserver start
       kubelab component kube-controller-manager start
     explanation: No component remembered the deleted pod. The ReplicaSet controller counted three, wanted four, and created one. Only etcd keeps state, so etcd is what you back up.
-    trace: { object: pods, labels: app=web }
 review:
   - Components keep no state. At their start they read the cluster, and do what is left.
   - Without the control plane, applications keep running, but nothing changes or heals.
