@@ -7,7 +7,7 @@ import { type Request, resultOf, type Value } from './linearizability.ts';
 import type { SafetyChecker } from './safety.ts';
 import type { Tally } from './tally.ts';
 
-export const TICK_MS = 100;
+const TICK_MS = 100;
 
 /** A membership change has no request. */
 export interface Command {
