@@ -1,7 +1,7 @@
 // Steps that break a node from the explorer and repair it in the cluster view. They need the Deployment `web` with 3 pods.
 import { clusterPage } from './cluster-page.ts';
 import type { Step } from './step.ts';
-import { chooseInMenu, expandRow, openSideBar, pick, retry, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
+import { chooseInMenu, expandRow, openSideBar, pick, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
 
 export const faults: readonly Step[] = [
   {
@@ -19,17 +19,15 @@ export const faults: readonly Step[] = [
     },
   },
   {
-    name: 'the cluster view marks the fault, opens its report, and repairs it',
+    name: 'the cluster view marks the fault and repairs it, and the report follows',
     async act({ page, screenshots }) {
+      await chooseInMenu(page, treeRow(page, 'node-1 is switched off'), 'Show What a Fault Did');
+      await page.locator('.monaco-editor').getByText('What happened').first().waitFor();
       await runCommand(page, 'Kubelab: Open Cluster View');
       const view = await clusterPage(page);
       await view.locator('[aria-description*="Machine off"]').first().waitFor();
-      const strip = view.getByRole('region', { name: 'Active faults' });
-      await strip.getByRole('button', { name: 'node-1 is switched off', exact: true }).click();
-      await page.locator('.monaco-editor').getByText('What happened').first().waitFor();
       await page.screenshot({ path: `${screenshots}/23-fault-dark.png` });
-      // VS Code loads the view again when the report moves to a column of its own.
-      await retry(async (timeout) => (await clusterPage(page)).getByRole('button', { name: /^Repair:/ }).click({ timeout }));
+      await view.getByRole('button', { name: 'Repair: node-1 is switched off' }).click();
       await treeRow(page, 'Active faults').waitFor({ state: 'hidden' });
       await page.locator('.monaco-editor').getByText('the fault ended').first().waitFor();
       await runCommand(page, 'View: Close All Editors');
