@@ -48,7 +48,10 @@ export function failedHandshake(error: string | undefined): Obstacle | undefined
     message,
     code: 0,
   } as const;
-  return { because: `The client ended the handshake: ${message}`, response: { code: TLS_FAILURE, body } };
+  return {
+    because: `The client ended the handshake: ${message}`,
+    response: { code: TLS_FAILURE, body, raw: { contentType: 'text/plain; charset=utf-8', text: `${message}\n` } },
+  };
 }
 
 /**

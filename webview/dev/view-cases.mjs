@@ -20,6 +20,12 @@ async function openMenu(page) {
   await page.getByRole('menu').waitFor();
 }
 
+async function openComponentMenu(page) {
+  await page.keyboard.press('Escape');
+  await page.locator('[data-component="kube-apiserver"]').first().press('m');
+  await page.getByRole('menuitem', { name: 'Pause kube-apiserver' }).waitFor();
+}
+
 async function search(page, words) {
   await page.keyboard.press('/');
   await page.getByRole('textbox').fill(words);
@@ -48,6 +54,7 @@ export const states = [
   { name: 'component', hash: `${running}&select=kube-controller-manager&open=1` },
   { name: 'text', hash: running, prepare: (page) => page.evaluate(() => globalThis.view.conductor.setTextView(true)) },
   { name: 'faults', hash: faulty },
+  { name: 'faults-menu', hash: faulty, prepare: openComponentMenu },
   { name: 'rollout', hash: rolling(4) },
   { name: 'rollout-glyphs', hash: rolling(24) },
   { name: 'rollout-tiles', hash: `${rolling(300)}&workers=12` },

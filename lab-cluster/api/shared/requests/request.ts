@@ -36,8 +36,8 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The code of a response that stands for a failed TLS handshake. No HTTP is spoken then; the Status has the client's error. */
-export const TLS_FAILURE = 495;
+/** The code of a response that stands for a failed TLS handshake. Its Status has the client's error. Real clients print the text of a 5xx. */
+export const TLS_FAILURE = 525;
 
 export interface ApiResponse {
   readonly code: number;
