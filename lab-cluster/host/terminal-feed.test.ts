@@ -70,6 +70,14 @@ test('reads the files of the editor, and sends back what the shell changes', asy
   expect(written).toEqual([]);
 });
 
+test('saves a snapshot of etcd in the workspace, and releases a lock after Ctrl-C', async () => {
+  expect(await type('etcdctl put a b; etcdctl snapshot save b.db; etcdctl lock m\r')).toMatch(/\nSnapshot saved at b\.db\n.*\nm\/\w+\n/s);
+  await type('\x03');
+  expect(written.splice(0).map(({ path }) => path)).toEqual(['b.db']);
+  expect(await type('etcdctl get m --prefix -w json | jq .count; rm b.db\r')).toContain('\nnull\n');
+  written.length = 0;
+});
+
 test('completes commands, files and the arguments of programs', async () => {
   await type('cat no\t\r');
   await type('kubel\tcomp\tkube-sch\tsta\t\r');
