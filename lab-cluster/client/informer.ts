@@ -207,6 +207,9 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   }
 
   #replace(items: readonly T[], ctx: Context): void {
+    const known = [...this.#store.list()].map(keyOf);
+    // The first list of a large cluster is a good part of its start, and has nothing to compare.
+    if (known.length === 0) return items.forEach((listed) => this.#put(withType(this.kind, listed), ctx));
     const present = new Set<string>();
     for (const listed of items) {
       const item = withType(this.kind, listed);
@@ -214,8 +217,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
       present.add(key);
       if (this.#store.get(key)?.metadata.resourceVersion !== item.metadata.resourceVersion) this.#put(item, ctx);
     }
-    const gone = [...this.#store.list()].map(keyOf).filter((key) => !present.has(key));
-    for (const key of gone) this.#remove(key, undefined, ctx);
+    for (const key of known) if (!present.has(key)) this.#remove(key, undefined, ctx);
   }
 
   #put(object: T, ctx: Context): void {

@@ -63,9 +63,9 @@ export class Bookmarks {
 
   /** Finds out which bookmarks are in the past of a cluster that has replaced the running one. */
   follow(cluster: Cluster, options: ClusterOptions): void {
-    const followed = this.#all.map(({ leftUs = Number.POSITIVE_INFINITY, ...bookmark }): Bookmark => {
+    const followed = this.#all.map(({ leftUs: _, ...bookmark }): Bookmark => {
       if (bookmark.options === options && isInPast(bookmark, cluster)) return { ...bookmark, isHere: true };
-      return { ...bookmark, isHere: false, leftUs: Math.min(leftUs, bookmark.timeUs, cluster.nowUs) };
+      return { ...bookmark, isHere: false, leftUs: Math.min(partingUs(bookmark, cluster, options), cluster.nowUs) };
     });
     this.#set(followed);
   }
@@ -78,6 +78,15 @@ export class Bookmarks {
 
 function rowOf({ options: _options, recording: _recording, state: _state, dateMs: _date, ...row }: Bookmark): BookmarkRow {
   return row;
+}
+
+/** The instant up to which the timeline of a bookmark and that of the cluster are the same. A restore parts two timelines. */
+function partingUs({ options: own, recording, timeUs }: Bookmark, cluster: Cluster, options: ClusterOptions): Micros {
+  if (own !== options) return Math.max(own.resume?.timeUs ?? 0, options.resume?.timeUs ?? 0);
+  const inputs = recording?.inputs ?? [];
+  const found = inputs.findIndex(({ input }, at) => input !== cluster.inputs[at]?.input);
+  const at = found < 0 ? inputs.length : found;
+  return Math.min(timeUs, inputs[at]?.atUs ?? timeUs, cluster.inputs[at]?.atUs ?? timeUs);
 }
 
 /** A replay logs the same input objects again. So equal last inputs mean that all earlier ones are equal, too. */
