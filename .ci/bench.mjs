@@ -7,6 +7,7 @@ import { measureHttps } from './bench/https.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
 import { measureSizes } from './bench/sizes.mjs';
+import { measureTime } from './bench/time.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { out } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
@@ -23,6 +24,7 @@ Measures this version of kubelab, and prints a table.
                   idle        a cluster without work
                   etcd        three members beside one: CPU time, and writes per second
                   growth      memory over many hours and writes
+                  time        old revisions, replays, and the start with 10,000 saved objects
                   https       kubelab serve: start, memory, lists, writes, watches
                   forward     HTTP requests through kubectl port-forward, beside a bare Node server
                   data        writes with --data
@@ -52,6 +54,7 @@ const parts = {
   idle: () => measureIdle({ quick, say, other }),
   etcd: () => measureEtcd({ quick, say }),
   growth: () => measureGrowth({ say }),
+  time: () => measureTime({ quick, say }),
   https: () => measureHttps({ quick, say }),
   forward: () => measurePortForward({ quick, say }),
   data: () => measureSavedWrites({ quick, say, before }),
