@@ -8,9 +8,9 @@ const labels = { app: 'web' };
 const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
 const web = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: { selector: { matchLabels: labels }, template } };
 
-async function deployed(texts: readonly string[]): Promise<HostedLab> {
+async function deployed(texts: readonly string[], options = {}): Promise<HostedLab> {
   const lab = new HostedLab();
-  await lab.call('start', { workers: 1 }, 100);
+  await lab.call('start', { workers: 1, ...options }, 100);
   await lab.call('skip', { ms: 40_000 }, 100);
   expect(await lab.call('setBreakpoints', { texts })).toEqual(texts.map(() => ''));
   void lab.send('api', { method: 'POST', path: DEPLOYMENTS, body: web });
@@ -74,6 +74,15 @@ test('steps forwards and backwards through the same writes, and runs back to the
   await lab.call('debugMove', { how: 'breakpointBack' }, 100);
   expect(await top(lab)).toBe(titles[0]);
   expect((await lab.call('debugMove', { how: 'breakpointBack' }, 100)).notice).toBe('No earlier write hits a breakpoint.');
+});
+
+test('finds the writer and its causes with three API servers and three members of etcd', async () => {
+  const lab = await deployed(['write kube-scheduler', 'change pod/web-* status.phase = Running'], { preset: 'stacked' });
+  const { frames } = await stack(lab);
+  expect([frames[0]?.title, frames.at(-1)?.component]).toEqual([expect.stringMatching(/^Scheduler.* changed Pod web-/), 'You']);
+  await lab.call('setBreakpoints', { texts: ['write kube-controller-manager'] });
+  await lab.call('debugMove', { how: 'breakpointBack' }, 100);
+  expect(await top(lab)).toMatch(/^\w+ controller/);
 });
 
 test.each([
