@@ -1,16 +1,17 @@
 // Keeps a list of the cluster's processes and whether they are running. No Kubernetes object contains that, so it is requested after each
 // possible change.
-import type { ComponentRow } from '../../lab-cluster/index.ts';
+import type { ClusterPicture } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
+import { type TreeComponent, withMembers } from './member-rows.ts';
 
-/** The list is requested again at this interval while a process may restart by itself, or another instance may take over. */
+/** The list is requested again at this interval while a process may restart by itself, or another instance or member may take over. */
 const pollMs = 1000;
 
 export class Components {
   readonly #lab: Lab;
   readonly #changes = new Emitter<void>();
-  #rows: readonly ComponentRow[] = [];
+  #rows: readonly TreeComponent[] = [];
   #timer: NodeJS.Timeout | undefined;
   #isVisible = false;
 
@@ -25,7 +26,7 @@ export class Components {
 
   readonly onChange = this.#changes.event;
 
-  get rows(): readonly ComponentRow[] {
+  get rows(): readonly TreeComponent[] {
     return this.#rows;
   }
 
@@ -50,17 +51,20 @@ export class Components {
     this.#lab
       .call('picture', { cursor: { at: 'live' } })
       .then((picture) => {
-        this.#set(picture.components);
-        const mayChange = picture.components.some(({ up, standing }) => !up || standing !== undefined);
-        if (mayChange && this.#lab.state?.paused === false) this.#timer = setTimeout(() => this.#update(), pollMs);
+        this.#set(withMembers(picture));
+        if (mayChange(picture) && this.#lab.state?.paused === false) this.#timer = setTimeout(() => this.#update(), pollMs);
       })
       // The cluster ended during the call. Its state reports that.
       .catch(() => undefined);
   }
 
-  #set(rows: readonly ComponentRow[]): void {
+  #set(rows: readonly TreeComponent[]): void {
     if (JSON.stringify(rows) === JSON.stringify(this.#rows)) return;
     this.#rows = rows;
     this.#changes.fire();
   }
+}
+
+function mayChange({ components, etcd }: ClusterPicture): boolean {
+  return etcd.length > 1 || components.some(({ up, standing }) => !up || standing !== undefined);
 }

@@ -5,6 +5,7 @@ import { type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/reso
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
 import { portOf } from '../lab/service-addresses.ts';
 import { countOf, type Surroundings, summarize, summarizePod } from '../kube/summary.ts';
+import type { TreeComponent } from './member-rows.ts';
 import type { Group } from './tree-groups.ts';
 import type { TreeNode } from './tree-node.ts';
 
@@ -59,9 +60,13 @@ export function kindRow(plural: string, count: number): TreeNode {
   return { ...plainRow, label, description: String(count), icon: icons[plural] ?? 'symbol-object', open: 'closed', context: 'group' };
 }
 
-export function controlPlaneRow(components: readonly ComponentRow[]): TreeNode {
+export function controlPlaneRow(components: readonly TreeComponent[]): TreeNode {
   const down = components.filter((component) => !component.up).length;
-  const state = down === 0 ? plainRow : ({ ...plainRow, description: `${countOf(down, 'component')} down`, health: 'bad' } as const);
+  const problems = [
+    ...(components.some(({ member }) => member?.hasQuorum === false) ? ['no quorum'] : []),
+    ...(down === 0 ? [] : [`${countOf(down, 'component')} down`]),
+  ];
+  const state = problems.length === 0 ? plainRow : ({ ...plainRow, description: problems.join(', '), health: 'bad' } as const);
   const context = components.some(({ name }) => name === 'api-load-balancer') ? 'section.replicated' : 'section';
   return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context };
 }
@@ -105,16 +110,16 @@ export function isInstance({ name }: ComponentRow): boolean {
   return /^kube-(?:apiserver|controller-manager|scheduler)\//.test(name);
 }
 
-export function componentRow(component: ComponentRow): TreeNode {
-  const { name, host, up, restarts, watches, standing } = component;
+export function componentRow(component: TreeComponent): TreeNode {
+  const { name, host, up, restarts, watches, standing, member } = component;
   const state = !up ? 'down' : restarts > 0 ? countOf(restarts, 'restart') : '';
   return {
     ...plainRow,
     label: name.split('/')[0] ?? name,
-    description: [isInstance(component) ? host : '', standing ?? '', state].filter((text) => text !== '').join(', '),
+    description: [isInstance(component) ? host : '', standing ?? member?.text ?? '', state].filter((text) => text !== '').join(', '),
     tooltip: `${name} on ${host}${watches.length > 0 ? `\nwatches ${watches.join(', ')}` : ''}`,
     icon: up ? 'pulse' : 'debug-disconnect',
-    health: up && standing !== 'not ready' ? 'ok' : 'bad',
+    health: up && standing !== 'not ready' && member?.takesPart !== false ? 'ok' : 'bad',
     context: up ? 'component.up' : 'component.down',
     component: name,
   };

@@ -23,6 +23,8 @@ const KEPT_FOR_FOLLOWERS = 256;
 const KEPT_ALONE = 32;
 /** A follower that gets an entry later than this after its commit is catching up, which is no step of the write. */
 const LATE_US = 1_000_000;
+/** Shorter lags of background writes are usual, and would push the others out of the journal. */
+const NOTED_LAG_US = 50_000;
 
 const ROSTER_CHANGES: Readonly<Record<RosterCommand['op'], { readonly line: string; readonly wrote: string }>> = {
   memberAdd: { line: 'added member', wrote: 'is a new member. It gets all data when it starts.' },
@@ -64,6 +66,7 @@ export class Applier {
     const { trace, name, startedBy } = this.#sim;
     const { applied, state } = data;
     installSnapshot(data, snapshot);
+    this.#log.noteLag((state.store.timeOf(state.store.revision) ?? 0) + 1);
     this.#log.write('info', 'applied snapshot', { 'current-applied-index': applied, 'incoming-leader-snapshot-index': snapshot.index });
     const span = trace.start('sync', cause.span === 0 ? startedBy : cause, { verb: 'load snapshot', object: name });
     trace.end(span, {
@@ -74,6 +77,13 @@ export class Applier {
     });
     this.#parts.service.stateReplaced(state.store.revision);
     this.#parts.rosterChanged(span);
+  }
+
+  /** Notes for pictures of the past that a follower has written entries after their commit. */
+  noteLag(entries: readonly LogEntry[]): void {
+    const first = entries.find(({ value }) => value !== undefined)?.value;
+    if (first === undefined || first.committedUs < 0) return;
+    if (!first.ctx.background || this.#sim.clock.nowUs - first.committedUs > NOTED_LAG_US) this.#log.noteLag(first.committedUs);
   }
 
   /** Adds a span for each foreground entry that a follower has written. */

@@ -1,6 +1,5 @@
 // What observers show of all members at once. No member knows all of this, and reading it changes no history.
 import type { Machine } from '../sim/machine.ts';
-import type { Micros } from '../sim/sim.ts';
 import { dataOf, type EtcdData, newestData, runningNode } from './data.ts';
 import type { LogEntry } from './log.ts';
 import { type Member, nameOf } from './roster.ts';
@@ -15,6 +14,8 @@ export interface MemberView {
   /** `candidate` includes the pre-vote. A leader that is cut off keeps its role for up to 2 s. */
   readonly role: MemberRole | 'down';
   readonly isVoter: boolean;
+  /** Why it takes no part although it runs. A member is cut off if it misses most of the others that run. */
+  readonly absence: 'paused' | 'cut off' | undefined;
   /** The leader that this member follows. */
   readonly leader: string | undefined;
   readonly term: number;
@@ -64,7 +65,7 @@ export interface MemberPlaces {
   readonly isPaused: (process: string) => boolean;
 }
 
-const SHOWN_ENTRIES = 8;
+const SHOWN_ENTRIES = 10;
 
 export function viewMembers({ machines, nameOn, connects, isPaused }: MemberPlaces): EtcdView {
   const newest = newestData(machines);
@@ -78,7 +79,13 @@ export function viewMembers({ machines, nameOn, connects, isPaused }: MemberPlac
       return { ...place, machine, data: isOwn ? data : undefined };
     },
   );
-  const members = places.map(viewMember);
+  const running = places.flatMap(({ machine, data }) => (machine && data && runningNode(data) ? [machine] : []));
+  const members = places.map((place): MemberView => {
+    const { name, machine } = place;
+    if (machine === undefined || !running.includes(machine)) return viewMember(place, undefined);
+    const missed = running.filter((other) => !connects(machine, other)).length;
+    return viewMember(place, isPaused(name) ? 'paused' : 2 * missed > running.length - 1 ? 'cut off' : undefined);
+  });
   const voting = places.flatMap(({ name, machine }, at) => {
     const { role, isVoter } = members[at] as MemberView;
     return machine !== undefined && isVoter && role !== 'down' && !isPaused(name) ? [machine] : [];
@@ -118,7 +125,7 @@ interface Place {
   readonly data: EtcdData | undefined;
 }
 
-function viewMember({ name, member, machine, data }: Place): MemberView {
+function viewMember({ name, member, machine, data }: Place, absence: MemberView['absence']): MemberView {
   const node = data && runningNode(data);
   const journal = machine && journalOf(machine);
   const stored = data?.wal.stored;
@@ -129,6 +136,7 @@ function viewMember({ name, member, machine, data }: Place): MemberView {
     machine: machine?.name ?? '',
     role: node === undefined ? 'down' : (journal?.roles.at(-1)?.role ?? 'follower'),
     isVoter: member?.isLearner !== true,
+    absence,
     leader: leader && nameOf(leader),
     term: node?.term ?? data?.wal.term ?? 0,
     lastIndex: stored === undefined ? 0 : stored.base.index + stored.entries.length,
@@ -143,9 +151,4 @@ function holds(data: EtcdData | undefined, { index, term }: LogEntry): boolean {
   if (data === undefined) return false;
   const { base, entries } = data.wal.stored;
   return index <= base.index || entries[index - base.index - 1]?.term === term;
-}
-
-/** The role and term that a machine's member had at an earlier instant, if it ran then. */
-export function roleAt(machine: Machine, timeUs: Micros): { readonly role: MemberRole; readonly term: number } | undefined {
-  return journalOf(machine)?.roles.findLast(({ atUs }) => atUs <= timeUs);
 }

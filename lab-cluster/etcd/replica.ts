@@ -170,7 +170,10 @@ export class Replica implements Replication {
   }
 
   #synced(write: LogWrite, ctx: Context): void {
-    if (!ctx.background && this.node.role !== 'leader') this.#applier.traceCopies(write.entries);
+    if (this.node.role !== 'leader') {
+      this.#applier.noteLag(write.entries);
+      if (!ctx.background) this.#applier.traceCopies(write.entries);
+    }
     this.#tick();
     this.node.advance();
     this.#work(ctx);

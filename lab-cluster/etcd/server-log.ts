@@ -4,11 +4,22 @@ import type { Context, Micros, Sim } from '../sim/sim.ts';
 
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'learner';
 
+export interface Period {
+  readonly fromUs: Micros;
+  readonly untilUs: Micros;
+}
+
 /** What observers know of a machine's member, also after its process has ended. */
 export interface MemberJournal {
   readonly lines: string[];
   /** Oldest first. */
   readonly roles: { readonly atUs: Micros; readonly role: MemberRole; readonly term: number }[];
+  /** The periods between its runs. */
+  readonly outages: Period[];
+  /** Each lasts from the commit of an entry until this member got it. */
+  readonly lags: Period[];
+  /** When its newest run ended. Undefined while it runs. */
+  endedUs: () => Micros | undefined;
   /** Why the last run ended by itself. */
   failure: string | undefined;
 }
@@ -16,6 +27,7 @@ export interface MemberJournal {
 const SLOT = 'etcd journal';
 const MOST_LINES = 200;
 const MOST_ROLES = 500;
+const MOST_PERIODS = 2000;
 /** `RestartSec` of etcd's systemd unit. */
 const RESTART_US = 5_000_000;
 
@@ -31,7 +43,19 @@ export class ServerLog {
   constructor(sim: Sim, print: ((line: string) => void) | undefined) {
     this.#sim = sim;
     this.#print = print;
-    this.#journal = slot<MemberJournal>(sim.machine.disk, SLOT, () => ({ lines: [], roles: [], failure: undefined }));
+    const empty = (): MemberJournal => ({ lines: [], roles: [], outages: [], lags: [], endedUs: () => undefined, failure: undefined });
+    this.#journal = slot(sim.machine.disk, SLOT, empty);
+    this.#note(this.#journal.outages, this.#journal.endedUs());
+    this.#journal.endedUs = () => sim.endedUs();
+  }
+
+  /** The member has only now got what was committed at that instant. */
+  noteLag(committedUs: Micros): void {
+    this.#note(this.#journal.lags, committedUs);
+  }
+
+  #note(periods: Period[], fromUs: Micros | undefined): void {
+    if (fromUs !== undefined && periods.push({ fromUs, untilUs: this.#sim.clock.nowUs }) > MOST_PERIODS) periods.shift();
   }
 
   write(level: 'info' | 'warn' | 'fatal', msg: string, fields: Readonly<Record<string, unknown>> = {}): void {

@@ -1,5 +1,5 @@
 // Sends the changes of the picture to the cluster view while it is open, at a limited rate.
-import { type Cluster, createPictureDiffer, type Micros } from '../index.ts';
+import { type Cluster, createPictureDiffer, etcdSignature, type Micros } from '../index.ts';
 import type { Platform } from './pace.ts';
 import type { Cursor, LabMessage } from './lab-messages.ts';
 
@@ -61,6 +61,6 @@ export class PictureFeed {
   /** A text that changes when the picture may have changed. A picture of the past never changes. */
   #signature(cluster: Cluster): string {
     if (this.#cursor.at === 'past') return `past ${this.#cursor.timeUs}`;
-    return `live ${cluster.revision} ${cluster.lifeCount}`;
+    return `live ${cluster.revision} ${cluster.lifeCount}${etcdSignature(cluster.parts)}`;
   }
 }

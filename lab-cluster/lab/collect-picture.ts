@@ -10,7 +10,7 @@ import type { Service } from '../api/core/service/types.ts';
 import type { ApiRequest } from '../api/shared/requests/request.ts';
 import { withInstances } from './control-plane-rows.ts';
 import type { Machines } from './machines.ts';
-import { etcdRows } from './observe-etcd.ts';
+import { etcdAt, etcdNow } from './observe-etcd.ts';
 import type { StoreObserver } from './observe-store.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
@@ -72,7 +72,7 @@ export class PictureMaker {
       revision,
       timeUs: timeUs ?? kernel.nowUs,
       components,
-      etcd: etcdRows(this.#sources, { timeUs, revision, components }),
+      ...(timeUs === undefined ? etcdNow(this.#sources, revision) : etcdAt(this.#sources, timeUs, (atUs) => observer.revisionAt(atUs))),
       namespaces: observer.listAt('namespaces', timeUs),
       nodes: observer.listAt<KubeNode>('nodes', timeUs),
       pods: observer.listAt<Pod>('pods', timeUs),

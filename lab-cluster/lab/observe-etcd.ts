@@ -1,8 +1,11 @@
 // Reads the members of etcd outside simulated time: their roles and logs for views, and their rows in the picture.
-import { type EtcdView, roleAt, viewMembers } from '../etcd/members-view.ts';
+import { dataOf, runningNode } from '../etcd/data.ts';
+import { memberAt } from '../etcd/member-past.ts';
+import { type EtcdView, viewMembers } from '../etcd/members-view.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
-import type { ComponentRow, EtcdMemberRow } from '../view/picture-types.ts';
+import type { EtcdMemberRow } from '../view/etcd-types.ts';
+import type { ClusterPicture } from '../view/picture-types.ts';
 import { type Machines, memberName } from './machines.ts';
 
 export interface EtcdParts {
@@ -22,24 +25,52 @@ export function viewEtcd({ kernel, machines }: EtcdParts): EtcdView {
   });
 }
 
-interface Instant {
-  /** Undefined means now. */
-  readonly timeUs: Micros | undefined;
-  readonly revision: number;
-  readonly components: readonly ComponentRow[];
+/** A text that changes with the roles, logs and alarms of the members, which also change without a new revision. */
+export function etcdSignature({ machines }: EtcdParts): string {
+  let text = '';
+  for (const machine of machines.etcd) {
+    const data = dataOf(machine);
+    const node = data && runningNode(data);
+    text += ` ${node?.role} ${node?.term} ${data?.state.alarms.length}`;
+    if (machines.etcd.length > 1) text += ` ${data?.applied} ${data?.wal.stored.entries.length}`;
+  }
+  return text;
 }
 
-/** Simplified: a picture of the past has today's members, and shows that a member had every revision that it has now. */
-export function etcdRows(parts: EtcdParts, { timeUs, revision, components }: Instant): readonly EtcdMemberRow[] {
-  const first = Math.max(1, revision - LOG_CELLS + 1);
-  return viewEtcd(parts).members.map((member) => {
-    const { name } = member;
-    const machine = parts.machines.etcd.find((each) => each.name === member.machine);
-    const then = timeUs === undefined ? member : machine && roleAt(machine, timeUs);
-    const isUp = timeUs === undefined || components.some((row) => row.name === name && row.up);
-    const role = then === undefined || !isUp ? 'down' : then.role === 'learner' ? 'follower' : then.role;
-    const index = Math.min(revision, member.revision);
-    const log = Array.from({ length: revision - first + 1 }, (_, at) => ({ revision: first + at, replicated: first + at <= index }));
-    return { name, role, term: then?.term ?? 0, index, log };
+type EtcdPicture = Pick<ClusterPicture, 'etcd' | 'etcdStatus'>;
+
+export function etcdNow(parts: EtcdParts, revision: number): EtcdPicture {
+  const { members, entries, voters, quorum, reachable, alarms } = viewEtcd(parts);
+  const etcd = members.map(({ name, machine, role, term, absence, revision: own }): EtcdMemberRow => {
+    const index = Math.min(revision, own);
+    const log = members.length === 1 ? logUpTo(index, revision) : entries.map(({ holders }) => holders.includes(name));
+    return { name, host: machine, role, term, index, log, ...(absence && { absence }) };
   });
+  return { etcd, etcdStatus: { voters, quorum, available: reachable, alarms } };
+}
+
+/** Simplified: it lacks the members that were removed since, and entries that were never committed. */
+export function etcdAt(parts: EtcdParts, timeUs: Micros, revisionAt: (timeUs: Micros) => number): EtcdPicture {
+  const revision = revisionAt(timeUs);
+  const all = viewEtcd(parts).members.map((member) => {
+    const machine = parts.machines.etcd.find(({ name }) => name === member.machine);
+    return { member, past: machine && memberAt(machine, timeUs) };
+  });
+  // The others have joined later. Before the first start, the picture shows all members as down.
+  const started = all.filter(({ past }) => past !== undefined);
+  const members = started.length === 0 ? all : started;
+  const etcd = members.map(({ member, past }): EtcdMemberRow => {
+    const index = Math.min(member.revision, past?.lacksFromUs === undefined ? revision : revisionAt(past.lacksFromUs - 1));
+    const role = past?.isRunning === true ? past.role : 'down';
+    return { name: member.name, host: member.machine, role, term: past?.term ?? 0, index, log: logUpTo(index, revision) };
+  });
+  const voters = members.filter(({ past }) => past?.role !== 'learner');
+  const available = voters.filter(({ past }) => past?.isRunning).length;
+  return { etcd, etcdStatus: { voters: voters.length, quorum: (voters.length >> 1) + 1, available, alarms: [] } };
+}
+
+/** The cells of a member that has the revisions up to `own`. */
+function logUpTo(own: number, newest: number): readonly boolean[] {
+  const length = Math.min(LOG_CELLS, newest);
+  return Array.from({ length }, (_, at) => newest - length + 1 + at <= own);
 }

@@ -332,6 +332,7 @@ class KernelState implements Kernel {
     life.alive = false;
     life.postponed = undefined;
     life.endedBy = cause;
+    life.endedUs = this.nowUs;
     this.#queue.dropOwner(life);
   }
 
@@ -371,6 +372,7 @@ class KernelState implements Kernel {
       machine: life.machine,
       startedBy: life.startedBy,
       isAlive: () => life.alive,
+      endedUs: () => life.endedUs,
       rng: createRng(this.#seed, streamName),
       clock: new ProcessClock(this, this.#queue, life),
       net: {

@@ -26,12 +26,23 @@ export interface Life extends Owner {
   readonly startedBy: Context;
   /** The step that ended this run. */
   endedBy: Context | undefined;
+  endedUs: Micros | undefined;
   /** What the process does on SIGTERM. */
   terminate: ((ctx: Context) => void) | undefined;
 }
 
 export function createLife(name: string, machine: Machine, startedBy: Context, startedUs: Micros): Life {
-  return { alive: true, postponed: undefined, name, machine, startedBy, startedUs, endedBy: undefined, terminate: undefined };
+  return {
+    alive: true,
+    postponed: undefined,
+    name,
+    machine,
+    startedBy,
+    startedUs,
+    endedBy: undefined,
+    endedUs: undefined,
+    terminate: undefined,
+  };
 }
 
 /** Work that the kernel still has to do within the current event. */

@@ -179,6 +179,8 @@ export interface Sim {
   readonly startedBy: Context;
   /** For observers that keep a reference to a process's state: false once this run has ended. */
   isAlive(): boolean;
+  /** For such observers, too: when this run ended. */
+  endedUs(): Micros | undefined;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly net: Net;

@@ -1,5 +1,6 @@
 // Computes what changed in the picture since it was last sent. An unchanged row is the same object, so rows are compared by identity.
-import type { ClusterPicture, ComponentRow, EtcdMemberRow, PictureDelta } from './picture-types.ts';
+import type { EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
+import type { ClusterPicture, ComponentRow, PictureDelta } from './picture-types.ts';
 
 export interface PictureDiffer {
   /** Returns the changes since the last call. The first call, and the first after `reset`, returns the complete picture. */
@@ -36,6 +37,7 @@ export function createPictureDiffer(): PictureDiffer {
         reset: false,
         ...(isSame(before.components, picture.components, sameComponent) ? {} : { components: picture.components }),
         ...(isSame(before.etcd, picture.etcd, sameMember) ? {} : { etcd: picture.etcd }),
+        ...(sameStatus(before.etcdStatus, picture.etcdStatus) ? {} : { etcdStatus: picture.etcdStatus }),
         ...(isSame(before.namespaces, picture.namespaces, Object.is) ? {} : { namespaces: picture.namespaces }),
         ...(nodeChanges.rows.length === 0 ? {} : { nodes: nodeChanges.rows }),
         ...(podChanges.rows.length === 0 ? {} : { pods: podChanges.rows }),
@@ -94,6 +96,11 @@ function sameMember(a: EtcdMemberRow, b: EtcdMemberRow): boolean {
       a.role === b.role &&
       a.term === b.term &&
       a.index === b.index &&
-      isSame(a.log, b.log, (c, d) => c.revision === d.revision && c.replicated === d.replicated))
+      a.absence === b.absence &&
+      isSame(a.log, b.log, Object.is))
   );
+}
+
+function sameStatus(a: EtcdStatus, b: EtcdStatus): boolean {
+  return a.voters === b.voters && a.available === b.available && isSame(a.alarms, b.alarms, Object.is);
 }

@@ -2,6 +2,7 @@
 // Plain data, because the worker sends it to the cluster view.
 import type { Micros, SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
+import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
 import type { Role } from './roles.ts';
 
 /** A process on a machine. */
@@ -20,16 +21,6 @@ export interface ComponentRow {
   readonly watches: readonly string[];
   /** Controllers in this process (`deployment-controller`), with the resources that each watches. */
   readonly controllers: readonly { readonly name: string; readonly watches: readonly string[] }[];
-}
-
-export interface EtcdMemberRow {
-  readonly name: string;
-  readonly role: 'leader' | 'follower' | 'candidate' | 'down';
-  readonly term: number;
-  /** Revision applied by this member. */
-  readonly index: number;
-  /** Revisions of the newest log entries, oldest first. */
-  readonly log: readonly { readonly revision: number; readonly replicated: boolean }[];
 }
 
 export interface NodeRow {
@@ -138,6 +129,7 @@ export interface ClusterPicture {
   readonly timeUs: Micros;
   readonly components: readonly ComponentRow[];
   readonly etcd: readonly EtcdMemberRow[];
+  readonly etcdStatus: EtcdStatus;
   readonly namespaces: readonly string[];
   readonly nodes: readonly NodeRow[];
   readonly pods: readonly PodRow[];
@@ -154,6 +146,7 @@ export interface PictureDelta {
   readonly reset: boolean;
   readonly components?: readonly ComponentRow[];
   readonly etcd?: readonly EtcdMemberRow[];
+  readonly etcdStatus?: EtcdStatus;
   readonly namespaces?: readonly string[];
   readonly nodes?: readonly NodeRow[];
   readonly pods?: readonly PodRow[];
@@ -332,6 +325,8 @@ export interface Explanation {
   readonly wrote: string;
   readonly scheduler?: SchedulerTable;
   readonly chain?: ChainTable;
+  /** For etcd or one of its members. */
+  readonly etcd?: EtcdDetails;
   /** For a pod on a node. */
   readonly isolation?: readonly IsolationTable[];
   /** For an object with a problem: one sentence, and what the user can do (view/why/). */

@@ -104,6 +104,7 @@ function input(part: Partial<PictureInput>): PictureInput {
     timeUs: 1000,
     components: [],
     etcd: [],
+    etcdStatus: { voters: 0, quorum: 0, available: 0, alarms: [] },
     namespaces: [],
     nodes: [node],
     pods: [],

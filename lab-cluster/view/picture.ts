@@ -14,7 +14,8 @@ import { type FailedProbe, failedProbeOf } from './failed-probe.ts';
 import { jobRows } from './job-row.ts';
 import { type Unready, type Workload, countUnready, loopRow } from './loop-row.ts';
 import { type NodeLoad, addLoad, emptyLoad, nodeRow } from './node-row.ts';
-import type { ClusterPicture, ComponentRow, EtcdMemberRow, LoopRow } from './picture-types.ts';
+import type { EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
+import type { ClusterPicture, ComponentRow, LoopRow } from './picture-types.ts';
 import { podRow } from './pod-row.ts';
 import { podVersions } from './pod-version.ts';
 import { readyByService, serviceRow } from './service-row.ts';
@@ -26,6 +27,7 @@ export interface PictureInput {
   readonly timeUs: number;
   readonly components: readonly ComponentRow[];
   readonly etcd: readonly EtcdMemberRow[];
+  readonly etcdStatus: EtcdStatus;
   readonly namespaces: Iterable<KubeObject>;
   readonly nodes: Iterable<KubeNode>;
   readonly pods: Iterable<Pod>;
@@ -61,6 +63,7 @@ export function buildPicture(input: PictureInput): ClusterPicture {
     timeUs: input.timeUs,
     components: input.components,
     etcd: input.etcd,
+    etcdStatus: input.etcdStatus,
     namespaces: [...input.namespaces].map(({ metadata }) => metadata.name),
     nodes: [...input.nodes].map((node) => nodeRow(node, loads.get(node.metadata.name) ?? emptyLoad())),
     pods,

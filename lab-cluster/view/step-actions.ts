@@ -4,6 +4,7 @@ import { findKind } from '../api/registry.ts';
 import type { SpanId } from '../sim/sim.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
 import type { Episode, SpanRow } from './picture-types.ts';
+import { listed } from './why/words.ts';
 
 const PAST: Readonly<Record<string, string>> = {
   apply: 'applied',
@@ -17,6 +18,7 @@ const PAST: Readonly<Record<string, string>> = {
   deletecollection: 'deleted',
   'dry-run': 'sent a dry run of',
   'expire the certificate of': 'ended the validity of the certificate of',
+  cut: 'cut',
   'fill the disk of': 'filled the disk of',
   'free the disk of': 'freed the disk of',
   kill: 'stopped',
@@ -50,12 +52,20 @@ interface Steps extends Pick<Episode, 'spans' | 'truncated'> {
 export function withActions({ root, spans, truncated }: Steps): readonly SpanRow[] {
   /** The first write that each step caused: a request of a component, or a commit for the API server. */
   const writes = new Map<SpanId, SpanRow>();
+  /** The followers that have written the entry of each commit. */
+  const copies = new Map<SpanId, ReadonlySet<string>>();
+  const served = new Map<SpanId, SpanRow>();
   for (const span of spans) {
+    if (span.kind === 'serve') served.set(span.id, span);
+    if (span.kind === 'replicate') copies.set(span.cause, new Set(copies.get(span.cause)).add(span.component));
     const isWrite = span.kind === 'commit' || (span.kind === 'request' && span.verb in PAST && !span.object.startsWith('events'));
     if (isWrite && !writes.has(span.cause)) writes.set(span.cause, span);
   }
   return spans.map((span) => {
     const write = writes.get(span.id);
+    const followers = copies.get(span.id);
+    if (followers !== undefined && span.did === '')
+      return { ...span, did: replicatedWrite(span, served.get(span.cause), [...followers].sort()) };
     const did = span.did || (span.kind === 'serve' ? serverAction(root, span, { commit: write, truncated }) : actionOf(root, span, write));
     return did === span.did ? span : { ...span, did };
   });
@@ -81,6 +91,15 @@ function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined): str
     case 'packet':
       return '';
   }
+}
+
+/** `serve` is the step of the API server, if that sent the write. */
+function replicatedWrite({ code, endUs, object: key }: SpanRow, serve: SpanRow | undefined, followers: readonly string[]): string {
+  const object = serve?.object ?? key;
+  const copied = `copied the write${object === '' ? '' : ` of ${objectTitle(object)}`} from its leader to ${listed(followers)}`;
+  if (endUs < 0) return `${copied}, and waits for a majority`;
+  if (code >= 400) return `${copied}, but no majority confirmed it in time`;
+  return (serve?.code ?? 0) >= 400 ? `${copied}, but did not store the change` : `${copied}, and committed it`;
 }
 
 interface Outcome {

@@ -38,7 +38,11 @@ const scene = await (scenes[state] ?? (() => written.ordinary))();
 const live = isLive ? createLiveLab('lab.js') : undefined;
 const editor = live ?? createFakeEditor(scene);
 if (live !== undefined) {
-  await live.call('start', { workers: Number(hash.get('workers') ?? '3'), preset: hash.get('preset') ?? 'managed' });
+  const etcd = {
+    ...(hash.has('members') && { etcdMembers: Number(hash.get('members')) }),
+    ...(hash.has('quota') && { etcdQuotaBytes: Number(hash.get('quota')) }),
+  };
+  await live.call('start', { workers: Number(hash.get('workers') ?? '3'), preset: hash.get('preset') ?? 'managed', ...etcd });
 }
 Object.assign(globalThis, { acquireVsCodeApi: (): EditorApi => editor });
 const { view } = await import('../main.ts');

@@ -117,7 +117,25 @@ export function scaleRequest(name: string, replicas: number): ApiRequest {
   };
 }
 
+const rollRequest: ApiRequest = {
+  ...scaleRequest('web', 0),
+  body: { spec: { minReadySeconds: 500, template: { metadata: { annotations: { run: '2' } } } } },
+};
+
 const typoSource = { object: 'deployments/default/typo', file: 'typo.yaml', lines: { image: 17, command: 17, requests: 1, placement: 1 } };
+
+/** `words`: `FAULT@TARGET`, or `FAULT@TARGET@TO` for a link. */
+async function applyFault(lab: LiveLab, words: string): Promise<void> {
+  const [fault = '', target = '', to] = words.split('@');
+  await lab.call('fault', { action: 'apply', fault, target, ...(to !== undefined && { parameters: { to } }) });
+}
+
+async function fillStore(lab: LiveLab, configMaps: number): Promise<void> {
+  for (let index = 0; index < configMaps; index++) {
+    const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `large-${index}` }, data: { text: 'x'.repeat(500_000) } };
+    await lab.call('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body });
+  }
+}
 
 /** Performs actions in the cluster. `words` is a list such as `deploy,service,idle,packet`. */
 export async function perform(lab: LiveLab, words: readonly string[]): Promise<void> {
@@ -150,10 +168,7 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         await lab.call('api', scaleRequest('web', Number(argument)));
         break;
       case 'roll':
-        await lab.call('api', {
-          ...scaleRequest('web', 0),
-          body: { spec: { minReadySeconds: 500, template: { metadata: { annotations: { run: '2' } } } } },
-        });
+        await lab.call('api', rollRequest);
         break;
       case 'idle':
         await lab.call('runToIdle', { limitMs: 120_000 });
@@ -171,7 +186,10 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         await lab.call('kill', { process: argument });
         break;
       case 'fault':
-        await lab.call('fault', { action: 'apply', fault: argument.split('@')[0] ?? '', target: argument.split('@')[1] ?? '' });
+        await applyFault(lab, argument);
+        break;
+      case 'fill':
+        await fillStore(lab, Number(argument));
         break;
       case 'packet':
         lab.send({ type: 'showPacket', walk: await lab.call('packet', { service: 'default/web' }) });

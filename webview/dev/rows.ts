@@ -1,5 +1,14 @@
 // Creates pods, nodes, components and spans for hand-written scenes. Only important fields are arguments.
-import type { ComponentRow, ContainerDot, EtcdMemberRow, Explanation, NodeRow, PodRow, SpanRow } from '../../lab-cluster/index.ts';
+import type {
+  ClusterPicture,
+  ComponentRow,
+  ContainerDot,
+  EtcdMemberRow,
+  Explanation,
+  NodeRow,
+  PodRow,
+  SpanRow,
+} from '../../lab-cluster/index.ts';
 
 const gibi = 1024 ** 3;
 
@@ -42,12 +51,15 @@ export function pod(name: string, on: string, part: Partial<PodRow> & { readonly
   };
 }
 
+/** The rows with the status that follows from them. */
+export function members(...etcd: readonly EtcdMemberRow[]): Pick<ClusterPicture, 'etcd' | 'etcdStatus'> {
+  const available = etcd.filter(({ role }) => role !== 'down').length;
+  return { etcd, etcdStatus: { voters: etcd.length, quorum: (etcd.length >> 1) + 1, available, alarms: [] } };
+}
+
 export function member(name: string, role: EtcdMemberRow['role'], term: number, index: number, head = index): EtcdMemberRow {
-  const log = Array.from({ length: 14 }, (_, at) => ({
-    revision: head - 13 + at,
-    replicated: head - 13 + at <= index || (head > index + 20 && at < 7),
-  }));
-  return { name, role, term, index, log };
+  const log = Array.from({ length: 14 }, (_, at) => head - 13 + at <= index || (head > index + 20 && at < 7));
+  return { name, host: name, role, term, index, log };
 }
 
 const controllers: readonly (readonly [string, readonly string[]])[] = [

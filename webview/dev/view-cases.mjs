@@ -5,6 +5,10 @@ const running = 'state=lab&do=deploy,service,idle,pause';
 const scaledDown = 'state=lab&do=deploy,idle,scale~2,idle,pause';
 const failing = 'state=lab&do=typo,skip~20000,pause';
 const faulty = 'state=lab&do=deploy,idle,fault~switch-off@node-1,fault~slow-link@node-2,fault~pause@kube-scheduler,skip~60000,pause';
+const etcd = (members, actions) => `state=lab&members=${members}&do=deploy,idle,${actions}`;
+const cuts = ['etcd-0@etcd-1', 'etcd-0@etcd-2', 'etcd-1@etcd-2'].map((link) => `fault~cut-link@${link}`);
+const partitioned = etcd(3, `${cuts},skip~5000,pause`);
+const election = etcd(5, 'kill~etcd-0,idle,pause');
 const rolling = (pods) => `state=lab&do=deploy~${pods},idle,roll,skip~30000,pause`;
 const pod = '[data-object^="pods/default/web-"]';
 
@@ -61,6 +65,11 @@ export const states = [
   { name: 'stacked', hash: `${running}&preset=stacked&workers=2` },
   { name: 'stacked-failure', hash: `${running},fault~switch-off@control-plane-2,skip~30000&preset=stacked&workers=2&open=1` },
   { name: 'external-api-servers', hash: `${running}&preset=external&workers=1&select=kube-apiserver&open=1` },
+  { name: 'etcd-replication', hash: `${etcd(3, 'pause')}&step=2` },
+  { name: 'etcd-election', hash: `${election}&step=5&trace=1` },
+  { name: 'etcd-partition', hash: `${partitioned}&open=1` },
+  { name: 'etcd-member', hash: `${election}&select=etcd-1&open=1` },
+  { name: 'etcd-alarm', hash: `${etcd(3, 'fill~5,pause')}&quota=2000000` },
   { name: 'requests', hash: scaledDown, prepare: (page) => search(page, 'web') },
   { name: 'data-flow', hash: running, prepare: pointAtComponent },
   { name: 'menu', hash: running, prepare: openMenu },
@@ -68,6 +77,33 @@ export const states = [
 ];
 
 export const uses = [
+  {
+    name: 'etcd: the replay of an election names each member that acts, and shows the roles of that instant',
+    hash: `${election}&step=2`,
+    async use(page) {
+      const roles = (role) => page.locator(`.member .role:text-is("${role}")`);
+      for (const text of [/etcd-\d asked the others for a pre-vote/, /etcd-\d started the election/, /etcd-\d voted for etcd-\d/]) {
+        await answer(page, text);
+        await roles('leader').waitFor({ state: 'detached' });
+        await page.keyboard.press('ArrowRight');
+      }
+      await answer(page, /etcd-\d became the leader/);
+      await roles('leader').waitFor();
+    },
+  },
+  {
+    name: 'etcd: a partition shows as a lost quorum, and the keyboard reaches the log of a member',
+    hash: partitioned,
+    async use(page) {
+      await answer(page, 'etcd has no quorum, so writes fail: 1 of 3 members is available');
+      await page.setViewportSize({ width: 525, height: 440 });
+      await page.locator('.upright-member[data-component="etcd-1"]').press('ArrowLeft');
+      await page.keyboard.press('Enter');
+      await answer(page, 'etcd-0: candidate, cut off');
+      await page.keyboard.press('w');
+      await page.locator('.log-lines').getByText('stepped down to follower since quorum is not active').waitFor();
+    },
+  },
   {
     name: 'a search finds the controller that deleted a pod, and opens the trace at its step',
     hash: scaledDown,

@@ -1,6 +1,6 @@
 // Hand-written scenes: an applied Deployment, a lost node, a packet, many pods.
 import type { ClusterPicture, Episode, Explanation, LoopRow, PacketWalk, PodRow, SpanRow } from '../../lab-cluster/index.ts';
-import { components, member, node, nothing, origin, pod, span } from './rows.ts';
+import { components, member, members, node, nothing, origin, pod, span } from './rows.ts';
 import { labState, type Scene } from './scene.ts';
 
 const names = ['node-1', 'node-2', 'node-3'];
@@ -45,7 +45,7 @@ const picture: ClusterPicture = {
   revision: 421,
   timeUs: origin + 5_291_000,
   components: components(names),
-  etcd: [member('etcd-0', 'leader', 2, 421)],
+  ...members(member('etcd-0', 'leader', 2, 421)),
   namespaces: ['shop', 'kube-system', 'logging'],
   nodes: [node('node-1', 62, 48), node('node-2', 54, 41), node('node-3', 91, 72)],
   pods,
@@ -193,7 +193,7 @@ function pictureAt(revision: number, timeUs: number): ClusterPicture {
     ...picture,
     revision,
     timeUs,
-    etcd: [member('etcd-0', 'leader', 2, revision)],
+    ...members(member('etcd-0', 'leader', 2, revision)),
     pods: [...others, ...own],
     loops: [
       loop('Deployment', 'shop', 'web', revision < 415 ? 3 : 4, actual, actual < 4 && revision >= 415 ? '1 to go' : ''),
@@ -335,7 +335,7 @@ export const ordinary: Scene = {
   explanations,
   pasts: [origin - 1000, ...stops].sort((a, b) => a - b).map((timeUs) => ({ timeUs, picture: pictureAt(revisionAt(timeUs), timeUs) })),
 };
-export const threeEtcd: Scene = { ...ordinary, live: { ...picture, etcd: threeMembers } };
+export const threeEtcd: Scene = { ...ordinary, live: { ...picture, ...members(...threeMembers) } };
 
 const failurePods: readonly PodRow[] = [
   ...pods.filter((row) => row.node !== 'node-3'),
@@ -403,7 +403,7 @@ export const failure: Scene = {
     timeUs: 728_204_000,
     pods: failurePods,
     components: components(names, ['kubelet/node-3', 'kube-proxy/node-3']),
-    etcd: [member('etcd-0', 'follower', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'leader', 5, 476)],
+    ...members(member('etcd-0', 'follower', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'leader', 5, 476)),
     nodes: [
       node('node-1', 94, 48),
       node('node-2', 88, 41),
@@ -428,7 +428,7 @@ export const quorum: Scene = {
   ...failure,
   live: {
     ...(failure.live ?? picture),
-    etcd: [member('etcd-0', 'candidate', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'down', 5, 476)],
+    ...members(member('etcd-0', 'candidate', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'down', 5, 476)),
   },
 };
 

@@ -47,7 +47,7 @@ function controllersOf({ picture }: ViewData, component: string, actions: UserAc
 }
 
 /** Users can kill any process, because all lasting state is in etcd. */
-function processActions({ picture, goal }: ViewData, component: string, actions: UserActions): Part {
+export function processActions({ picture, goal }: ViewData, component: string, actions: UserActions): Part {
   const row = picture.components.find((candidate) => candidate.name === component);
   if (row === undefined || goal.at === 'past') {
     return nothing;

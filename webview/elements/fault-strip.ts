@@ -29,7 +29,9 @@ export function outlineFaults({ components, nodes }: Picture, faults: readonly F
       processes.includes(name) || (machines.includes(host) && !(nodes.some((node) => node.name === host) && name.includes('/')));
     const names = components.filter(isHit).flatMap(({ name, controllers }) => [name, ...controllers.map((each) => each.name)]);
     return [
-      ...names.map((name) => `[data-component="${CSS.escape(name)}"]`),
+      ...[...new Set([...names, ...processes.filter((name) => name.startsWith('etcd-'))])].map(
+        (name) => `[data-component="${CSS.escape(name)}"]`,
+      ),
       ...machines.map((name) => `:is(.node,.upright-node):has(>[data-object="nodes/${CSS.escape(name)}"])`),
       ...processes.map((name) => `[data-object^="pods/"][data-object$="/${CSS.escape(name.slice(name.indexOf('/') + 1))}"]`),
     ];

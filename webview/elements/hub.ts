@@ -30,14 +30,14 @@ export function hubSlots(model: SidewaysModel): TemplateResult {
 }
 
 /** The texts beside the line to etcd. */
-function etcdSlot({ geometry, etcdStep, etcdCurrent, quorumLost }: SidewaysModel): TemplateResult {
+function etcdSlot({ geometry, etcdStep, etcdCurrent, etcdVerdict }: SidewaysModel): TemplateResult {
   const x = geometry.hub.x + geometry.hub.w / 2;
   const top = geometry.hub.y + geometry.hub.h;
   const step = html`<div class="slot ${etcdCurrent ? 'current' : 'lit'}" .style=${`left:${x + 8}px;top:${top}px`}>
     <i class="step-number">${etcdStep}</i>
   </div>`;
-  const lost = html`<div class="slot lit" .style=${`left:${x - 90}px;top:${top}px`}>${icon('warning', 'size-12 bad')}no quorum</div>`;
-  return html`${etcdStep === 0 ? nothing : step}${quorumLost ? lost : nothing}`;
+  const lost = html`<div class="slot lit" .style=${`left:${x - 90}px;top:${top}px`}>${icon('warning', 'size-12 bad')}${etcdVerdict}</div>`;
+  return html`${etcdStep === 0 ? nothing : step}${etcdVerdict === '' ? nothing : lost}`;
 }
 
 function hubSlot(slot: Slot, { geometry }: SidewaysModel): TemplateResult {

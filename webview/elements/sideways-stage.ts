@@ -83,7 +83,7 @@ export class SidewaysStage extends ViewElement {
     });
     return html`${head}
       <div class="map ${this.moving ? 'moving' : ''}" @keydown=${this.#keys} @focusin=${this.#focus}>
-        ${leftColumn(model, selected)}${hub(model, selected)}${etcdRows(picture.etcd, geometry, model)}
+        ${leftColumn(model, selected)}${hub(model, selected)}${etcdRows(picture.etcd, model, selected)}
         ${repeat(
           model.nodes,
           (node) => node.row.uid,

@@ -4,6 +4,7 @@ import { customElement, property, state as stateProperty } from 'lit/decorators.
 import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
+import { etcdText, memberText } from '../store/etcd.ts';
 import { factTitles } from '../store/facts.ts';
 import { standingOf } from '../store/instances.ts';
 import { placeOf } from '../store/places.ts';
@@ -183,9 +184,10 @@ function downOn(picture: Picture, node: string): string {
 function controlPlane(picture: Picture): readonly TemplateResult[] {
   const processes = picture.components.filter((row) => placeOf(row.name).node === '' && !row.name.startsWith('etcd'));
   return [
-    ...picture.etcd.map(
-      ({ name, role, term, index }) => html`<li>${componentLink(name, name)}: ${role}, term ${term}, revision ${count(index)}.</li>`,
-    ),
+    ...(picture.etcd.length > 1 || picture.etcdStatus.alarms.length > 0
+      ? [html`<li>${componentLink('etcd', 'Store')}: ${etcdText(picture).replaceAll('**', '')}</li>`]
+      : []),
+    ...picture.etcd.map((member) => html`<li>${componentLink(member.name, member.name)}: ${memberText(member)}.</li>`),
     ...processes.map((row) => {
       const { name, watches } = row;
       const watched = watches.length === 0 ? '' : `, watches ${watches.join(', ')}`;

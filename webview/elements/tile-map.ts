@@ -2,6 +2,7 @@
 import { html, nothing, svg } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { textWidth } from '../layout/boxes.ts';
+import { etcdVerdict } from '../store/etcd.ts';
 import { type Font, wideFont } from '../layout/font.ts';
 import { layoutTiles, nodeCorner, tileAt, tileLabelHeight, type TilesGeometry } from '../layout/tiles.ts';
 import type { NodeRow } from '../../lab-cluster/index.ts';
@@ -96,7 +97,7 @@ export class TileMap extends ViewElement {
       key: 'etcd',
       icon: 'store',
       title: 'etcd',
-      text: `${members} ${members === 1 ? 'member' : 'members'}`,
+      text: (members > 1 && etcdVerdict(this.picture)) || `${members} ${members === 1 ? 'member' : 'members'}`,
       tone: toneAmong(this.path, ['etcd']),
       rate: 0,
     } as const;

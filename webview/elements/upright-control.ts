@@ -130,8 +130,9 @@ function foldedText(model: UprightModel, { idle }: ControlOptions): TemplateResu
     const number = html`<i class="step-number upright-number">${current.number}</i>`;
     return html`<div class="upright-port upright-folded current" .style=${style}>${number}${text}</div>`;
   }
-  if (model.etcd.quorumLost) {
-    const verdict = html`<span class="upright-verdict">${fitting('etcd has no quorum', 'no quorum')}</span>`;
+  const words = model.etcd.verdict;
+  if (words !== '') {
+    const verdict = html`<span class="upright-verdict">${fitting(`etcd has ${words.startsWith('no ') ? '' : 'the alarm '}${words}`, words)}</span>`;
     return html`<div class="upright-port upright-folded" .style=${style}>${verdict}</div>`;
   }
   const controllers = hiddenControllers(input.picture.components, []);
@@ -148,18 +149,18 @@ function etcd(model: UprightModel, selected: string): TemplateResult {
   const box = geometry.etcd;
   const members = input.picture.etcd;
   const revision = members.reduce((newest, member) => Math.max(newest, member.index), 0);
-  const isSelected = selected === 'etcd' || members.some((member) => member.name === selected);
-  const leader = members.find((member) => member.role === 'leader') ?? members[0];
+  const isSelected = selected === 'etcd' || (geometry.strip === undefined && members.some((member) => member.name === selected));
+  const component = members.length === 1 ? members[0]?.name : 'etcd';
   const roles = members.map((member) => `${member.name} ${member.role}`).join(', ');
-  const label = `etcd, revision ${revision}${state.quorumLost ? ', no quorum' : ''}: ${roles}`;
+  const label = `etcd, revision ${revision}${state.verdict === '' ? '' : `, ${state.verdict}`}: ${roles}`;
   const title = `Revision ${count(revision)}: how often the stored state has changed. ${roles}`;
   const fits = (text: string) => input.font.width(text, 12) <= box.w - 2;
-  const verdict = html`<span class="upright-verdict">${fits('no quorum') ? 'no quorum' : 'lost'}</span>`;
+  const verdict = html`<span class="upright-verdict">${fits(state.verdict) ? state.verdict : 'failed'}</span>`;
   const number = html`<span class="number">${fits(`revision ${count(revision)}`) ? 'revision ' : ''}${count(revision)}</span>`;
   return html`<button class="upright-client upright-etcd ${toneOf(state.lit)} ${isSelected ? 'selected' : ''}" tabindex="-1"
-    data-at=${spot(box)} data-component=${leader?.name ?? 'etcd'} aria-description=${label} title=${title} .style=${boxStyle(box)}>
-    <span class="upright-name">etcd${members.length > 1 ? memberMarks(members) : nothing}</span>
-    ${box.h < 36 ? nothing : state.quorumLost ? verdict : number}
+    data-at=${spot(box)} data-component=${component} aria-description=${label} title=${title} .style=${boxStyle(box)}>
+    <span class="upright-name">etcd${members.length > 1 && geometry.strip === undefined ? memberMarks(members) : nothing}</span>
+    ${box.h < 36 ? nothing : state.verdict === '' ? number : verdict}
   </button>`;
 }
 

@@ -144,7 +144,7 @@ function brokenEdge({ x, clientY, barY }: Edge): SVGTemplateResult {
 function etcdLine({ geometry, etcd, apiServer, current }: UprightModel): SVGTemplateResult {
   const from = geometry.bar.x + geometry.bar.w;
   const y = geometry.etcd.y + geometry.etcd.h / 2;
-  const tone = etcd.quorumLost || !apiServer.up ? 'lost' : etcd.lit?.current === true ? 'current' : current === undefined ? '' : 'lit';
+  const tone = etcd.verdict !== '' || !apiServer.up ? 'lost' : etcd.lit?.current === true ? 'current' : current === undefined ? '' : 'lit';
   return svg`<path class="strand ${tone}" d="M${from} ${y - 2}H${geometry.etcd.x}M${from} ${y + 2}H${geometry.etcd.x}"/>`;
 }
 

@@ -162,14 +162,14 @@ function restText({ pods, podsReady }: RestColumn, width: number, font: Font): s
 /** The last column, which stands for all nodes without a column. */
 export function restBox(rest: RestColumn, box: UprightNode, model: UprightModel): TemplateResult {
   const lost = rest.nodes.filter((node) => node.ready !== 'True').length;
-  const facts = html`<span class="number ${lost > 0 ? 'upright-verdict' : ''}">
-    ${lost === 0 ? 'all Ready' : `${count(lost)} not Ready`}
-  </span>`;
+  const words = lost === 0 ? 'all Ready' : `${count(lost)} not Ready`;
+  const facts = html`<span class="number ${lost > 0 ? 'upright-verdict' : ''}">${words}</span>`;
   const { lines, tiles: block } = box.plan;
+  const title = plural(rest.nodes.length, 'node');
   return html`<div class="upright-node" .style=${boxStyle(box)}>
     <div class="upright-header" .style=${within(box.header, box)}>
-      <span class="upright-line">${icon('node')}<b>${plural(rest.nodes.length, 'node')}</b></span>
-      ${model.geometry.hasFacts ? facts : nothing}
+      <span class="upright-line">${icon('node')}<b>${title}</b></span>
+      ${hasRoomForFacts(title, words, box, model) ? facts : nothing}
     </div>
     ${lines.map((line) => restNode(rest.nodes[line.pod], line, box))}
     ${block === undefined ? nothing : restTiles(rest, block, box, model)}

@@ -17,6 +17,7 @@ import './message-layer.ts';
 import { podGlyph } from './pod-glyph.ts';
 import { controlPlane, spot } from './upright-control.ts';
 import { uprightEdges, uprightLines } from './upright-edges.ts';
+import { membersStrip } from './upright-members.ts';
 import { nodeBox, restBox } from './upright-node.ts';
 import { packetLegs, packetMarks } from './upright-internet-traffic.ts';
 import { ViewElement } from './view-element.ts';
@@ -58,7 +59,7 @@ export class UprightStage extends ViewElement {
       ${
         geometry.hasControlPlane
           ? html`<svg class="overlay" aria-hidden="true">${uprightEdges(model)}</svg>
-              ${controlPlane(model, { selected: this.selected, idle: this.idle })}`
+              ${controlPlane(model, { selected: this.selected, idle: this.idle })}${membersStrip(model)}`
           : nothing
       }
       ${model.nodes.map((column, index) => {

@@ -16,6 +16,8 @@ export interface UprightInput {
   /** At most three. The last one may stand for all nodes without a column. */
   readonly columns: readonly UprightColumn[];
   readonly clients: number;
+  /** The members of etcd. Default: 1. */
+  readonly members?: number;
   /** The ports have texts about steps, so the bar needs two lines. */
   readonly followed: boolean;
   /** The picture shows the way of a packet below the nodes, and no clients. */
@@ -39,6 +41,13 @@ export interface UprightNode extends Box {
   readonly service: Box | undefined;
 }
 
+/** The members of etcd, above the control plane. */
+export interface MemberStrip extends Box {
+  readonly members: readonly Box[];
+  /** Lines of text for each member. */
+  readonly lines: 2 | 3;
+}
+
 export interface UprightGeometry {
   readonly width: number;
   readonly height: number;
@@ -57,6 +66,7 @@ export interface UprightGeometry {
   /** The bar has room for two lines of text at each port, which is where a line meets the bar. */
   readonly hasPortText: boolean;
   readonly etcd: Box;
+  readonly strip: MemberStrip | undefined;
   readonly nodes: readonly UprightNode[];
   /** The free resources of a node have room below its name. */
   readonly hasFacts: boolean;

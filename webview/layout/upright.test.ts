@@ -33,6 +33,7 @@ function partsOf(geometry: UprightGeometry): readonly (readonly [string, Box])[]
     ['etcd', geometry.etcd],
     ...geometry.clients.map((box, index) => [`client ${index}`, box] as const),
     ...optional('others', geometry.others),
+    ...(geometry.strip?.members ?? []).map((box, index) => [`member ${index}`, box] as const),
     ...optional('tray', geometry.tray),
     ...geometry.nodes.flatMap((node, index) => [
       [`header ${index}`, node.header] as const,
@@ -79,6 +80,7 @@ describe('the upright picture', () => {
       packet: fc.boolean(),
       waiting: fc.boolean(),
       coming: fc.integer({ min: 0, max: 40 }),
+      members: fc.integer({ min: 1, max: 7 }),
     });
     fc.assert(
       fc.property(anything, (part) => {

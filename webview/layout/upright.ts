@@ -1,9 +1,10 @@
 // Computes the upright picture: clients, API server as a bar, and nodes side by side, or stacked if the picture is narrow.
 import type { Box } from './boxes.ts';
 import { maxNamedPods } from './level.ts';
+import { memberStrip, movedTo, stripGap } from './member-strip.ts';
 import { planPods, twoLines, wishedHeight } from './upright-pods.ts';
 import { columnWidth, isStacked, margin, nodeGap, stackNodes } from './upright-stack.ts';
-import type { UprightGeometry, UprightInput, UprightNode } from './upright-types.ts';
+import type { MemberStrip, UprightGeometry, UprightInput, UprightNode } from './upright-types.ts';
 
 const etcdGap = 14;
 const etcdWidths = { tight: 62, wide: 80 };
@@ -30,13 +31,24 @@ const barHeights = { text: 60, name: 34 };
 const most = { clientEdge: 26, nodeEdge: 22, bar: 10 };
 
 export function layoutUpright(input: UprightInput): UprightGeometry {
-  return isStacked(input, stackTop) ? layoutStacked(input) : layoutColumns(input);
+  const showsPacket = input.packet || input.columns.some(({ service }) => service);
+  const strip = showsPacket ? undefined : memberStrip(input.members ?? 1, input.width, input.height - (input.waiting ? trayRoom : 0));
+  if (isStacked(input, stackTop + roomOf(strip))) {
+    return layoutStacked(input, strip);
+  }
+  // Whole names of pods matter more than the strip.
+  return isStacked(input, stackTop) ? layoutStacked(input, undefined) : layoutColumns(input, strip);
 }
 
-function layoutStacked(input: UprightInput): UprightGeometry {
+function roomOf(strip: MemberStrip | undefined): number {
+  return strip === undefined ? 0 : strip.h + stripGap;
+}
+
+function layoutStacked(input: UprightInput, strip: MemberStrip | undefined): UprightGeometry {
   const { width, height } = input;
-  const etcd = { x: width - margin - etcdWidths.tight, y: 6, w: etcdWidths.tight, h: foldedBar };
-  const nodes = stackNodes(input, stackTop);
+  const y = 6 + roomOf(strip);
+  const etcd = { x: width - margin - etcdWidths.tight, y, w: etcdWidths.tight, h: foldedBar };
+  const nodes = stackNodes(input, stackTop + roomOf(strip));
   const end = nodes.reduce((lowest, node) => Math.max(lowest, node.y + node.h), 0);
   return {
     width,
@@ -46,10 +58,11 @@ function layoutStacked(input: UprightInput): UprightGeometry {
     tight: true,
     clients: [],
     others: undefined,
-    bar: { x: margin, y: 6, w: etcd.x - etcdGap - margin, h: foldedBar },
+    bar: { x: margin, y, w: etcd.x - etcdGap - margin, h: foldedBar },
     hasControlPlane: true,
     hasPortText: false,
     etcd,
+    strip: strip && movedTo(strip, 6),
     nodes,
     hasFacts: true,
     tray: input.waiting ? { x: margin, y: end + 6, w: width - 2 * margin, h: 24 } : undefined,
@@ -57,12 +70,12 @@ function layoutStacked(input: UprightInput): UprightGeometry {
   };
 }
 
-function layoutColumns(input: UprightInput): UprightGeometry {
+function layoutColumns(input: UprightInput, strip: MemberStrip | undefined): UprightGeometry {
   const { width, height } = input;
   const tight = width < 480;
   const etcdWidth = tight ? etcdWidths.tight : etcdWidths.wide;
   const bar = { x: margin, w: width - 2 * margin - etcdWidth - etcdGap };
-  const rows = layoutRows(input, tight);
+  const rows = layoutRows({ ...input, height: height - roomOf(strip) }, tight, 6 + roomOf(strip));
   const clientWidth = bar.w / Math.max(1, input.clients);
   const clients = rows.folded
     ? []
@@ -89,6 +102,7 @@ function layoutColumns(input: UprightInput): UprightGeometry {
     hasControlPlane: rows.barHeight > 0,
     hasPortText: !rows.folded && rows.barHeight >= barHeights.text,
     etcd: { x: width - margin - etcdWidth, y: rows.barY + (rows.barHeight - etcdHeight) / 2, w: etcdWidth, h: etcdHeight },
+    strip: strip && movedTo(strip, rows.clientsY - roomOf(strip)),
     nodes,
     hasFacts: rows.header === headerHeights.whole,
     tray: input.waiting && !input.packet ? { x: margin, y: end + 6, w: width - 2 * margin, h: 24 } : undefined,
@@ -120,7 +134,7 @@ function roomOfPacket({ packet, fromOutside = true, height }: UprightInput) {
 }
 
 /** If there is too little height, the control plane loses its clients before a pod loses its name. */
-function layoutRows(input: UprightInput, tight: boolean): Rows {
+function layoutRows(input: UprightInput, tight: boolean, top: number): Rows {
   const { height, packet } = input;
   const { below, hasBar, hasOutside } = roomOfPacket(input);
   const leastEdge = hasBar ? edges.nodes : 0;
@@ -153,7 +167,7 @@ function layoutRows(input: UprightInput, tight: boolean): Rows {
   const room = height - 6 - above - barHeight - nodeEdge - below - 8;
   const wished = header + content + nodeFoot + Math.min(spare * 0.4, 56 + Math.max(0, spare - 240) * 0.4);
   const area = Math.min(Math.round(wished), room);
-  const clientsY = Math.round(6 + Math.max(0, (room - area) / 2));
+  const clientsY = Math.round(top + Math.max(0, (room - area) / 2));
   const barY = clientsY + above;
   return {
     folded,

@@ -1,4 +1,5 @@
 // Finds everything in the cluster that is not as desired, the most important first.
+import { etcdVerdict, hasLostQuorum } from './etcd.ts';
 import { isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
 import { placeOf } from './places.ts';
@@ -16,9 +17,14 @@ export interface Attention {
 
 const mostPods = 16;
 
-/** Nodes first, then processes, then workloads, then pods. */
+/** etcd first, then nodes, then processes, then workloads, then pods. */
 export function needsAttention(picture: Picture): readonly Attention[] {
   const found: Attention[] = [];
+  const hasMembers = picture.etcd.length > 1;
+  const verdict = etcdVerdict(picture);
+  if (verdict !== '' && (hasMembers || !hasLostQuorum(picture))) {
+    found.push({ object: '', process: 'etcd', name: 'etcd', text: verdict });
+  }
   for (const node of picture.nodes) {
     if (node.ready !== 'True') {
       found.push({ object: `nodes/${node.name}`, process: '', name: node.name, text: node.state });
@@ -26,7 +32,8 @@ export function needsAttention(picture: Picture): readonly Attention[] {
   }
   for (const row of picture.components) {
     if (!row.up) {
-      found.push({ object: '', process: row.name, name: placeOf(row.name).title, text: 'down' });
+      const { kind, title } = placeOf(row.name);
+      found.push({ object: '', process: row.name, name: hasMembers && kind === 'etcd' ? row.name : title, text: 'down' });
     }
   }
   for (const loop of picture.loops) {

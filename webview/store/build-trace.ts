@@ -1,7 +1,9 @@
 // Turns the spans of a request into numbered steps with lanes, bars and arrows. A step is one piece of a component's work.
 import type { Episode, Micros, SpanId, SpanRow } from '../../lab-cluster/index.ts';
+import { isMemberStep } from './etcd.ts';
 import { placeOf } from './places.ts';
-import type { Arrow, Bar, Lane, Step, Trigger, TraceModel } from './trace-model.ts';
+import { followersLane, laneOf, lanesOf, withPlaceCounts } from './trace-lanes.ts';
+import type { Arrow, Bar, Step, Trigger, TraceModel } from './trace-model.ts';
 import { shortAction, shortKind } from './format.ts';
 
 interface Draft {
@@ -27,6 +29,7 @@ interface Builder {
 }
 
 const workKinds = new Set(['reconcile', 'decide', 'sync', 'runtime', 'life', 'packet']);
+const carrierLanes: Readonly<Record<string, string>> = { serve: 'kube-apiserver', commit: 'etcd', replicate: followersLane };
 
 export function buildTrace(episode: Episode): TraceModel {
   const spans = [...episode.spans].filter((span) => !span.background).sort((a, b) => a.startUs - b.startUs || a.id - b.id);
@@ -46,7 +49,7 @@ export function buildTrace(episode: Episode): TraceModel {
   const ordered = [...builder.drafts].sort((a, b) => (instants.get(a) ?? 0) - (instants.get(b) ?? 0));
   const numberOf = new Map(ordered.map((draft, index) => [draft, index + 1]));
   const steps = ordered.map((draft) => finish(builder, draft, instants.get(draft) ?? 0, numberOf));
-  const lanes = lanesOf(builder.drafts);
+  const lanes = lanesOf(builder.drafts, spans);
   const bars = barsOf(builder, spans, numberOf, new Set(lanes.map((lane) => lane.key)));
   const ends = spans.map((span) => Math.max(span.startUs, span.endUs));
   return {
@@ -134,7 +137,9 @@ function place(builder: Builder, span: SpanRow): void {
 }
 
 function placeInput(builder: Builder, span: SpanRow): void {
-  const asked = builder.children.get(span.id)?.some((child) => child.kind === 'request' || child.kind === 'packet') ?? false;
+  // A kubelet's request is a reaction, for example to a removed manifest.
+  const isOwn = ({ kind, component }: SpanRow) => kind === 'packet' || (kind === 'request' && placeOf(component).kind !== 'kubelet');
+  const asked = builder.children.get(span.id)?.some(isOwn) ?? false;
   if (!asked) {
     begin(builder, span, 'start', undefined);
   }
@@ -159,7 +164,7 @@ function placeRequest(builder: Builder, span: SpanRow, cause: SpanRow | undefine
   const draft = begin(
     builder,
     span,
-    cause === undefined || cause.kind === 'input' ? 'start' : cause.kind === 'watch' ? 'watch' : 'local',
+    cause === undefined || (cause.kind === 'input' && causeOwner === undefined) ? 'start' : cause.kind === 'watch' ? 'watch' : 'local',
     cause,
   );
   draft.requests.push(span);
@@ -202,7 +207,7 @@ function revisionBehind(builder: Builder, span: SpanRow): number {
 
 /** A reconcile or sync that changed nothing is not a step, also if it plans another try. */
 function didSomething(builder: Builder, span: SpanRow): boolean {
-  if (span.kind === 'reconcile' || (span.kind === 'sync' && placeOf(span.component).kind !== 'proxy')) {
+  if (span.kind === 'reconcile' || (span.kind === 'sync' && placeOf(span.component).kind !== 'proxy' && !isMemberStep(span))) {
     const isNextPass = (child: SpanRow) => child.kind === span.kind && child.component === span.component;
     return builder.children.get(span.id)?.some((child) => !isEvent(child) && !isNextPass(child)) ?? false;
   }
@@ -214,12 +219,8 @@ function isEvent(span: SpanRow): boolean {
 }
 
 function begin(builder: Builder, span: SpanRow, trigger: Trigger, cause: SpanRow | undefined): Draft {
-  const at = placeOf(span.component);
-  const isPacket = span.kind === 'packet';
-  const isInput = span.kind === 'input';
   const draft: Draft = {
-    lane: isPacket ? `packet ${span.component}` : isInput ? 'kubectl' : at.laneKey,
-    laneLabel: isPacket ? packetLane(span.component) : isInput ? 'You' : at.lane,
+    ...laneOf(span),
     spans: [span],
     requests: [],
     commits: [],
@@ -231,12 +232,6 @@ function begin(builder: Builder, span: SpanRow, trigger: Trigger, cause: SpanRow
   builder.drafts.push(draft);
   builder.owner.set(span.id, draft);
   return draft;
-}
-
-/** Pods have their short names, as in the picture. */
-function packetLane(component: string): string {
-  const name = component.slice(component.indexOf('/') + 1);
-  return name.replace(/-[bcdf-hj-np-tv-xz0-9]{6,10}(-[bcdf-hj-np-tv-xz2456789]{5})$/, '$1');
 }
 
 function deliver(draft: Draft, cause: SpanRow | undefined): void {
@@ -274,7 +269,14 @@ function finish(builder: Builder, draft: Draft, atUs: Micros, numberOf: Readonly
       0,
     ),
     failed: spans.some((span) => span.code >= 400),
+    ...(isReplicated(builder, main) && { isReplicated: true }),
   };
+}
+
+/** An entry that was committed but not applied, as beyond the quota, does not count. There the refusal is what matters. */
+function isReplicated({ children, byId }: Builder, span: SpanRow): boolean {
+  const isRefused = span.code < 400 && (byId.get(span.cause)?.code ?? 0) >= 400;
+  return !isRefused && (children.get(span.id)?.some(({ kind }) => kind === 'replicate') ?? false);
 }
 
 function actionOf(draft: Draft, main: SpanRow): string {
@@ -289,31 +291,6 @@ function actionOf(draft: Draft, main: SpanRow): string {
   return delivery === undefined ? main.verb : `${shortKind(delivery.object.split('/')[0] ?? '')} changed`;
 }
 
-/** Lanes are in the order in which their components first acted. etcd always follows the API server. */
-function lanesOf(drafts: readonly Draft[]): readonly Lane[] {
-  const lanes = new Map<string, Lane>();
-  for (const draft of drafts) {
-    if (draft.lane === 'kube-apiserver' || draft.lane === 'etcd') {
-      lanes.set('kube-apiserver', { key: 'kube-apiserver', label: 'API server', band: true });
-      lanes.set('etcd', { key: 'etcd', label: 'etcd', band: true });
-    } else if (!lanes.has(draft.lane)) {
-      lanes.set(draft.lane, { key: draft.lane, label: draft.laneLabel, band: false });
-    }
-  }
-  return [...lanes.values()];
-}
-
-/** A lane that several processes share has their number in its label. */
-function withPlaceCounts(lanes: readonly Lane[], steps: readonly Step[]): readonly Lane[] {
-  return lanes.map((lane) => {
-    if (lane.key !== 'kube-proxy') {
-      return lane;
-    }
-    const places = new Set(steps.filter((step) => step.lane === lane.key).flatMap((step) => step.places));
-    return places.size > 1 ? { ...lane, label: `${lane.label} ×${places.size}` } : lane;
-  });
-}
-
 function barsOf(
   builder: Builder,
   spans: readonly SpanRow[],
@@ -326,15 +303,7 @@ function barsOf(
     const owner = builder.owner.get(span.id);
     const step = owner === undefined ? 0 : (numberOf.get(owner) ?? 0);
     const main = owner !== undefined && owner.spans.includes(span);
-    const lane = main
-      ? owner.lane
-      : span.kind === 'serve'
-        ? 'kube-apiserver'
-        : span.kind === 'commit'
-          ? 'etcd'
-          : workKinds.has(span.kind)
-            ? placeOf(span.component).laneKey
-            : '';
+    const lane = main ? owner.lane : (carrierLanes[span.kind] ?? (workKinds.has(span.kind) ? placeOf(span.component).laneKey : ''));
     if (lane === '' || !lanes.has(lane)) {
       continue;
     }

@@ -17,7 +17,10 @@ export function createExplainer(store: ViewStore, host: HostLink) {
   function wanted(): string {
     const question = questionOf(store.state);
     const isLiveObject = question?.object !== undefined && question.timeUs === undefined;
-    return `${subjectKey(store.state)} ${JSON.stringify(question ?? '')} ${isLiveObject ? store.state.picture.revision : ''}`;
+    const { revision, etcd, etcdStatus } = store.state.picture;
+    // The members of etcd also change without a new revision.
+    const members = question?.object?.startsWith('etcd') === true ? JSON.stringify([etcd, etcdStatus]) : '';
+    return `${subjectKey(store.state)} ${JSON.stringify(question ?? '')} ${isLiveObject ? `${revision} ${members}` : ''}`;
   }
 
   function ask(): void {

@@ -1,5 +1,6 @@
 // The faults and repairs that the menus of machines, components and etcd offer. The editor shows the forecast before a fault begins.
 import { faultsAt } from './faults.ts';
+import { placeOf } from './places.ts';
 import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
 
@@ -14,6 +15,10 @@ export function componentChoices(view: ViewData, component: string, actions: Use
   const row =
     components.find(({ name }) => name === component) ??
     components.find(({ name, controllers }) => name.startsWith(`${component}/`) || controllers.some((each) => each.name === component));
+  // All of etcd has no process, and neither has a stopped member in a static pod.
+  if (row === undefined && placeOf(component).kind === 'etcd' && view.goal.at === 'live') {
+    return [...repairChoices(view, component, actions), { label: 'Faults of etcd…', act: () => actions.applyFault({ target: 'etcd' }) }];
+  }
   if (row === undefined || row.name === 'kubectl' || view.goal.at !== 'live') {
     return [];
   }

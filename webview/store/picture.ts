@@ -2,6 +2,7 @@
 import type {
   ComponentRow,
   EtcdMemberRow,
+  EtcdStatus,
   FaultMark,
   LoopRow,
   Micros,
@@ -17,6 +18,7 @@ export interface Picture {
   readonly timeUs: Micros;
   readonly components: readonly ComponentRow[];
   readonly etcd: readonly EtcdMemberRow[];
+  readonly etcdStatus: EtcdStatus;
   readonly namespaces: readonly string[];
   /** Sorted by name, with numbers in numerical order. */
   readonly nodes: readonly NodeRow[];
@@ -33,6 +35,7 @@ export const emptyPicture: Picture = {
   timeUs: 0,
   components: [],
   etcd: [],
+  etcdStatus: { voters: 0, quorum: 0, available: 0, alarms: [] },
   namespaces: [],
   nodes: [],
   pods: new Map(),
@@ -56,6 +59,7 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     timeUs: delta.timeUs,
     components: delta.components ?? base.components,
     etcd: delta.etcd ?? base.etcd,
+    etcdStatus: delta.etcdStatus ?? base.etcdStatus,
     namespaces: delta.namespaces ?? base.namespaces,
     nodes: applyNodes(base.nodes, delta),
     pods: pods.all,

@@ -6,6 +6,7 @@ import { apiLoadBalancer, isComponentDown, isStaticInstance } from './instances.
 import type { Picture } from './picture.ts';
 import { loopObject } from './loops.ts';
 import { podObject, shortReason } from './pods.ts';
+import { availableText, etcdText, hasLostQuorum } from './etcd.ts';
 import { rejection } from './facts.ts';
 import { lastRefusal } from './cluster-state.ts';
 import { isPast, type ViewData } from './view-data.ts';
@@ -32,7 +33,15 @@ export interface Problem {
 
 export function problemsOf(state: ViewData): readonly Problem[] {
   const { picture } = state;
-  return [...refusals(state), ...nodeProblems(picture), ...processProblems(picture), ...workloadProblems(picture), ...podProblems(picture)];
+  return [
+    ...refusals(state),
+    ...etcdProblems(picture),
+    ...nodeProblems(picture),
+    ...memberProblems(picture),
+    ...processProblems(picture),
+    ...workloadProblems(picture),
+    ...podProblems(picture),
+  ];
 }
 
 function refusals(state: ViewData): readonly Problem[] {
@@ -51,6 +60,37 @@ function refusals(state: ViewData): readonly Problem[] {
   const text = by === '' ? `Nothing answered the request for **${object}**. ${reason}` : `**${by}** refused **${object}**: ${reason}`;
   const decided = by === '' ? '' : 'Reject it';
   return [{ object: '', text, saw: `A request to ${title}`, decided, wrote: 'Nothing was stored', manifest: '', process: '' }];
+}
+
+/** A single member that is down is a problem of its process. */
+function etcdProblems(picture: Picture): readonly Problem[] {
+  const { etcd, etcdStatus } = picture;
+  const problem = { object: 'etcd', text: etcdText(picture), manifest: '', process: '' };
+  if (!hasLostQuorum(picture)) {
+    const saw = `The alarm ${etcdStatus.alarms.join(' and ')}`;
+    const decided = 'Reject writes until the alarm is disarmed';
+    return etcdStatus.alarms.length === 0 ? [] : [{ ...problem, saw, decided, wrote: 'Reads still work' }];
+  }
+  const saw = etcd.flatMap(({ name, role, absence }) => (role === 'down' || absence ? [`${name} is ${absence ?? role}`] : [])).join(', ');
+  const facts = { saw: saw || availableText(picture), decided: 'Commit no write without a majority', wrote: 'Running pods go on' };
+  return etcd.length > 1 ? [{ ...problem, ...facts }] : [];
+}
+
+function memberProblems(picture: Picture): readonly Problem[] {
+  const { etcd, components } = picture;
+  const isLost = hasLostQuorum(picture);
+  const effect = isLost ? 'etcd has no quorum' : `etcd keeps its quorum: ${availableText(picture)}`;
+  return etcd
+    .filter(({ role, absence }) => (role === 'down' && etcd.length > 1) || absence !== undefined)
+    .map(({ name, absence }) => ({
+      object: name,
+      text: `**${name}** is ${absence ?? 'down'}. ${effect}.`,
+      saw: absence === undefined ? 'Its process does not run' : 'It does not answer',
+      decided: isLost ? 'Wait for a majority' : 'Commit writes without it',
+      wrote: 'It gets the missing entries when it returns',
+      manifest: '',
+      process: components.some((row) => row.name === name && !row.up) ? name : '',
+    }));
 }
 
 function nodeProblems({ nodes, podsByNode, components }: Picture): readonly Problem[] {
@@ -80,9 +120,9 @@ function nodeText({ name, ready }: NodeRow, isKubeletDown: boolean): string {
   return `**${name}** ${ready === 'Unknown' ? 'does not answer' : 'is not ready'}.`;
 }
 
-function processProblems({ components, nodes }: Picture): readonly Problem[] {
+function processProblems({ components, nodes, etcd }: Picture): readonly Problem[] {
   return components
-    .filter((row) => !row.up)
+    .filter((row) => !row.up && !(etcd.length > 1 && etcd.some(({ name }) => name === row.name)))
     .map((row) => ({
       object: '',
       text:

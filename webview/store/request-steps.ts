@@ -1,6 +1,7 @@
 // Finds the steps of a request that matter: one chain of causes from the request to its result, with one step for each component.
 import type { Micros, SpanRow } from '../../lab-cluster/index.ts';
 import { objectsOf, type Step, type TraceModel } from './trace-model.ts';
+import { isMemberStep } from './etcd.ts';
 import { kindWord } from './kind-words.ts';
 
 export interface RequestStep {
@@ -92,7 +93,10 @@ function groupsTo(trace: TraceModel, end: Step): readonly StepGroup[] {
   const groups: StepGroup[] = [];
   for (const step of causesOf(trace, end)) {
     const current = groups.at(-1);
-    if (current !== undefined && (step.lane === laneOf(current) || isOrdered(step))) {
+    // The members of an election take turns, so each of their steps counts.
+    if (step.isReplicated === true || isOfMember(step)) {
+      groups.push({ steps: [step] });
+    } else if (current !== undefined && (step.lane === laneOf(current) || isOrdered(step))) {
       current.steps.push(step);
     } else if (isCarrier(step) ? step === end && (step.failed || isLast(trace, step)) : isAction(trace, step)) {
       // When a component acts again, the chain already has its result.
@@ -103,7 +107,12 @@ function groupsTo(trace: TraceModel, end: Step): readonly StepGroup[] {
     }
   }
   const lastAboutPod = groups.findLastIndex(({ steps }) => steps.some(isAboutPod));
-  return lastAboutPod < 0 ? groups : groups.slice(0, lastAboutPod + 1);
+  const lastOfMember = groups.findLastIndex(({ steps }) => steps.some(isOfMember));
+  return lastAboutPod < 0 ? groups : groups.slice(0, Math.max(lastAboutPod, lastOfMember) + 1);
+}
+
+function isOfMember({ spans }: Step): boolean {
+  return spans.some(isMemberStep);
 }
 
 function laneOf(group: StepGroup): string {
@@ -123,7 +132,7 @@ function causesOf(trace: TraceModel, end: Step): readonly Step[] {
   return chain;
 }
 
-/** The API server and etcd take part in every request, so they are a step only at the end of the chain. */
+/** The API server and etcd take part in every request, so they are a step only at the end of the chain, or if etcd replicates. */
 function isCarrier(step: Step): boolean {
   return step.lane === 'kube-apiserver' || step.lane === 'etcd';
 }
@@ -188,6 +197,9 @@ interface ActionText {
 
 /** What the steps did, short enough for the picture. */
 function actionOf(trace: TraceModel, steps: readonly Step[], first: Step): ActionText {
+  if (first.isReplicated === true || isOfMember(first)) {
+    return { verb: first.isReplicated === true ? 'replicate' : (first.spans[0]?.verb ?? ''), object: '' };
+  }
   const node = / to (\S+)$/.exec(first.spans[0]?.kind === 'decide' ? first.spans[0].wrote : '')?.[1];
   if (node !== undefined) {
     return { verb: 'bind to', object: node };

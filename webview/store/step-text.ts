@@ -1,4 +1,5 @@
 // Says in a sentence which component acted in a step, what it did, and why.
+import { isMemberStep } from './etcd.ts';
 import { isUser, rejection, withoutDefault } from './facts.ts';
 import { placeOf } from './places.ts';
 import type { RequestStep } from './request-steps.ts';
@@ -10,6 +11,9 @@ export function stepText(step: RequestStep): string {
 }
 
 export function actorOf({ span: main }: RequestStep): string {
+  if (isMemberStep(main)) {
+    return main.component;
+  }
   return isUser(main) ? 'You' : main.kind === 'packet' ? withoutDefault(withShortNames(main.component)) : placeOf(main.component).title;
 }
 

@@ -35,6 +35,8 @@ export interface Step {
   /** The revision that the step wrote, or 0. */
   readonly revision: number;
   readonly failed: boolean;
+  /** Set for a commit whose entry went to followers of etcd. */
+  readonly isReplicated?: true;
 }
 
 export interface Bar {

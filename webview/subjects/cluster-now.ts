@@ -1,10 +1,12 @@
 // The live cluster: a client that waits, else its problems one by one, else what the newest request led to.
 import { objectActions } from '../elements/about-object.ts';
+import { etcdColumns } from '../elements/about-etcd.ts';
 import { explainedColumns } from '../elements/explained-columns.ts';
 import { keysPart, overview } from '../elements/overview-part.ts';
 import { type Answer, plainAnswer, type Repair, restartOffer } from '../store/answer.ts';
 import { factText } from '../store/facts.ts';
 import { outcomeAnswer } from '../store/outcome.ts';
+import { placeOf } from '../store/places.ts';
 import { type Problem, problemsOf } from '../store/problems.ts';
 import { waitingClients } from '../store/cluster-state.ts';
 import type { TraceModel } from '../store/trace-model.ts';
@@ -41,6 +43,10 @@ export const clusterNow = defineScene<ClusterNowSubject>({
     const rest = overview(view, answerOf(subject, view).text, actions);
     if (object === '') {
       return [[rest], [keysPart(canExplain)]];
+    }
+    if (placeOf(object).kind === 'etcd') {
+      const [first, second] = etcdColumns(view, object, context);
+      return [first, [...second, rest]];
     }
     const [first, second] = explainedColumns(view, context, [objectActions(view, object, actions)], true);
     return [first, [...second, rest]];

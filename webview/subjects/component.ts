@@ -1,7 +1,9 @@
 // A selected component: a process, a controller inside one, or a part of the picture that is no process.
 import { aboutComponent } from '../elements/about-component.ts';
+import { etcdColumns } from '../elements/about-etcd.ts';
 import { explainedColumns, waitingPart } from '../elements/explained-columns.ts';
-import { plainAnswer, restartOffer } from '../store/answer.ts';
+import { type Answer, plainAnswer, restartOffer } from '../store/answer.ts';
+import { etcdText, etcdVerdict, memberText } from '../store/etcd.ts';
 import { instancesText, isStaticInstance } from '../store/instances.ts';
 import { placeIcon, placeOf } from '../store/places.ts';
 import type { ViewData } from '../store/view-data.ts';
@@ -29,7 +31,7 @@ export const component = defineSelection<ComponentSubject>({
     if (noProcesses[subject.component] !== undefined) {
       return undefined;
     }
-    const span = newestSpan(view, subject.component);
+    const span = isEtcd(subject) ? undefined : newestSpan(view, subject.component);
     const at = view.goal.at === 'past' ? { timeUs: view.goal.timeUs } : {};
     return span === undefined ? { object: subject.component, ...at } : { span: span.id };
   },
@@ -37,6 +39,9 @@ export const component = defineSelection<ComponentSubject>({
     const part = noProcesses[subject.component];
     if (part !== undefined) {
       return { ...plainAnswer, ...part };
+    }
+    if (isEtcd(subject) && (view.picture.etcd.length > 1 || view.picture.etcdStatus.alarms.length > 0)) {
+      return etcdAnswer(subject, view);
     }
     const { kind, title } = placeOf(subject.component);
     const isDown = view.picture.components.some(({ name, up }) => name === subject.component && !up);
@@ -55,8 +60,29 @@ export const component = defineSelection<ComponentSubject>({
   },
   hasFacts: () => false,
   explanation: (subject, view, context) =>
-    explainedColumns(view, context, [waitingPart(context.isWaiting), ...aboutComponent(view, subject.component, context.actions)]),
+    isEtcd(subject)
+      ? etcdColumns(view, subject.component, context)
+      : explainedColumns(view, context, [waitingPart(context.isWaiting), ...aboutComponent(view, subject.component, context.actions)]),
 });
+
+function isEtcd(subject: ComponentSubject): boolean {
+  return placeOf(subject.component).kind === 'etcd';
+}
+
+function etcdAnswer({ component: name }: ComponentSubject, { picture, goal }: ViewData): Answer {
+  const member = picture.etcd.length > 1 ? picture.etcd.find((row) => row.name === name) : undefined;
+  const verdict = etcdVerdict(picture);
+  if (member === undefined) {
+    return { ...plainAnswer, icon: 'store', tone: verdict === '' ? '' : 'bad', text: etcdText(picture) };
+  }
+  const canRestart = goal.at === 'live' && picture.components.some((row) => row.name === name && !row.up);
+  return {
+    ...plainAnswer,
+    icon: 'store',
+    text: `**${name}**: ${memberText(member)}.${verdict.startsWith('no ') ? ` etcd has ${verdict}.` : ''}`,
+    offer: canRestart ? restartOffer(name) : undefined,
+  };
+}
 
 /** The newest step of the component in the trace, not later than the instant of the picture. */
 function newestSpan({ trace, goal }: ViewData, name: string) {

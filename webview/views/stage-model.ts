@@ -5,6 +5,7 @@ import type { Font } from '../layout/font.ts';
 import type { Form } from '../layout/panel.ts';
 import { placeSlots, type Slot, type SlotWish } from '../layout/slots.ts';
 import { columnsOf, layoutStage, leastStageHeight, type NodeBox, type StageGeometry, type StageInput } from '../layout/stage.ts';
+import { actingMember, etcdVerdict } from '../store/etcd.ts';
 import { isComponentDown } from '../store/instances.ts';
 import { keepEqual, memo } from '../store/memo.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
@@ -50,7 +51,10 @@ export interface SidewaysModel {
   /** Number beside the line to etcd, or 0. */
   readonly etcdStep: number;
   readonly etcdCurrent: boolean;
-  readonly quorumLost: boolean;
+  /** Why etcd stores nothing, or empty. */
+  readonly etcdVerdict: string;
+  /** The member of etcd that acts alone in the current step, or empty. */
+  readonly actingMember: string;
   /** The API server is down, so all lines have a cross. */
   readonly components: readonly ComponentRow[];
   readonly hubDown: boolean;
@@ -157,8 +161,6 @@ function assemble(
     hubDown ? { ...edge, broken: true } : edge,
   );
   const etcd = path.get('etcd');
-  const members = picture.etcd;
-  const down = members.filter((member) => member.role === 'down').length;
   return {
     form: 'sideways',
     font: input.font,
@@ -176,7 +178,8 @@ function assemble(
     etcdCurrent: etcd?.current ?? false,
     lastAt: (place) => trace?.steps.findLast(({ number, places }) => (step === 0 || number <= reached) && places.includes(place)),
     hubDown,
-    quorumLost: members.length > 0 && (members.length - down) * 2 <= members.length,
+    etcdVerdict: etcdVerdict(picture),
+    actingMember: actingMember(steps[step - 1]?.span),
   };
 }
 

@@ -74,15 +74,16 @@ describe('the upright picture without room for all names', () => {
 
 describe('the upright picture of failures', () => {
   it('has the reason of a failing pod in a second line, also in a low panel', () => {
-    const model = modelOf(written.failure, { height: 268 });
+    const { live } = written.failure;
+    const model = modelOf({ ...written.failure, live: live && { ...live, etcd: live.etcd.slice(-1) } }, { height: 268 });
     const node = model.nodes.findIndex(({ row }) => row.name === 'node-2');
     const failing = model.nodes[node]?.pods.findIndex(({ broken }) => broken) ?? -1;
     expect(model.nodes[node]?.pods[failing]?.words).toBe('CrashLoopBackOff');
     expect(model.geometry.nodes[node]?.plan.lines.find(({ pod }) => pod === failing)?.lines).toBe(2);
   });
 
-  it('reports a lost quorum only when the majority of etcd members is down', () => {
-    expect([modelOf(written.failure), modelOf(written.quorum)].map(({ etcd }) => etcd.quorumLost)).toEqual([false, true]);
+  it('reports a lost quorum only when fewer than a majority of etcd members are available', () => {
+    expect([modelOf(written.failure), modelOf(written.quorum)].map(({ etcd }) => etcd.verdict)).toEqual(['', 'no quorum']);
   });
 
   it('knows which clients are down', () => {

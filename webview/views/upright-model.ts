@@ -5,6 +5,7 @@ import { layoutUpright } from '../layout/upright.ts';
 import type { UprightColumn, UprightGeometry } from '../layout/upright-types.ts';
 import { uprightRoute, type UprightRoute } from '../layout/upright-packet.ts';
 import { hasRoomForNames } from '../layout/upright-stack.ts';
+import { actingMember, etcdVerdict } from '../store/etcd.ts';
 import { isComponentDown } from '../store/instances.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
@@ -59,7 +60,7 @@ export interface UprightModel {
   /** The current step, for the text in the folded bar. */
   readonly current: { readonly number: number; readonly actor: string; readonly action: readonly [string, string] } | undefined;
   readonly apiServer: { readonly up: boolean; readonly lit: Lit | undefined };
-  readonly etcd: { readonly lit: Lit | undefined; readonly quorumLost: boolean };
+  readonly etcd: { readonly lit: Lit | undefined; readonly verdict: string; readonly acting: string };
   isUp(process: string): boolean;
   /** The newest step at a place, up to the current one. */
   lastAt(place: string): Step | undefined;
@@ -94,6 +95,7 @@ export function uprightModel(input: UprightInput): UprightModel {
       ...(rest === undefined ? [] : [restColumnOf(rest, font)]),
     ],
     clients: clients.length,
+    members: picture.etcd.length,
     followed: step > 0 && walk === undefined,
     packet: walk !== undefined,
     fromOutside: walk !== undefined && isFromOutside(walk),
@@ -102,8 +104,6 @@ export function uprightModel(input: UprightInput): UprightModel {
   });
   const down = new Set(picture.components.filter((row) => !row.up).map((row) => row.name));
   const isServing = !isComponentDown(picture.components, 'kube-apiserver');
-  const members = picture.etcd;
-  const membersDown = members.filter((member) => member.role === 'down').length;
   const current = walk === undefined ? steps[step - 1] : undefined;
   const reached = steps[step - 1]?.steps.at(-1) ?? 0;
   return {
@@ -121,7 +121,7 @@ export function uprightModel(input: UprightInput): UprightModel {
     numbers: walk === undefined ? undefined : packetNumbers(walk, steps, step),
     current: current === undefined ? undefined : { number: step, actor: actorOf(current), action: actionWords(current, boundTo) },
     apiServer: { up: isServing, lit: path.get('kube-apiserver') },
-    etcd: { lit: path.get('etcd'), quorumLost: members.length > 0 && (members.length - membersDown) * 2 <= members.length },
+    etcd: { lit: path.get('etcd'), verdict: etcdVerdict(picture), acting: actingMember(current?.span) },
     isUp: (process) => !down.has(process) && isServing,
     lastAt: (place) => input.trace?.steps.findLast(({ number, places }) => (step === 0 || number <= reached) && places.includes(place)),
   };
@@ -173,5 +173,5 @@ function comingPods({ trace, picture }: UprightInput): number {
 /** The component that acts, for the folded bar: `Scheduler`, `kubelet on node-2`. */
 function actorOf(step: RequestStep): string {
   const { kind, title } = placeOf(step.component);
-  return kind === 'client' ? 'You' : title;
+  return kind === 'client' ? 'You' : actingMember(step.span) || title;
 }

@@ -2,6 +2,7 @@
 import type { NodeRow, PodRow } from '../../lab-cluster/index.ts';
 import type { Font } from '../layout/font.ts';
 import type { Lit, LitPath } from '../store/touched-places.ts';
+import { isSystem } from '../store/loops.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLook, podObject, podWords } from '../store/pods.ts';
 import { count, plural, shortPodName } from '../store/format.ts';
@@ -85,7 +86,10 @@ export function nodeColumns(input: NodesInput): NodeColumns {
   };
 }
 
-/** If there are too many nodes, two of them are shown: first those that take part, then those with a problem, then workers. */
+/**
+ * If there are too many nodes, two of them are shown: first those that take part, then those with a problem, then those with the
+ * user's pods, then workers.
+ */
 function chosenNodes(input: NodesInput): readonly NodeRow[] {
   const { picture, path, followed, selected, touched, width } = input;
   if (picture.nodes.length <= (width < widthForFour ? mostColumns : 4)) {
@@ -104,7 +108,8 @@ function chosenNodes(input: NodesInput): readonly NodeRow[] {
         (isSelected(node) ? 4 : 0) +
         (node.ready === 'True' ? 0 : 2) +
         (podsOn(picture, node.name).some(isBroken) ? 1 : 0) +
-        (node.name.startsWith('control-plane') ? 0 : 0.5),
+        (podsOn(picture, node.name).every(isSystem) ? 0 : 0.5) +
+        (node.name.startsWith('control-plane') ? 0 : 0.25),
     ]),
   );
   const best = [...picture.nodes].sort((a, b) => (rank.get(b) ?? 0) - (rank.get(a) ?? 0)).slice(0, mostColumns - 1);

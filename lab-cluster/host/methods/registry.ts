@@ -24,7 +24,6 @@ import { answerTerminal } from './answer-terminal.ts';
 import { closeTerminal } from './close-terminal.ts';
 import { episode } from './episode.ts';
 import { episodes } from './episodes.ts';
-import { etcdMembers } from './etcd-members.ts';
 import { etcdKeys } from './etcd-keys.ts';
 import { etcdValue } from './etcd-value.ts';
 import { explain } from './explain.ts';
@@ -146,7 +145,6 @@ export const methods = [
   etcdValue,
   explain,
   why,
-  etcdMembers,
   packet,
   activity,
   timeline,

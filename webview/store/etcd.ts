@@ -1,0 +1,64 @@
+// Says in words what state etcd and its members are in.
+import type { EtcdMemberRow, SpanRow } from '../../lab-cluster/index.ts';
+import { count } from './format.ts';
+import type { Picture } from './picture.ts';
+import { placeOf } from './places.ts';
+
+type Etcd = Pick<Picture, 'etcd' | 'etcdStatus'>;
+
+export function hasLostQuorum({ etcdStatus }: Etcd): boolean {
+  return etcdStatus.available < etcdStatus.quorum;
+}
+
+/** A leader that is cut off keeps its role for a moment, but leads no majority. */
+export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
+  return etcd.filter(({ role, absence }) => role === 'leader' && absence === undefined).sort((a, b) => b.term - a.term)[0];
+}
+
+/** Why etcd stores nothing, in one or two words. Empty while it works. */
+export function etcdVerdict(picture: Etcd): string {
+  if (hasLostQuorum(picture)) {
+    return 'no quorum';
+  }
+  return picture.etcd.length > 1 && leaderOf(picture) === undefined ? 'no leader' : (picture.etcdStatus.alarms[0] ?? '');
+}
+
+/** `follower, term 2, revision 421`. */
+export function memberText({ role, absence, term, index, log }: EtcdMemberRow): string {
+  const missing = log.filter((has) => !has).length;
+  const lag = missing === 0 ? '' : `, lacks ${missing} of the last ${log.length} log entries`;
+  return `${role}${absence === undefined ? '' : `, ${absence}`}, term ${term}, revision ${count(index)}${lag}`;
+}
+
+/** `2 of 3 members are available`. */
+export function availableText({ etcd, etcdStatus: { available, voters } }: Etcd): string {
+  return `${available} of ${voters} ${voters < etcd.length ? 'voting ' : ''}members ${available === 1 ? 'is' : 'are'} available`;
+}
+
+/** One or two sentences about all members. Names are between two asterisks. */
+export function etcdText(picture: Etcd): string {
+  const { quorum, available, alarms } = picture.etcdStatus;
+  const leader = leaderOf(picture);
+  if (hasLostQuorum(picture)) {
+    return `**etcd** has no quorum, so writes fail: ${availableText(picture)}, and a write needs ${quorum}.`;
+  }
+  if (leader === undefined) {
+    return '**etcd** has no leader. Writes wait until its members have elected one.';
+  }
+  if (alarms.length > 0) {
+    const cause = alarms.includes('NOSPACE') ? 'Its database has reached the quota.' : 'The data of its members differs.';
+    return `**etcd** rejects writes: the alarm ${alarms.join(' and ')} is active. ${cause}`;
+  }
+  const spare = available === quorum ? 'One more failure stops all writes.' : `etcd can lose ${available - quorum}.`;
+  return `**${leader.name}** leads in term ${leader.term}, and ${availableText(picture)}. ${spare}`;
+}
+
+/** A step that one member takes by itself: a part of an election, or the loading of a snapshot. */
+export function isMemberStep({ kind, component }: SpanRow): boolean {
+  return kind === 'sync' && placeOf(component).kind === 'etcd';
+}
+
+/** The member that takes this step by itself, or empty. */
+export function actingMember(span: SpanRow | undefined): string {
+  return span !== undefined && isMemberStep(span) ? span.component : '';
+}
