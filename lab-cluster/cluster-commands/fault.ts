@@ -6,7 +6,7 @@ import { type Asking, call, type Printed } from './questions.ts';
 const MOST_TARGETS = 30;
 
 export function* fault({ request }: FaultArguments): Asking<Printed> {
-  const { kinds, faults, backup } = yield* call('setFault', request);
+  const { kinds, faults, backup, note } = yield* call('setFault', request);
   if (backup !== undefined) {
     const { name, keys, revision } = backup;
     return {
@@ -17,10 +17,10 @@ export function* fault({ request }: FaultArguments): Asking<Printed> {
       exitCode: 0,
     };
   }
-  const lines = request.action === 'list' ? listLines(request, kinds, faults) : faults.flatMap((row) => faultLines(request, row));
+  const lines = request.action === 'list' ? listLines(request, kinds, faults, note) : faults.flatMap((row) => faultLines(request, row));
   const none =
     request.action === 'repair' ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.` : 'The cluster has had no fault.';
-  return { lines: lines.length === 0 ? [none] : lines, exitCode: 0 };
+  return { lines: lines.length === 0 ? [note ?? none] : lines, exitCode: 0 };
 }
 
 function faultLines({ action }: FaultRequest, { id, title, repair, state, seconds, forecast, report }: FaultRow): readonly string[] {
@@ -36,7 +36,12 @@ function faultLines({ action }: FaultRequest, { id, title, repair, state, second
   return [`${head} (${state === 'active' ? 'active for' : 'over after'} ${seconds} s). What happened:`, ...past];
 }
 
-function listLines({ fault: name }: FaultRequest, kinds: readonly FaultKindRow[], faults: readonly FaultRow[]): readonly string[] {
+function listLines(
+  { fault: name }: FaultRequest,
+  kinds: readonly FaultKindRow[],
+  faults: readonly FaultRow[],
+  note?: string,
+): readonly string[] {
   if (name !== undefined) return kinds.flatMap(kindLines);
   const active = faults.filter(({ state }) => state === 'active');
   const width = Math.max(...kinds.map((kind) => kind.name.length));
@@ -44,7 +49,7 @@ function listLines({ fault: name }: FaultRequest, kinds: readonly FaultKindRow[]
     'Faults ("kubelab fault list NAME" has their targets and flags):',
     ...kinds.map((kind) => `  ${kind.name.padEnd(width)}  ${kind.summary}`),
     '',
-    active.length === 0 ? 'No fault is active.' : 'Active:',
+    active.length === 0 ? (note ?? 'No fault is active.') : 'Active:',
     ...active.map(({ id, title, seconds }) => `  ${id}  ${title}, for ${seconds} s`),
   ];
 }

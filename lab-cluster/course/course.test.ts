@@ -60,6 +60,11 @@ describe('a check', () => {
     [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
     [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],
     [{ can: 'list', resource: 'pods', as: 'jane', namespace: '*' }, 'jane may not list pods in the whole cluster.'],
+    [{ etcd: { quorum: true, members: 1, leader: 'any', alarm: 'none', key: '/registry/pods/default/client' } }, ''],
+    [{ etcd: { available: 3 } }, 'etcd has 1 member, and 1 can vote together.'],
+    [{ etcd: { leader: 'etcd-1' } }, 'etcd-0 leads etcd.'],
+    [{ etcd: { alarm: 'NOSPACE' } }, 'etcd has no alarm.'],
+    [{ etcd: { key: 'color', value: 'red' } }, 'etcd has no key color.'],
     [{ any: [{ running: 'nothing' }, { running: 'kubelet/node-1' }] }, ''],
   ])('%j finds %j, and changes nothing', (goal, found) => {
     const { traceHash } = cluster;
@@ -98,6 +103,21 @@ describe('a check', () => {
     run.type('kubectl create cm forbidden; kubectl delete cm forbidden');
     expect(goalOf(run)).toEqual({ isMet: false, isLost: true, found: 'At one moment it did not hold. ConfigMap forbidden exists.' });
   });
+});
+
+test('a drill hides the faults of its start, and repairs one only by its name and target', () => {
+  const start = 'kubelab fault apply stop-registry; kubelab fault apply shift-clock node-1';
+  const run = startHeadless(lessonOf({ kind: 'drill', start, tasks: [task(NEVER)] }));
+  const activeNames = (): readonly string[] => run.progress.cluster.faults.active.map(({ kind }) => kind.name);
+  const { output } = run.type(`kubelab fault list | tail -2; kubelab fault report all; kubelab fault repair all
+    kubelab fault repair 2; kubelab fault repair shift-clock; kubelab fault repair shift-clock node-2`);
+  expect(output.match(/A drill hides its faults/g)).toHaveLength(6);
+  expect(output).not.toContain('node-1');
+  expect(activeNames()).toEqual(['stop-registry', 'shift-clock']);
+  run.type('kubelab fault repair shift-clock node-1');
+  expect(activeNames()).toEqual(['stop-registry']);
+  run.type('kubelab fault repair stop-registry');
+  expect(activeNames()).toEqual([]);
 });
 
 describe("the author's trials", () => {

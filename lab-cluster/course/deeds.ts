@@ -15,8 +15,10 @@ export type Deed = Done & { readonly eventCount: number };
 export function recordDeeds(cluster: Cluster, record: (deed: Deed) => void): () => void {
   const { machines, packets } = cluster.parts;
   packets.recorder = ({ outcome, verdict }) => record({ type: 'packet', outcome, verdict, eventCount: cluster.eventCount });
-  const endAudit = cluster.onAudit(({ sourceIPs, verb, objectRef, responseStatus }) => {
-    if (objectRef === undefined || responseStatus === undefined || sourceIPs[0] !== machines.laptop.address) return;
+  const endAudit = cluster.onAudit(({ sourceIPs: [source], user, verb, objectRef, responseStatus }) => {
+    // A load balancer hides the source. The components behind it have names that begin with `system:`.
+    const isBalanced = source === machines.loadBalancer?.address && user?.username?.startsWith('system:') === false;
+    if (objectRef === undefined || responseStatus === undefined || (source !== machines.laptop.address && !isBalanced)) return;
     const resource = objectRef.subresource === undefined ? objectRef.resource : `${objectRef.resource}/${objectRef.subresource}`;
     record({ type: 'request', verb, resource, name: objectRef.name ?? '', code: responseStatus.code ?? 0, eventCount: cluster.eventCount });
   });

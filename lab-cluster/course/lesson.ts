@@ -36,6 +36,7 @@ export interface LessonCluster {
   readonly maxWorkers?: number;
   readonly runtime?: string;
   readonly etcdMembers?: number;
+  readonly etcdQuotaBytes?: number;
   readonly standby?: boolean;
 }
 

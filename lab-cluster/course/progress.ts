@@ -23,6 +23,8 @@ export class Progress {
   #attempts: Attempt[];
   /** A drill is explained by its starting state, which the repair destroys. */
   readonly #startTrace: readonly TraceStep[] | undefined;
+  /** The number of the last fault of a drill's starting state. */
+  readonly #lastGivenFault: number;
   #endRecording: () => void;
   #tested = { revision: -1, lifeCount: 0, timeUs: 0 };
 
@@ -33,6 +35,8 @@ export class Progress {
     this.#cluster = cluster;
     this.startedAt = cluster.eventCount;
     this.#startTrace = lesson.kind === 'drill' ? traceOf(cluster, lesson, 0) : undefined;
+    this.#lastGivenFault = lesson.kind === 'drill' ? (cluster.faults.records.at(-1)?.id ?? 0) : 0;
+    cluster.faults.hiddenUpTo = this.#lastGivenFault;
     this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
     this.observe();
   }
@@ -106,6 +110,8 @@ export class Progress {
     const now = cluster.eventCount;
     this.#endRecording();
     this.#cluster = cluster;
+    // A restored cluster numbers its faults anew.
+    cluster.faults.hiddenUpTo = Math.min(this.#lastGivenFault, cluster.faults.records.at(-1)?.id ?? 0);
     this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
     const reopened = this.#attempts.findIndex(({ end }) => end === undefined || end.at > now);
     this.#attempts = this.#attempts.slice(0, reopened + 1);
@@ -129,6 +135,7 @@ export class Progress {
   }
 
   stop(): void {
+    this.#cluster.faults.hiddenUpTo = 0;
     this.#endRecording();
   }
 
@@ -164,6 +171,7 @@ export class Progress {
     const trace = this.#startTrace ?? traceOf(this.#cluster, this.lesson, this.current);
     this.#attempt.end = { status, at: this.#cluster.eventCount, trace };
     this.#attempts.push(newAttempt());
+    this.#cluster.faults.hiddenUpTo = 0;
   }
 
   /** The cluster may be in the middle of an event, so the test comes later. */

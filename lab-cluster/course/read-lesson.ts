@@ -81,9 +81,9 @@ function clusterOf(cluster: FieldReader): LessonCluster {
   const [runtime, standby] = [cluster.choice('runtime', runtimeNames), cluster.flag('standby')];
   const etcdMembers = wholeNumber(cluster, 'etcdMembers', 1, 5);
   if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
-  return Object.fromEntries(
-    Object.entries({ preset, workers, maxWorkers, runtime, etcdMembers, standby }).filter(([, value]) => value !== undefined),
-  );
+  const etcdQuotaBytes = wholeNumber(cluster, 'etcdQuotaBytes', 1_000_000, 8_000_000_000);
+  const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
 function taskOf(reader: FieldReader, files: Lesson['files']): LessonTask {

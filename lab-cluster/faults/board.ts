@@ -45,6 +45,8 @@ const MOST_RECORDS = 200;
 
 export class FaultBoard {
   readonly world: World;
+  /** The learner of a drill must find the faults up to this number. It changes only answers, so it is no input. */
+  hiddenUpTo = 0;
   readonly #onInput: (span: SpanId) => void;
   readonly #reverses = new Map<FaultRecord, (ctx: Context) => void>();
   #records: FaultRecord[] = [];
@@ -69,6 +71,11 @@ export class FaultBoard {
     return this.records.filter(({ endedUs }) => endedUs === undefined);
   }
 
+  /** The records that answers may name. */
+  get known(): readonly FaultRecord[] {
+    return this.records.filter(({ id }) => id > this.hiddenUpTo);
+  }
+
   /** For the picture at an instant (undefined: now). */
   marks(timeUs: Micros | undefined): readonly FaultMark[] {
     return this.#activeAt(timeUs).map(({ id, kind, plan: { title, badge, repair, machines = [], processes = [] } }) => ({
@@ -84,7 +91,8 @@ export class FaultBoard {
 
   /** For "Why?". */
   causes(timeUs: Micros | undefined): readonly ActiveFault[] {
-    return this.#activeAt(timeUs).map(({ id, plan: { title, repair }, forecast }) => ({
+    const known = this.#activeAt(timeUs).filter(({ id }) => id > this.hiddenUpTo);
+    return known.map(({ id, plan: { title, repair }, forecast }) => ({
       id,
       title,
       repair,

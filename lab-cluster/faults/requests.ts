@@ -9,6 +9,8 @@ import { reportLines } from './report/report.ts';
 
 export const FAULT_ACTIONS = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'] as const;
 
+const DRILL_NOTE = 'A drill hides its faults. Name the one that you have found: kubelab fault repair FAULT TARGET';
+
 export interface FaultRequest extends Partial<FaultOrder> {
   readonly action: (typeof FAULT_ACTIONS)[number];
   /** For `repair` and `report` also the number of a fault, or `all`. A report without it is that of the newest fault. */
@@ -40,6 +42,8 @@ export interface FaultAnswer {
   /** Only for `list`. */
   readonly kinds: readonly FaultKindRow[];
   readonly faults: readonly FaultRow[];
+  /** Says that a drill hides faults. */
+  readonly note?: string;
   /** Only for `backup`, whose request may have a name in `target`. */
   readonly backup?: { readonly name: string; readonly revision: number; readonly keys: number };
 }
@@ -49,7 +53,7 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
   const { action, ...order } = request;
   switch (action) {
     case 'list':
-      return { kinds: kindRows(board, request), faults: board.records.map((record) => rowOf(board, record)) };
+      return { kinds: kindRows(board, request), faults: board.known.map((record) => rowOf(board, record)), ...drillNote(board) };
     case 'forecast':
     case 'apply': {
       const whole = { ...order, fault: order.fault ?? '' };
@@ -61,9 +65,9 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
     }
     case 'repair': {
       const active = named(board, request).filter(({ endedUs }) => endedUs === undefined);
-      if (request.fault === 'all' && active.length > 0) apply({ type: 'repair', id: 'all' });
+      if (request.fault === 'all' && active.length > 0 && board.hiddenUpTo === 0) apply({ type: 'repair', id: 'all' });
       else for (const { id } of active.toReversed()) apply({ type: 'repair', id });
-      return { kinds: [], faults: active.map((record) => reported(board, record)) };
+      return { kinds: [], faults: active.map((record) => reported(board, record)), ...drillNote(board) };
     }
     case 'backup': {
       const name = request.target ?? `backup-${backupsOf(board.world).length + 1}`;
@@ -74,20 +78,36 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
       return { kinds: [], faults: [], backup: { name, revision, keys: keys.length } };
     }
     case 'report': {
-      const records = request.fault === undefined ? board.records : named(board, request);
-      return { kinds: [], faults: records.slice(request.fault === 'all' ? 0 : -1).map((record) => reported(board, record)) };
+      const records = request.fault === undefined ? board.known : named(board, request);
+      return {
+        kinds: [],
+        faults: records.slice(request.fault === 'all' ? 0 : -1).map((record) => reported(board, record)),
+        ...drillNote(board),
+      };
     }
   }
 }
 
-function named({ records }: FaultBoard, { fault = '', target }: FaultRequest): readonly FaultRecord[] {
+function drillNote({ hiddenUpTo }: FaultBoard): Pick<FaultAnswer, 'note'> {
+  return hiddenUpTo === 0 ? {} : { note: DRILL_NOTE };
+}
+
+/** A hidden fault of a drill is found only by its name, together with its target if there is a choice. */
+function named(board: FaultBoard, { fault = '', target }: FaultRequest): readonly FaultRecord[] {
+  const records = board.known;
   if (fault === 'all') return records;
   const isNumber = /^\d+$/.test(fault);
   if (!isNumber && !faultKinds.some(({ name }) => name === fault)) throw new Error(unknownFault(fault));
-  const found = records.filter(
-    (record) => (isNumber ? record.id === Number(fault) : record.kind.name === fault) && (target ?? record.target) === record.target,
+  const isKnown = (record: FaultRecord): boolean =>
+    records.includes(record) || (!isNumber && (target !== undefined || record.kind.targets(board.world).length === 1));
+  const found = board.records.filter(
+    (record) =>
+      isKnown(record) &&
+      (isNumber ? record.id === Number(fault) : record.kind.name === fault) &&
+      (target ?? record.target) === record.target,
   );
   if (found.length > 0) return found;
+  if (board.hiddenUpTo > 0) throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${DRILL_NOTE}`);
   const active = records.filter(({ endedUs }) => endedUs === undefined).map(({ id, kind, target: its }) => `${id} (${kind.name} ${its})`);
   const others = active.length === 0 ? 'No fault is active' : `Active: ${listed(active, 8)}`;
   throw new Error(`the cluster has had no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${others}`);

@@ -2,6 +2,7 @@
 import type { FieldReader } from '../../node/images/field-reader.ts';
 import type { Check, CheckKind, Verdict, World } from '../check.ts';
 import { can } from './can.ts';
+import { etcd } from './etcd.ts';
 import { fault } from './fault.ts';
 import { printed, requested, sent } from './learner.ts';
 import { all, any, not } from './logic.ts';
@@ -17,6 +18,7 @@ const checkKinds: readonly CheckKind[] = [
   reach,
   can,
   running,
+  etcd,
   fault,
   requested,
   printed,
