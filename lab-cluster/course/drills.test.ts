@@ -1,4 +1,4 @@
 // Tries every drill of the course in simulated clusters.
 import { testCourse } from '../testing/course.ts';
 
-testCourse('drills', 30);
+testCourse('drills', 40);

@@ -1,0 +1,129 @@
+title: The cluster's only memory
+chapter: etcd and high availability
+summary: Read the keys in etcd, and follow one of them through its revisions.
+minutes: 7
+cluster: { workers: 2 }
+start: |
+  kubectl create deployment web --image=nginx:1.27 --replicas=2
+  kubectl create configmap menu --from-literal=dish=soup
+  etcdctl put color red
+  sleep 5
+  etcdctl put color blue
+tasks:
+  - title: Find the pods in etcd
+    analogy: etcd
+    text: |
+      etcd is a database of **keys** and their values. The API server stores each object under one key. `etcdctl` talks to etcd directly.
+
+      List the keys that begin with `/registry/pods/default`:
+
+      ```sh
+      etcdctl get /registry/pods/default \
+        --prefix --keys-only
+      ```
+    goals:
+      - title: You have seen the keys of the pods
+        printed: "^/registry/pods/default/web-"
+    hints:
+      - when: { printed: 'unknown flag: --(all-)?namespace|unknown shorthand flag' }
+        say: etcd knows no namespaces and no kinds. Both are only parts of a key, so use `--prefix`.
+        mistake: etcdctl get pods --namespace default
+      - when: { requested: list, resource: pods }
+        say: kubectl asks the API server, which hides the keys. Use `etcdctl`.
+        mistake: kubectl get pods
+      - say: Without `--prefix`, etcd looks for exactly this key, and prints nothing.
+    solution: etcdctl get /registry/pods/default --prefix --keys-only
+    explanation: "A key is `/registry/KIND/NAMESPACE/NAME`, and its value is the whole object. To read the values as YAML, press `F1` and run **Kubelab: Browse the Keys in etcd**."
+
+  - title: Delete a key
+    text: |
+      The ConfigMap `menu` has the key `/registry/configmaps/default/menu`.
+
+      After your answer, `etcdctl del` deletes that key, without asking the API server. Then `kubectl get configmap menu` runs.
+    question:
+      ask: What does kubectl show?
+      choices:
+        - text: The ConfigMap, from the API server's own copy
+          why: The API server has a cache, but that follows etcd within milliseconds.
+        - text: The ConfigMap, because a controller writes it again
+          why: No controller owns this ConfigMap, and no component has a copy that lasts.
+        - text: NotFound
+          right: true
+          why: The key was the object. Nothing else stores it.
+      outcome: |
+        etcdctl del /registry/configmaps/default/menu
+        sleep 1
+        kubectl get configmap menu
+    explanation: The `1` is the number of deleted keys. RBAC and admission were not asked, so a real etcd accepts only clients with its certificates.
+
+  - title: Read an old value
+    text: |
+      Each write gets the next number of one counter, the **revision**. The key `color` was written twice:
+
+      ```sh
+      etcdctl get color -w fields | grep -e Rev -e Val
+      ```
+
+      etcd still has its first value. Read it with `etcdctl get color --rev NUMBER`.
+    goals:
+      - title: You have seen the first value
+        printed: '^color\nred$'
+    hints:
+      - when: { printed: "future revision" }
+        say: That revision has not been written yet. Use the number after `CreateRevision`.
+        mistake: etcdctl get color --rev 99999
+      - when: { printed: '^color\nblue$' }
+        say: That is the present value, written at `ModRevision`. The first one was written at `CreateRevision`.
+        mistake: etcdctl get color
+      - say: "`CreateRevision` is the revision that created the key. Put it after `--rev`."
+    solution: |
+      etcdctl get color -w fields | grep -e Rev -e Val
+      # The number is the CreateRevision.
+      etcdctl get color --rev $(etcdctl get color -w json | jq '.kvs[0].create_revision')
+    explanation: A write adds a version, and keeps the old one. The `resourceVersion` of a Kubernetes object is the revision of its last write.
+
+  - title: Watch a key
+    text: |
+      A **watch** sends every change of a key, in order. It can begin at an old revision.
+
+      Watch `color` from revision 1. `timeout` ends the watch after 2 s:
+
+      ```sh
+      timeout 2 etcdctl watch color --rev 1
+      ```
+    goals:
+      - title: You have seen both writes
+        printed: '^PUT\ncolor\nred\nPUT\ncolor\nblue'
+    hints:
+      - when: { printed: "compacted" }
+        say: The old revisions were compacted, which is the next task. Click **Undo**.
+        mistake: etcdctl compact $(etcdctl get color -w json | jq .header.revision)
+      - say: Without `--rev`, a watch shows only later writes. `Ctrl+C` ends it.
+    solution: timeout 2 etcdctl watch color --rev 1 || true
+    explanation: Controllers work in this way, through the API server. After a lost connection they continue from their last revision, and miss nothing.
+
+  - title: Forget the past
+    text: |
+      Old versions would fill the disk. A **compaction** drops all that were replaced before a revision.
+
+      After your answer, etcd is compacted up to now. Then `etcdctl get color` runs twice: with the old revision, and without.
+    question:
+      ask: Which values can still be read?
+      choices:
+        - text: Neither
+          why: A compaction never drops the newest version of a key, however old it is.
+        - text: Only blue
+          right: true
+          why: Red was replaced before that revision, so it is dropped.
+        - text: Both
+          why: Red is an old version, and a compaction exists to drop those.
+      outcome: |
+        first=$(etcdctl get color -w json | jq '.kvs[0].create_revision')
+        etcdctl compact $(etcdctl get color -w json | jq .header.revision)
+        etcdctl get color --rev $first 2>&1 | tail -1
+        etcdctl get color
+    explanation: A real API server compacts every 5 minutes. A client whose watch is too old then gets `410 Gone`, and lists all objects again.
+review:
+  - Each object is one key in etcd. No other component stores it.
+  - Each write gets a revision, which Kubernetes shows as `resourceVersion`.
+  - A watch sends all changes after a revision, until a compaction drops them.

@@ -1,0 +1,141 @@
+title: Lose the quorum
+chapter: etcd and high availability
+summary: Stop two of three members, see what still works, and get everything back.
+minutes: 8
+cluster: { workers: 2, etcdMembers: 3 }
+start: |
+  kubectl create deployment web --image=nginx:1.27 --replicas=2
+  kubectl expose deployment web --port=80 --type=LoadBalancer
+  kubectl create configmap menu --from-literal=dish=soup
+  kubectl rollout status deployment web
+  sleep 5
+  kubelab fault backup yesterday
+tasks:
+  - title: Stop one member
+    analogy: etcd
+    text: |
+      A write needs more than half of the members. This majority is the **quorum**: here, two of three.
+
+      Stop one member. Then write a ConfigMap:
+
+      ```sh
+      kubelab component etcd-1 stop
+      kubectl create configmap today
+      ```
+    goals:
+      - title: etcd-1 is stopped, and the others run
+        all: [{ not: { running: etcd-1 } }, { etcd: { available: 2 } }]
+      - title: The ConfigMap today exists
+        object: configmap/today
+      - title: kubectl has confirmed the write
+        printed: "configmap/today created"
+    hints:
+      - when: { etcd: { quorum: false } }
+        say: Two members are stopped, which is the next task. Start all but `etcd-1`, with `kubelab component NAME start`.
+        mistake: kubelab component etcd-1 stop; kubelab component etcd-2 stop
+      - when: { all: [{ running: etcd-1 }, { etcd: { available: 2 } }] }
+        say: Any member would do, but the next tasks expect `etcd-1`. Click **Undo**, and stop that one.
+        mistake: kubelab component etcd-2 stop
+      - when: { all: [{ running: etcd-1 }, { object: configmap/today }] }
+        say: All three members have this write, so it proves nothing. Click **Undo**, and stop `etcd-1` first.
+        mistake: kubectl create configmap today
+      - say: Click **Run** beside the commands.
+    solution: |
+      kubelab component etcd-1 stop
+      kubectl create configmap today
+    explanation: Two members are enough, so the write worked as usual. `etcd-0` and `etcd-2` have it on disk, and `etcd-1` does not.
+
+  - title: Stop a second member
+    text: |
+      After your answer, `etcd-2` stops, too. Only the leader `etcd-0` is left, with all the data.
+    question:
+      ask: Does it still accept writes?
+      choices:
+        - text: Yes, because it is the leader
+          why: A leader only orders the writes. It needs a quorum to commit them.
+        - text: Yes, because it has all the data
+          why: It cannot know that. The other two might be running behind a cut link, and accept writes of their own.
+        - text: No, one of three is no majority
+          right: true
+          why: Stopped members still count, so the quorum stays two.
+      outcome: |
+        kubelab component etcd-2 stop
+        sleep 3
+        kubelab why etcd | head -4
+    explanation: Three members can lose one, and five can lose two. Four need three for a majority, so they also can lose only one. That is why the number is odd.
+
+  - title: See what still works
+    text: |
+      Try a write, which takes 7 s. Then call the Service `web` at its external address, as a customer does:
+
+      ```sh
+      kubectl create configmap refused
+      curl -s 198.51.100.1 | grep title
+      ```
+    goals:
+      - title: The write was refused
+        printed: "etcdserver: |Timeout: request did not complete"
+      - title: The web page has answered
+        printed: "Welcome to nginx"
+    hints:
+      - when: { etcd: { quorum: true } }
+        say: etcd has its quorum again, so writes work. Click **Undo**, and try the write first.
+        mistake: kubelab component etcd-2 start
+      - say: Click **Run** beside the commands, and wait for the error.
+    solution: |
+      kubectl create configmap refused || true
+      curl -s 198.51.100.1 | grep title
+    explanation: The API server passed on the error of etcd. Containers and the rules of Services are on the nodes, so customers notice nothing. But nothing can change or heal.
+
+  - title: Bring one member back
+    text: |
+      Start `etcd-1`, which has never seen the ConfigMap `today`. Then look for it:
+
+      ```sh
+      kubelab component etcd-1 start; sleep 5
+      kubectl get configmaps
+      ```
+    goals:
+      - title: etcd has a quorum and a leader
+        etcd: { quorum: true, leader: any }
+      - title: You have seen the ConfigMap today
+        printed: '^today\s'
+    hints:
+      - when: { all: [{ etcd: { quorum: false } }, { printed: "Error: " }] }
+        say: A change of the members is a write, too, so it needs a quorum. Start `etcd-1`.
+        mistake: etcdctl member add etcd-3 --peer-urls=https://etcd-3:2380
+      - say: Click **Run** beside the commands.
+    solution: |
+      kubelab component etcd-1 start; sleep 5
+      kubectl get configmaps
+    explanation: No confirmed write is lost. Any two majorities share a member, and a member votes only for a candidate whose log is as new as its own. So `etcd-0` won, and sent `today` to `etcd-1`.
+
+  - title: Restore yesterday's backup
+    text: |
+      Members protect against failures, but they also copy every mistake. Delete `menu` by mistake. Then restore the backup `yesterday`, which was taken before this lesson:
+
+      ```sh
+      kubectl delete configmap menu
+      kubelab fault apply restore-backup yesterday
+      sleep 10; kubectl get configmaps
+      ```
+    goals:
+      - title: etcd has the content of yesterday
+        all: [{ fault: restore-backup }, { object: configmap/menu }]
+      - title: You have seen menu again
+        printed: '^menu\s'
+    hints:
+      - when: { requested: create, resource: configmaps }
+        say: That is a new ConfigMap, without the old data. Restore the backup.
+        mistake: kubectl delete configmap menu; kubectl create configmap menu
+      - say: Click **Run** beside the commands. The last one waits 10 s for the components to restart.
+    solution: |
+      kubectl delete configmap menu
+      kubelab fault apply restore-backup yesterday
+      sleep 10; kubectl get configmaps
+    explanation: "`menu` is back, and `today` is gone. A restore loses every write since the backup, so it is the last resort. The next lesson does it with etcd's own tools."
+review:
+  - A write needs a quorum, which is more than half of all members.
+  - Without a quorum, the API fails, and running pods go on.
+  - When the quorum returns, no confirmed write is lost.
+  - Only a backup undoes a mistake, and it loses all later writes.

@@ -1,0 +1,143 @@
+title: Back up and restore etcd
+chapter: etcd and high availability
+summary: Save a snapshot on a kubeadm node and restore it, as the CKA exam asks.
+minutes: 9
+cluster: { preset: kubeadm, workers: 1 }
+start: kubectl create deployment web --image=nginx:1.27 --replicas=2
+tasks:
+  - title: Find etcd's certificates
+    analogy: etcd
+    text: |
+      Here etcd is a static pod on the node `control-plane`. It accepts only clients with a certificate.
+
+      Its manifest names the files, and the folder of its data:
+
+      ```sh
+      ssh control-plane cat \
+        /etc/kubernetes/manifests/etcd.yaml \
+        | grep -e -file= -e /var/lib
+      ```
+    goals:
+      - title: You have seen the paths
+        printed: 'pki/etcd/server\.key'
+    hints:
+      - when: { printed: "No such file" }
+        say: The manifest is only on the node `control-plane`. Begin the command with `ssh control-plane`.
+        mistake: cat /etc/kubernetes/manifests/etcd.yaml
+      - say: Click **Run** beside the command.
+    solution: ssh control-plane cat /etc/kubernetes/manifests/etcd.yaml | grep -e -file= -e /var/lib
+    explanation: You need `ca.crt`, `server.crt` and `server.key`. The data is in `/var/lib/etcd` on the node, which the pod mounts as a `hostPath` volume.
+
+  - title: Save a snapshot
+    text: |
+      A **snapshot** is one file with all keys at one revision. etcd keeps working while it writes one.
+
+      ```sh
+      pki=/etc/kubernetes/pki/etcd
+      ssh control-plane etcdctl \
+        --cacert $pki/ca.crt \
+        --cert $pki/server.crt \
+        --key $pki/server.key \
+        snapshot save /opt/backup.db
+      ```
+    goals:
+      - title: The snapshot is in /opt/backup.db
+        printed: 'Snapshot saved at /opt/backup\.db'
+    hints:
+      - when: { printed: "Snapshot saved at" }
+        say: That works, but the next tasks expect the file `/opt/backup.db` on the node.
+        mistake: etcdctl snapshot save backup.db
+      - when: { printed: "context deadline exceeded" }
+        say: etcd closed the connection, because `etcdctl` showed no certificate. Add `--cacert`, `--cert` and `--key`.
+        mistake: ssh control-plane etcdctl snapshot save /opt/backup.db
+      - say: Click **Run** beside the commands.
+    solution: |
+      pki=/etc/kubernetes/pki/etcd
+      ssh control-plane etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key snapshot save /opt/backup.db
+    explanation: The file holds every object, also the Secrets. It has no certificates and no files of volumes. In real life, copy it off the node.
+
+  - title: Make a mistake
+    text: |
+      Create a ConfigMap, which the snapshot does not have. Then delete the Deployment:
+
+      ```sh
+      kubectl create configmap newer
+      kubectl delete deployment web
+      ```
+    goals:
+      - title: The ConfigMap newer exists
+        object: configmap/newer
+      - title: web is deleted
+        not: { object: deployment/web }
+    hints:
+      - say: Click **Run** beside the commands.
+    solution: |
+      kubectl create configmap newer
+      kubectl delete deployment web
+    explanation: The pods end, too. Without its manifest, only the snapshot knows what `web` was.
+
+  - title: Unpack the snapshot
+    text: |
+      `etcdutl` works on files, and needs no certificates. It turns the snapshot into a new data folder:
+
+      ```sh
+      ssh control-plane etcdutl \
+        snapshot restore /opt/backup.db \
+        --data-dir /var/lib/restored
+      ```
+    goals:
+      - title: The folder /var/lib/restored is ready
+        printed: '"restored snapshot".*"data-dir":"/var/lib/restored/?"'
+    hints:
+      - when: { printed: "no such file" }
+        say: The snapshot is on the node, in `/opt/backup.db`. Begin the command with `ssh control-plane`.
+        mistake: etcdutl snapshot restore /opt/backup.db --data-dir restored
+      - when: { printed: "not empty" }
+        say: A restore never overwrites data. Name the new folder `/var/lib/restored`.
+        mistake: ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd
+      - say: Click **Run** beside the command.
+    solution: ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored
+    explanation: The cluster has not changed yet. The running etcd still uses its old folder. Older guides restore with `etcdctl`, which lost that command in etcd 3.6.
+
+  - title: Start etcd with it
+    text: |
+      Point the pod's `hostPath` at the new folder. The kubelet replaces etcd within 20 s. Click **+10 s** in the cluster view to shorten that.
+
+      ```sh
+      new='s,path: /var/lib/etcd,path: /var/lib/restored,'
+      ssh control-plane "sed -i '$new' \
+        /etc/kubernetes/manifests/etcd.yaml"
+      ```
+    goals:
+      - title: web is back, with 2 ready pods
+        all:
+          - { object: deployment/web, has: { status: { readyReplicas: 2 } } }
+          - { object: pod/etcd-control-plane, namespace: kube-system, has: { spec: { volumes: [{ hostPath: { path: /var/lib/restored } }] } } }
+    hints:
+      - when: { any: [{ requested: patch, resource: pods }, { requested: delete, resource: pods }] }
+        say: The pod in the API is only a mirror. Change the manifest on the node.
+      - say: Change only the `hostPath`. `--data-dir` and `mountPath` are paths inside the container.
+    solution: |
+      new='s,path: /var/lib/etcd,path: /var/lib/restored,'
+      ssh control-plane "sed -i '$new' /etc/kubernetes/manifests/etcd.yaml"
+    explanation: The kubelet found the old pods in the API again, and started their containers. On a real cluster, also restart the other components, because their caches hold newer objects.
+
+  - title: Count the cost
+    text: You created the ConfigMap `newer` after the snapshot. After your answer, `kubectl get deployments,configmaps` runs.
+    question:
+      ask: Does it still exist?
+      choices:
+        - text: "No"
+          right: true
+          why: etcd now has exactly the keys of the snapshot.
+        - text: Yes, a restore only adds what is missing
+          why: A restore replaces the whole database. It cannot merge.
+        - text: Yes, the API server writes it again
+          why: The API server has only a cache, which follows etcd.
+      outcome: kubectl get deployments,configmaps -o name
+    explanation: A restore loses all writes since the snapshot, in every namespace. Keep the old folder until you are sure, because it still has them.
+review:
+  - "`etcdctl snapshot save` needs etcd's certificates, which its manifest names."
+  - "`etcdutl snapshot restore` writes a new data folder."
+  - The restore takes effect when the manifest's `hostPath` names that folder.
+  - All writes since the snapshot are lost.

@@ -1,0 +1,155 @@
+title: Go back in time
+chapter: Experiments
+summary: Rewind, look, undo, restore and fork, and pause the cluster at a write.
+minutes: 10
+cluster: { workers: 2 }
+start: |
+  kubectl create deployment web --image=nginx:1.27 --replicas=4
+  kubectl create configmap menu --from-literal=dish=soup
+  kubectl create secret generic key --from-literal=code=4711
+  sleep 20
+  kubectl scale deployment web --replicas=2
+  kubectl patch configmap menu -p '{"data":{"dish":"pie"}}'
+  sleep 5
+  kubectl patch configmap menu -p '{"data":{"dish":"salt"}}'
+  sleep 15
+  kubectl delete secret key
+tasks:
+  - title: Rewind
+    text: |
+      A real cluster cannot go back in time, but this one can. A colleague deleted the Secret `key` at 1:15 on the cluster's clock.
+
+      Press `F1`, and run **Kubelab: Rewind Time**. Choose **Another instant…**, and type `1:10`.
+    goals:
+      - title: The Secret key is back, with its content
+        object: secret/key
+        has: { data: { code: NDcxMQ== } }
+      - title: The earlier changes are kept
+        object: configmap/menu
+        has: { data: { dish: salt } }
+    hints:
+      - when: { not: { object: configmap/menu, has: { data: { dish: salt } } } }
+        say: The ConfigMap `menu` has lost its last change, which happens if you go back too far. Click **Reset lesson**, and rewind to `1:10`.
+        mistake: kubectl delete configmap menu
+      - when: { object: secret/key }
+        say: That is a new Secret, without the old content. Rewind to `1:10`.
+        mistake: kubectl create secret generic key
+      - when: { printed: 'unknown command "rewind"' }
+        say: The commands for time are in the editor, not in the terminal. Press `F1`, and type `Rewind`.
+        mistake: kubelab rewind 1:10
+      - say: "**Look at a Past Revision** only shows the past. Use **Rewind Time**."
+    solution: |
+      # In the editor: F1, "Kubelab: Rewind Time", "Another instant…", 1:10.
+      # A script cannot rewind, so it creates the Secret again.
+      kubectl create secret generic key --from-literal=code=4711
+    explanation: The cluster ran its history again up to 1:10, and dropped the rest. Every process is exactly as it was then. A rewind also takes back the tasks that you finished later.
+
+  - title: Look
+    text: |
+      Looking changes nothing. Run **Kubelab: Look at a Past Revision**, choose **Another instant…**, and type `0:50`.
+
+      Count the pods of `web` in the cluster view.
+    question:
+      ask: How many did it have at 0:50?
+      choices:
+        - text: Two
+          why: It has two now. Look at the instant 0:50.
+        - text: Three
+          why: It was never set to three. Look at the instant 0:50.
+        - text: Four
+          right: true
+          why: It was scaled down to two at 0:55.
+    explanation: The cluster went on while you looked. You can also drag the scrubber above the trace.
+
+  - title: Undo one object
+    text: |
+      The ConfigMap `menu` offers `salt`. Give it its first dish again, and leave all else as it is.
+
+      Run **Kubelab: Show History of an Object**, and choose `menu`. Choose its oldest version, and then **Undo to This Version**.
+    goals:
+      - title: menu has its first dish
+        object: configmap/menu
+        where: object.data.dish == 'soup'
+    hints:
+      - when: { object: configmap/menu, has: { data: { dish: pie } } }
+        say: That is the second version. The oldest one is the last in the list.
+        mistake: kubectl patch configmap menu -p '{"data":{"dish":"pie"}}'
+      - when: { printed: "no rollbacker|no history viewer" }
+        say: "`kubectl rollout` knows only workloads. Kubernetes keeps no history of a ConfigMap, so use the editor's command."
+        mistake: kubectl rollout undo configmap/menu
+      - say: Press `F1`, and type `History`. Each version names its writer and its changed lines.
+    solution: |
+      # In the editor: "Kubelab: Show History of an Object", menu, the oldest version, "Undo to This Version".
+      kubectl patch configmap menu -p '{"data":{"dish":"soup"}}'
+    explanation: An undo is an ordinary write with the old content. Time goes on, and the history gets one more version.
+
+  - title: Restore
+    text: |
+      Delete the Deployment:
+
+      ```sh
+      kubectl delete deployment web
+      ```
+
+      Then run **Kubelab: Restore a Past Revision and Restart Every Process**. Choose the first row, which is the instant before your deletion.
+    goals:
+      - title: You have deleted web
+        once: { not: { object: deployment/web } }
+      - title: web is back, with 2 ready pods
+        all:
+          - { once: { not: { object: deployment/web } } }
+          - { object: deployment/web, has: { status: { readyReplicas: 2 } } }
+    hints:
+      - say: Use **Restore**, not **Rewind**. After a rewind you have never deleted `web`, so the first goal opens again.
+    solution: |
+      # In the editor: delete web, then "Kubelab: Restore a Past Revision and Restart Every Process".
+      # A script does the same with a backup.
+      kubelab fault backup before
+      kubectl delete deployment web
+      sleep 2
+      kubelab fault apply restore-backup before
+    explanation: Only the keys in etcd went back, and the clock did not. Every process started with empty memory, and found its work in etcd. A real cluster can do this, with a backup.
+
+  - title: Fork and share
+    text: |
+      Type `kubectl scale deployment web --replicas=6` in the terminal.
+
+      Then run **Kubelab: Fork from a Past Instant**, and choose the first row. Read the notification.
+    question:
+      ask: What has become of the cluster with six pods?
+      choices:
+        - text: It is lost, as after a rewind
+          why: A fork is a rewind that keeps the timeline that you leave.
+        - text: A bookmark keeps it
+          right: true
+          why: "**Kubelab: Continue from a Bookmark** switches between the two timelines."
+        - text: It keeps running beside this one
+          why: Only one timeline runs. The other waits at its bookmark.
+    explanation: "To share a timeline, run **Kubelab: Save Session to a File**. With **Kubelab: Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
+
+  - title: Pause at a write
+    text: |
+      Run **Kubelab: Add a Breakpoint…**. Choose **A component writes**, and `kube-scheduler`. Then create a pod:
+
+      ```sh
+      kubectl run last --image=nginx:1.27
+      ```
+
+      The cluster pauses when the pod gets its node. Read the causes under **Call Stack**. Then click **Disconnect** in the debug toolbar.
+    goals:
+      - title: The pod last runs
+        object: pod/last
+        condition: Ready
+    hints:
+      - when: { object: pod/last }
+        say: The pod cannot start while the cluster is paused. Click **Disconnect** or **Continue** in the debug toolbar.
+      - say: Add the breakpoint first. Breakpoints need a trusted window; without one, only run the command.
+    solution: |
+      # In the editor, first: "Kubelab: Add a Breakpoint…", "A component writes", kube-scheduler.
+      kubectl run last --image=nginx:1.27
+    explanation: A breakpoint can also wait for an event or a field. While the cluster is paused, **Step Over** and **Step Back** move from write to write.
+review:
+  - Look changes nothing, and undo writes one old version again.
+  - A rewind takes the whole cluster back. A fork also keeps the timeline that you leave.
+  - A restore takes only etcd back, and restarts every process.
+  - A session file shares a timeline, and a breakpoint pauses it at a write.
