@@ -135,7 +135,7 @@ export function failureOf({ code, message }: RpcStatus): Failure {
 }
 
 /** The responses of one call. */
-export class Responses<M extends Method> {
+class Responses<M extends Method> {
   /** Undefined while the call goes on. */
   status: RpcStatus | undefined;
   /** Ends the call. The end of the process does that, too. */
