@@ -83,6 +83,10 @@ export class ClusterGateway implements Gateway {
     return this.#etcd.members;
   }
 
+  acceptsEtcdClients(member: string): boolean {
+    return this.#etcd.accepts(member);
+  }
+
   get signerCertificate(): string | undefined {
     return this.#current()?.cluster.signerCertificate;
   }

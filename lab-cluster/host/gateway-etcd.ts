@@ -1,5 +1,6 @@
 // Passes the calls of etcd's clients to the running cluster as logged inputs. Responses wait until the cluster is saved.
 import { type CallEvent, type CallStart, type CallStep, CODES, type EtcdCall, type RpcStatus, STOPPED } from '../etcd-api/call-types.ts';
+import { acceptsClients } from '../lab/etcd-reach.ts';
 import { memberName } from '../lab/machines.ts';
 import type { SessionHooks } from './gateway-sessions.ts';
 
@@ -22,6 +23,11 @@ export class GatewayEtcd {
 
   get members(): readonly string[] {
     return this.#hooks.current()?.cluster.parts.machines.etcd.map(memberName) ?? [];
+  }
+
+  accepts(member: string): boolean {
+    const parts = this.#hooks.current()?.cluster.parts;
+    return parts !== undefined && acceptsClients(parts, member);
   }
 
   open(start: CallStart, receive: (event: CallEvent) => void): EtcdCall {

@@ -26,6 +26,8 @@ export interface Gateway extends ClusterLink {
   readonly etcd: OpenCall;
   /** The processes of etcd's members. Empty while no cluster is running. */
   readonly etcdMembers: readonly string[];
+  /** False if the member is down, paused, or cut off from the user's computer. */
+  acceptsEtcdClients(member: string): boolean;
 }
 
 /** A port of 127.0.0.1 whose connections lead into the cluster. */

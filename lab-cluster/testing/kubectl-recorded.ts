@@ -142,6 +142,7 @@ function gatewayOf(lab: ApiLab): Gateway {
     signerCertificate: undefined,
     etcd: () => ({ send: () => {}, close: () => {} }),
     etcdMembers: [],
+    acceptsEtcdClients: () => false,
     dateMs: 0,
     send: (request, arrived) => arrived(lab.ask({ ...request, user: ADMIN })),
     reject: (_, refusal) => refusal,

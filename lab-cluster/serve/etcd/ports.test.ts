@@ -1,6 +1,7 @@
 // Tests the gRPC ports of `kubelab serve`, with a client of gRPC and with an unmodified etcdctl.
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Client, type ClientDuplexStream, credentials, type ServiceError } from '@grpc/grpc-js';
@@ -25,7 +26,7 @@ async function start(...flags: readonly string[]) {
     const args = parseArguments(['serve', '--nodes', '1', '--etcd-port', '0', ...flags]) as ServeArguments;
     code = serve(args, output, { onEnd: (act) => ((end = act), () => {}) });
   });
-  const { etcd: url } = JSON.parse(line) as { readonly etcd: string };
+  const { etcd: url, etcdEndpoints } = JSON.parse(line) as { readonly etcd: string; readonly etcdEndpoints: readonly string[] };
   const client = new Client(new URL(url).host, credentials.createInsecure(), { 'grpc.max_receive_message_length': -1 });
   const send = (method: Method, bytes: Bytes): Promise<Bytes> =>
     new Promise((resolve, reject) =>
@@ -35,6 +36,7 @@ async function start(...flags: readonly string[]) {
     );
   return {
     url,
+    etcdEndpoints,
     send,
     call: async <M extends Method>(method: M, request: RequestOf<M>): Promise<ResponseOf<M>> =>
       decode<(typeof METHODS)[M][2]>(METHODS[method][2], await send(method, encode<(typeof METHODS)[M][1]>(METHODS[method][1], request))),
@@ -123,6 +125,25 @@ test('a watcher that stops reading misses nothing, unless the history is compact
 
 test('a port that is taken is named', async () => {
   await expect(start('--etcd-port', new URL(served.url).port)).rejects.toThrow('for etcd: another program uses it');
+});
+
+test('a client with all endpoints avoids a member that is down', async () => {
+  const other = await start('--etcd-members', '3');
+  const hosts = other.etcdEndpoints.toReversed().map((url) => new URL(url).host);
+  const client = new Client(`ipv4:${hosts.join()}`, credentials.createInsecure());
+  const request = encode('PutRequest', { key: 'a' });
+  const { members = [] } = await other.call('MemberList', {});
+  await vi.waitFor(() => other.call('MemberRemove', { ID: members.at(-1)?.ID }), soon);
+  const closed = (): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      const socket = connect(Number(hosts[0]?.split(':')[1]), '127.0.0.1');
+      socket.on('close', resolve).on('data', () => (reject(new Error('the port still answers')), socket.destroy()));
+    });
+  await vi.waitFor(closed, soon);
+  const error = await new Promise((resolve) => client.makeUnaryRequest(pathOf('Put'), toBuffer, fromBuffer, request, resolve));
+  client.close();
+  await other.stop();
+  expect(error).toBeNull();
 });
 
 describe('an unmodified etcdctl', () => {

@@ -14,6 +14,7 @@ const LOOPBACK = '127.0.0.1';
 /** Smaller messages that are too large get etcd's own error. */
 const MAX_READ_BYTES = 16 * 1024 * 1024;
 const MAX_CONNECTIONS = 500;
+const CHECK_MEMBER_MS = 100;
 const AUTH_IS_OFF = { code: CODES.FailedPrecondition, message: 'etcdserver: authentication is not enabled' };
 
 export class EtcdPorts {
@@ -57,26 +58,44 @@ export class EtcdPorts {
     return url;
   }
 
+  /** When the machine of the first member is removed, the port passes to the next member. */
   get #memberOfFirstPort(): string {
-    return (this.#firstMember ??= this.#gateway.etcdMembers[0]) ?? '';
+    const members = this.#gateway.etcdMembers;
+    if (members.length > 0 && !members.includes(this.#firstMember ?? '')) this.#firstMember = members[0];
+    return this.#firstMember ?? '';
   }
 
   #listen(port: number, member: () => string): Promise<string> {
     const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_READ_BYTES, 'grpc.enable_channelz': 0 });
     const add = (path: string, serve: (stream: GrpcStream) => void): void => grpc.addService({ call: definitionOf(path) }, { call: serve });
+    const sockets = new Set<Socket>();
+    let check: NodeJS.Timeout | undefined;
+    let wasDown = false;
+    // Clients with several endpoints avoid a member only if they cannot connect to it. Its last responses get one interval to leave.
+    const closeIfDown = (): void => {
+      const isDown = !this.#gateway.acceptsEtcdClients(member());
+      if (isDown && wasDown) for (const socket of sockets) socket.destroySoon();
+      wasDown = isDown;
+    };
     for (const method of Object.keys(METHODS) as Method[])
       add(`/etcdserverpb.${METHODS[method][0]}/${method}`, (stream) => new ClientCall(this.#shared, method, stream).begin(member()));
     // After this error, a client that was given a user goes on without one.
     add('/etcdserverpb.Auth/Authenticate', (stream) => fail(stream, AUTH_IS_OFF));
     const injector = grpc.createConnectionInjector(ServerCredentials.createInsecure());
     const server = createServer({ noDelay: true }, (socket) => {
-      this.#sockets.add(socket);
+      if (!this.#gateway.acceptsEtcdClients(member())) return void socket.destroy();
+      for (const set of [this.#sockets, sockets]) set.add(socket);
+      wasDown = false;
+      check ??= setInterval(closeIfDown, CHECK_MEMBER_MS).unref();
       const connection = Duplex.from({ readable: socket.pipe(new AuthorityRepair()), writable: socket });
       for (const stream of [socket, connection]) stream.on('error', () => {});
       connection.on('close', () => socket.destroy());
       socket.on('close', () => {
-        this.#sockets.delete(socket);
+        for (const set of [this.#sockets, sockets]) set.delete(socket);
         connection.destroy();
+        if (sockets.size > 0) return;
+        clearInterval(check);
+        check = undefined;
       });
       injector.injectConnection(connection);
     });
