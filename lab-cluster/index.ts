@@ -86,3 +86,4 @@ export type * from './course/lesson.ts';
 export { earnedPoints } from './course/lesson.ts';
 export type * from './course/lesson-state.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';
+export { CONTROL_PLANE_NODES } from './lab/saved-control-plane.ts';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { loadEtcdApi } from '../../etcd-api/load-etcd-api.ts';
-import { DEFAULT_PRESET, DEFAULT_RUNTIME, type KubeObject, runtimeNames, type SavedState } from '../../index.ts';
+import { CONTROL_PLANE_NODES, DEFAULT_PRESET, DEFAULT_RUNTIME, type KubeObject, runtimeNames, type SavedState } from '../../index.ts';
 import { STATE_FILE } from '../data-directory.ts';
 import { holdDirectory } from '../directory-lock.ts';
 import type { Output } from '../run.ts';
@@ -49,7 +49,7 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
   const draft = path.join(dir, `${STATE_FILE}.restored`);
   try {
     // The number of starts selects the random names. These must differ from all that the snapshot has.
-    const log = await StateLog.create(draft, headOf(etcd), { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: {} });
+    const log = await StateLog.create(draft, headOf(etcd), { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: filesOf(etcd) });
     log.moveTo(path.join(dir, STATE_FILE));
     log.close();
   } finally {
@@ -60,18 +60,28 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
 
 type Node = KubeObject & { readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string } } };
 
+function controlPlanesOf(keys: SavedState['etcd']['keys']): readonly string[] {
+  return keys.flatMap(({ key }) => /^\/registry\/minions\/(control-plane(?:-[2-7])?)$/.exec(key)?.[1] ?? []);
+}
+
+/** Control-plane nodes may have been added or removed. */
+function filesOf({ keys }: SavedState['etcd']): SavedState['files'] {
+  const nodes = controlPlanesOf(keys);
+  return nodes.length === 0 ? {} : { [CONTROL_PLANE_NODES]: JSON.stringify({ nodes }) };
+}
+
 /** A snapshot has only objects. Its Nodes and static pods show which machines the cluster had. */
 function headOf({ keys }: SavedState['etcd']): StateHead {
-  const has = (key: string): boolean => keys.some((each) => each.key === `/registry/${key}`);
+  const controlPlanes = controlPlanesOf(keys);
   const workers = keys.filter(({ key, value }) => /^\/registry\/minions\/node-[1-9]\d{0,2}$/.test(key) && typeof value === 'object');
   const nodes = Math.max(0, ...workers.map(({ key }) => Number(/\d+$/.exec(key)?.[0])));
   const version = (workers[0]?.value as Node | undefined)?.status?.nodeInfo?.containerRuntimeVersion ?? '';
-  const hasOwnEtcd = has('pods/kube-system/etcd-control-plane');
-  const own = hasOwnEtcd ? (has('minions/control-plane-2') ? 'stacked' : 'kubeadm') : 'external';
+  const hasOwnEtcd = keys.some(({ key }) => key.startsWith('/registry/pods/kube-system/etcd-control-plane'));
+  const own = hasOwnEtcd ? (controlPlanes.join() === 'control-plane' ? 'kubeadm' : 'stacked') : 'external';
   return {
     seed: 1,
     nodes: nodes === 0 ? 3 : nodes,
-    preset: has('minions/control-plane') ? own : DEFAULT_PRESET.name,
+    preset: controlPlanes.length > 0 ? own : DEFAULT_PRESET.name,
     runtime: runtimeNames.find((name) => version.startsWith(name)) ?? DEFAULT_RUNTIME,
   };
 }
