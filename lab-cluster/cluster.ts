@@ -77,7 +77,6 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const kubectl = new KubectlProcess();
   const servers: ApiServers = new Map();
   const audit: AuditLog = { listener: undefined };
-  const compactionIntervalUs = (options.compactionIntervalMs ?? 0) * 1000;
   const signing = { signerSeed, ...(options.rootCertificate === undefined ? {} : { rootCertificate: options.rootCertificate }) };
   const hasPeers = machines.loadBalancer !== undefined;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
@@ -91,11 +90,12 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       servers,
       audit,
       signing,
-      compactionIntervalUs,
+      compactionIntervalUs: (options.compactionIntervalMs ?? 0) * 1000,
       etcdHistoryLimit,
       etcdQuotaBytes: options.etcdQuotaBytes,
       contest,
       hasCloud,
+      startMember: (added, cause) => startServices(kernel, added, programs(added), cause),
     });
   if (hasPeers) createSharedFiles(machines, signerSeed);
   startControlPlane(kernel, machines, programs, preset);
@@ -159,18 +159,21 @@ function program(name: keyof typeof STARTUP_MS, start: (sim: Sim) => void): (sim
   return (sim) => void sim.clock.after(STARTUP_MS[name] * 1000, false, () => start(sim));
 }
 
+function startServices(kernel: Kernel, machine: Machine, programs: ControlPlanePrograms, cause?: Context): void {
+  for (const [name, { process, begin, run }] of Object.entries(programs)) {
+    const comeUp = program(name as keyof ControlPlanePrograms, run);
+    const runProcess = (sim: Sim): void => {
+      begin?.();
+      comeUp(sim);
+    };
+    kernel.start(machine, { name: process, run: runProcess }, cause);
+  }
+}
+
 /** Starts those parts of the control plane that do not run in static pods. */
 function startControlPlane(kernel: Kernel, machines: Machines, programs: Software['programs'], { hasCloud }: Preset): void {
   for (const machine of new Set([...machines.etcd, ...machines.controlPlanes])) {
-    if (machines.nodes.includes(machine)) continue;
-    for (const [name, { process, begin, run }] of Object.entries(programs(machine))) {
-      const comeUp = program(name as keyof ControlPlanePrograms, run);
-      const runProcess = (sim: Sim): void => {
-        begin?.();
-        comeUp(sim);
-      };
-      kernel.start(machine, { name: process, run: runProcess });
-    }
+    if (!machines.nodes.includes(machine)) startServices(kernel, machine, programs(machine));
   }
   const { loadBalancer } = machines;
   if (loadBalancer !== undefined) kernel.start(loadBalancer, { name: LOAD_BALANCER, run: (sim) => runLoadBalancer(sim, machines) });

@@ -9,7 +9,7 @@ import { serveMemberRequest } from './member-changes.ts';
 import type { Stamp } from './mvcc.ts';
 import type { Greeting } from './peers.ts';
 import { Replica } from './replica.ts';
-import { CLIENT_PORT, foundRoster, type Member, memberOf, PEER_PORT, published } from './roster.ts';
+import { CLIENT_PORT, foundRoster, type Member, memberOf, nameOf, PEER_PORT, published } from './roster.ts';
 import { journalOf, ServerLog } from './server-log.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -30,6 +30,8 @@ export interface EtcdOptions {
   readonly replacesData?: boolean;
   /** --quota-backend-bytes. Default: 2 GiB. */
   readonly quotaBytes?: number | undefined;
+  /** Called for a member that was added and has not started, at each change of the members. */
+  readonly provide?: (name: string, ctx: Context) => void;
   /** Gets each line of etcd's log. */
   readonly print?: (line: string) => void;
 }
@@ -96,7 +98,7 @@ function recover(sim: Sim, data: EtcdData, log: ServerLog): boolean {
   return false;
 }
 
-function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quotaBytes }: EtcdOptions): void {
+function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quotaBytes, provide }: EtcdOptions): void {
   const { net, name, machine } = sim;
   const replica = new Replica(sim, data, log, quotaBytes);
   const serve = (exchange: Exchange): void => {
@@ -123,6 +125,11 @@ function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quot
     net.listen(`${host}:${CLIENT_PORT}`, serve, onlyFrom);
   }
   net.listen(address, serve, onlyFrom);
+  replica.onRosterChange = (ctx) => {
+    if (provide === undefined) return;
+    for (const member of data.roster.members)
+      if (member.name === '') sim.clock.after(0, ctx.background, () => provide(nameOf(member), ctx));
+  };
   replica.start();
   const own = memberOf(data.roster, data.raftId);
   if (own?.name === '') publish(sim, replica, own, sim.startedBy);

@@ -49,6 +49,7 @@ export class Replica implements Replication {
   #removedBy: Context | undefined;
   #isWorking = false;
   #isStopped = false;
+  onRosterChange: ((ctx: Context) => void) | undefined;
 
   constructor(sim: Sim, data: EtcdData, log: ServerLog, quotaBytes: number | undefined) {
     this.#sim = sim;
@@ -273,6 +274,7 @@ export class Replica implements Replication {
     this.#elections.noteRole();
     this.#handleSigterm();
     if (roster.removed.includes(raftId)) this.#leave(ctx);
+    this.onRosterChange?.(ctx);
   }
 
   /** The delay lets the last replies and messages arrive. A peer that knows of the removal refuses the connection, which stops the member. */

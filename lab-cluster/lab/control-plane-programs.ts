@@ -15,7 +15,7 @@ import { serveApiPort } from '../network/api-port.ts';
 import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
 import type { Machine } from '../sim/machine.ts';
-import type { Sim } from '../sim/sim.ts';
+import type { Context, Sim } from '../sim/sim.ts';
 import { outboundOf } from './api-outbound.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import { flagOf, openDataFolder } from './etcd-folder.ts';
@@ -46,6 +46,8 @@ export interface ControlPlaneOptions {
   readonly etcdQuotaBytes: number | undefined;
   readonly contest: Contest;
   readonly hasCloud: boolean;
+  /** Starts the member on a machine that was added. */
+  readonly startMember: (machine: Machine, cause: Context) => void;
 }
 
 export interface ControlPlaneProgram {
@@ -97,10 +99,26 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
         initialCluster: machines.etcd.map(memberName),
         joins: machine.disk.has(JOINS_ETCD),
         replacesData: container === undefined,
+        provide: (name, ctx) => {
+          const added = addMemberMachine(machines, name);
+          if (added !== undefined) options.startMember(added, ctx);
+        },
         ...(container && { print: (line) => container.print(line) }),
       });
     },
   };
+}
+
+/**
+ * Returns the new machine for a member, if the members have machines of their own and the name is one of `etcd-0` to `etcd-9`.
+ * Simplified: an administrator installs that machine.
+ */
+export function addMemberMachine(machines: Machines, name: string): Machine | undefined {
+  const { etcd, controlPlanes } = machines;
+  if (!/^etcd-\d$/.test(name) || etcd.some((machine) => machine.name === name || controlPlanes.includes(machine))) return undefined;
+  const machine = machines.addEtcd(name);
+  machine.disk.set(JOINS_ETCD, true);
+  return machine;
 }
 
 export function memberAddress(machine: Machine): string {

@@ -29,6 +29,8 @@ export interface Machines {
   readonly addWorker: (name: string) => Machine;
   /** Adds a control-plane node while the cluster runs. `name` comes from `controlPlaneName`. */
   readonly addControlPlane: (name: string) => Machine;
+  /** Adds a machine for a member of etcd. `name` is `etcd-` and a digit. */
+  readonly addEtcd: (name: string) => Machine;
   /** Removes a worker or a control-plane node. */
   readonly remove: (machine: Machine) => void;
 }
@@ -55,6 +57,11 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     for (const list of [workers, nodes]) list.push(machine);
     return machine;
   };
+  const addEtcd = (name: string): Machine => {
+    const machine = kernel.machine(name, `10.0.0.${20 + Number(name.slice('etcd-'.length))}`);
+    etcd.push(machine);
+    return machine;
+  };
   const remove = (machine: Machine): void => {
     for (const list of [controlPlanes, etcd, workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
     kernel.remove(machine);
@@ -63,7 +70,7 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
   const cloud = kernel.machine('cloud', '192.0.2.10');
   const internet = kernel.machine('internet', MACHINE_DNS);
   for (let number = 1; number <= count; number++) addWorker(`node-${number}`);
-  for (let index = 0; index < (etcdMembers ?? 0); index++) etcd.push(kernel.machine(`etcd-${index}`, `10.0.0.${20 + index}`));
+  for (let index = 0; index < (etcdMembers ?? 0); index++) addEtcd(`etcd-${index}`);
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
   const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine('load-balancer', LOAD_BALANCER_ADDRESS);
@@ -82,6 +89,7 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     router,
     addWorker,
     addControlPlane,
+    addEtcd,
     remove,
   };
 }

@@ -4,13 +4,14 @@ import { foundData, newestData, setData, setWiped } from '../etcd/data.ts';
 import { foundRoster, nameOf, type Roster } from '../etcd/roster.ts';
 import { type SavedData, stateFrom } from '../etcd/saved-data.ts';
 import type { Micros } from '../sim/sim.ts';
+import { addMemberMachine, JOINS_ETCD } from './control-plane-programs.ts';
 import { type Machines, memberName } from './machines.ts';
 
 /** The name among the saved files. */
 export const ETCD_MEMBERS = 'etcd members';
 
 interface SavedMembers {
-  /** The number of machines that run nothing but a member. */
+  /** The number of machines that run nothing but a member, without those that were added later. */
   readonly ownMachines: number;
   /** The members that the machines run, whether they are in the roster or not. */
   readonly processes: readonly string[];
@@ -19,7 +20,7 @@ interface SavedMembers {
 
 export function saveMembers({ etcd, controlPlanes }: Machines): Readonly<Record<string, string>> {
   const roster = newestData(etcd)?.roster;
-  const ownMachines = etcd.filter((machine) => !controlPlanes.includes(machine)).length;
+  const ownMachines = etcd.filter((machine) => !controlPlanes.includes(machine) && !machine.disk.has(JOINS_ETCD)).length;
   if (roster === undefined || (ownMachines === 0 && etcd.length === 1 && roster.members.length === 1 && roster.generation === 0)) return {};
   return { [ETCD_MEMBERS]: JSON.stringify({ ownMachines, processes: etcd.map(memberName), roster } satisfies SavedMembers) };
 }
@@ -33,9 +34,11 @@ export function savedMemberCount(files: Readonly<Record<string, string>> | undef
  * Call this before any process starts. With other machines than those that were saved, their members form a new cluster, as after a
  * restore. Simplified: every member gets all saved data, also one that lagged.
  */
-export function loadMembers({ etcd }: Machines, saved: SavedData, text: string | undefined, nowUs: Micros): void {
-  const names = etcd.map(memberName);
+export function loadMembers(machines: Machines, saved: SavedData, text: string | undefined, nowUs: Micros): void {
+  const { etcd } = machines;
   const members = parse(text);
+  if (members?.ownMachines === etcd.length) for (const name of members.processes) addMemberMachine(machines, name);
+  const names = etcd.map(memberName);
   const isSame = members?.processes.join() === names.join();
   const roster = isSame ? members.roster : foundRoster(names, members === undefined ? 0 : members.roster.generation + 1);
   const state = stateFrom(saved, stampResourceVersion, nowUs);

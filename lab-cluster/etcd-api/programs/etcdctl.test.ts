@@ -140,9 +140,21 @@ test('three members have one hash, hand over the leadership, and take a learner'
   const follower = idOf(false);
   expect(three.run(`etcdctl --endpoints etcd-0:2379,etcd-1:2379,etcd-2:2379 move-leader ${follower}`)).toContain('Leadership transferred');
   expect(idOf(true)).toBe(follower);
-  const added = three.run('sleep 6; etcdctl member add etcd-3 --learner --peer-urls https://etcd-3:2380');
+  const added = three.run('sleep 6; etcdctl member add absent --learner --peer-urls https://absent:2380');
   const id = /^Member +(\w+) added as learner/.exec(added)?.[1];
   expect(three.run('etcdctl member list -w table')).toMatch(new RegExp(`\\| ${id} \\| unstarted \\|`));
   expect(three.run(`etcdctl member promote ${id}`)).toContain('in sync with leader');
   expect(three.run(`etcdctl member remove ${id}`)).toContain('removed from cluster');
+});
+
+test('an added member gets a machine, can be promoted, and is part of the saved cluster', () => {
+  const grown = start({ etcdMembers: 3 });
+  const id = /^Member +(\w+)/.exec(grown.run('etcdctl member add etcd-7 --learner --peer-urls https://etcd-7:2380'))?.[1];
+  expect(grown.run(`sleep 3; etcdctl member promote ${id}`)).toContain('promoted');
+  const members = grown.run('etcdctl member list');
+  expect(members).toContain(`${id}, started, etcd-7`);
+  const resume = grown.cluster.save();
+  const resumed = start({ etcdMembers: 3, ...(resume && { resume }) });
+  expect(resumed.run('etcdctl member list')).toBe(members);
+  expect(resumed.run('etcdctl --endpoints etcd-7:2379 put a b')).toBe('OK\n');
 });
