@@ -12,17 +12,21 @@ export function roleMark(role: EtcdMemberRow['role']): TemplateResult {
   return html`<svg class="role-mark" width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">${shape}</svg>`;
 }
 
-/** The newest log entries: filled if the member has them, otherwise hollow. With `isFollowed`, the newest one is blue. */
+/**
+ * The newest log entries: filled if the member has them, otherwise hollow. With `isFollowed`, the newest one is blue.
+ * A row with too little room cuts off the oldest.
+ */
 export function logCells(log: readonly boolean[], { cells = log.length, isFollowed = false } = {}): TemplateResult {
   const entries = log.slice(-cells);
   const first = cells - entries.length;
-  return html`<svg class="cells" width=${cells * cellPitch} height="8" aria-hidden="true">${entries.map((isHeld, index) => {
-    const x = (first + index) * cellPitch;
-    const tone = isFollowed && index === entries.length - 1 ? 'blue' : '';
-    return isHeld
-      ? svg`<rect class="full ${tone}" x=${x} y="0" width="6" height="8"/>`
-      : svg`<rect class="empty ${tone}" x=${x + 0.5} y="0.5" width="5" height="7"/>`;
-  })}</svg>`;
+  return html`<svg class="cells" width=${cells * cellPitch} height="8" viewBox="0 0 ${cells * cellPitch} 8"
+    preserveAspectRatio="xMaxYMid slice" aria-hidden="true">${entries.map((isHeld, index) => {
+      const x = (first + index) * cellPitch;
+      const tone = isFollowed && index === entries.length - 1 ? 'blue' : '';
+      return isHeld
+        ? svg`<rect class="full ${tone}" x=${x} y="0" width="6" height="8"/>`
+        : svg`<rect class="empty ${tone}" x=${x + 0.5} y="0.5" width="5" height="7"/>`;
+    })}</svg>`;
 }
 
 addStyles(`

@@ -156,11 +156,13 @@ function etcd(model: UprightModel, selected: string): TemplateResult {
   const title = `Revision ${count(revision)}: how often the stored state has changed. ${roles}`;
   const fits = (text: string) => input.font.width(text, 12) <= box.w - 2;
   const verdict = html`<span class="upright-verdict">${fits(state.verdict) ? state.verdict : 'failed'}</span>`;
+  // A folded bar has the verdict, unless it names a step.
+  const isBarTaken = model.current !== undefined && members.length > 1;
   const number = html`<span class="number">${fits(`revision ${count(revision)}`) ? 'revision ' : ''}${count(revision)}</span>`;
   return html`<button class="upright-client upright-etcd ${toneOf(state.lit)} ${isSelected ? 'selected' : ''}" tabindex="-1"
     data-at=${spot(box)} data-component=${component} aria-description=${label} title=${title} .style=${boxStyle(box)}>
     <span class="upright-name">etcd${members.length > 1 && geometry.strip === undefined ? memberMarks(members) : nothing}</span>
-    ${box.h < 36 ? nothing : state.verdict === '' ? number : verdict}
+    ${state.verdict === '' ? (box.h < 36 ? nothing : number) : box.h < 36 && !isBarTaken ? nothing : verdict}
   </button>`;
 }
 
@@ -186,6 +188,7 @@ addStyles(`
 .upright-client:hover{background:var(--hover)}
 .upright-verdict{color:var(--badt)}
 .upright-etcd{background:var(--tint);border:1px solid var(--bd);padding:0;display:flex;flex-direction:column;justify-content:center}
+.upright-etcd:has(.upright-verdict){line-height:14px}
 .upright-name{color:var(--fg)}
 .upright-etcd .upright-name{display:flex;gap:4px;justify-content:center;align-items:center}
 .upright-members{fill:none;stroke:var(--mute);stroke-width:1.2}

@@ -11,7 +11,7 @@ export function hasLostQuorum({ etcdStatus }: Etcd): boolean {
 }
 
 /** A leader that is cut off keeps its role for a moment, but leads no majority. */
-export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
+function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
   return etcd.filter(({ role, absence }) => role === 'leader' && absence === undefined).sort((a, b) => b.term - a.term)[0];
 }
 

@@ -59,7 +59,9 @@ function refusals(state: ViewData): readonly Problem[] {
   const reason = meant === undefined ? sentence(rejection(why)) : `the picture shortens names. Its full name is ${meant.name}.`;
   const text = by === '' ? `Nothing answered the request for **${object}**. ${reason}` : `**${by}** refused **${object}**: ${reason}`;
   const decided = by === '' ? '' : 'Reject it';
-  return [{ object: '', text, saw: `A request to ${title}`, decided, wrote: 'Nothing was stored', manifest: '', process: '' }];
+  const wrote = why.includes('etcdserver: request timed out') ? 'Nothing so far. etcd may still commit it later' : 'Nothing was stored';
+  const explained = why.includes('etcdserver: ') ? 'etcd' : '';
+  return [{ object: explained, text, saw: `A request to ${title}`, decided, wrote, manifest: '', process: '' }];
 }
 
 /** A single member that is down is a problem of its process. */
