@@ -205,6 +205,22 @@ describe('kubelab serve', () => {
     expect(other.err[0]).toContain('has a saved cluster of 2 nodes with seed 3');
   });
 
+  test('does not set the date back when it continues a cluster that ran faster than real time', async () => {
+    const data = path.join(folder, 'fast');
+    let count = 0;
+    const dateOf = async ({ kubeconfig }: Ready): Promise<number> =>
+      Date.parse((await request(kubeconfig, 'POST', CONFIG_MAPS, configMap(`at-${count++}`))).body.metadata.creationTimestamp ?? '');
+    const first = new Served('--data', data, '--nodes', '1', '--speed', '1000');
+    const ready = await first.ready();
+    let before = await dateOf(ready);
+    while (before < Date.now() + 300_000) before = await dateOf(ready);
+    await first.end();
+    const second = new Served('--data', data);
+    const after = await dateOf(await second.ready());
+    await second.end();
+    expect(after).toBeGreaterThanOrEqual(before);
+  });
+
   test('writes an audit log with the users of all components', async () => {
     const file = path.join(folder, 'audit.log');
     const served = new Served('--audit-log', file, '--nodes', '1');

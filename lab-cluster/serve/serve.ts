@@ -17,6 +17,7 @@ import type { EtcdPorts } from './etcd/ports.ts';
 import { readImageFolder } from './image-folder.ts';
 import type { Output } from './run.ts';
 import { listenLocally } from './local-port.ts';
+import { savedDate, withDate } from './saved-date.ts';
 import { serveHeldDirectory } from './serve-directory.ts';
 import { createServiceLines } from './service-lines.ts';
 import { readStateFile } from './read-state-file.ts';
@@ -116,8 +117,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       onCluster: (cluster, options) => {
         audit?.follow(cluster);
         // The cluster of a session replaces the first one, which is not saved.
-        if (args.session === undefined) state?.follow(cluster);
-        else if (++clusters > 1) state?.follow(cluster, { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
+        if (args.session === undefined) state?.follow(withDate(cluster));
+        else if (++clusters > 1) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
       },
       onState: ({ failure }) => {
         if (failure === '') return;
@@ -129,7 +130,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       // Listen before the cluster starts, so that a taken port is reported at once.
       const { server, kubeconfig } = await lab.call('serve', { port: args.port, dir });
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
-      const { phase } = await lab.call('start', { ...startOptions(args, settings), images });
+      const { phase } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
       if (phase === 'failed') return 1;
       await useStartFiles(lab);
       if (state !== undefined) {
