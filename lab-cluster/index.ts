@@ -15,6 +15,7 @@ export type { StoredChange } from './lab/observe-store.ts';
 export type { Preset } from './lab/presets/preset.ts';
 export { DEFAULT_PRESET, presetNamed, presets } from './lab/presets/registry.ts';
 export { failureLines } from './lab/observe-failure.ts';
+export { acceptsClients } from './lab/etcd-reach.ts';
 export { etcdSignature } from './lab/observe-etcd.ts';
 export { outsidePorts } from './lab/outside-ports.ts';
 export { schemeOf, type Scheme } from './lab/service-scheme.ts';

@@ -1,6 +1,6 @@
 // Passes the calls of etcd's clients to the running cluster as logged inputs. Responses wait until the cluster is saved.
 import { type CallEvent, type CallStart, type CallStep, CODES, type EtcdCall, type RpcStatus, STOPPED } from '../etcd-api/call-types.ts';
-import { acceptsClients } from '../lab/etcd-reach.ts';
+import { acceptsClients } from '../index.ts';
 import { memberName } from '../lab/machines.ts';
 import type { SessionHooks } from './gateway-sessions.ts';
 
