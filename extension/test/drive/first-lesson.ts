@@ -1,5 +1,6 @@
-// Takes the course as a learner does: from Get Started through the first lesson, a lesson with a file, and a drill.
+// Takes the course as a learner does: from Get Started through the first lesson, a lesson with a file, a drill, and lessons on etcd.
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { etcdLessons } from './etcd-lessons.ts';
 import { inspect, lessonPage, lessonText, press, typeInTerminal, unfold, untilTabs, untilText } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { clickLens, closeTab, expandRow, openSideBar, pick, runCommand, treeRow, typeOver } from './workbench-actions.ts';
@@ -176,4 +177,5 @@ export const firstLesson: readonly Step[] = [
       await untilText(await lessonPage(page), /Drill 1 passed: (\d+) of \1 points/);
     },
   },
+  ...etcdLessons,
 ];

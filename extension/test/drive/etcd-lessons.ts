@@ -1,0 +1,152 @@
+// Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
+import type { Page } from 'playwright-core';
+import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
+import { inspect, lessonPage, lessonText, press, typeInTerminal, untilText } from './lesson.ts';
+import type { Step } from './step.ts';
+import { openSideBar, pick, retry, runCommand, treeRow, until } from './workbench-actions.ts';
+
+export const etcdLessons: readonly Step[] = [
+  {
+    name: 'with two of three members of etcd stopped, a write is refused while the pods answer',
+    async act(context) {
+      const { page } = context;
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await startLesson(page, 29);
+      await runTask(page);
+      await untilPrinted(page, /configmap\/today created/);
+      await answer(page, 'No, one of three');
+      await untilText(await lessonPage(page), 'etcd has no quorum');
+      await nextTask(page);
+      await press(await lessonPage(page), /^Run/);
+      await untilPrinted(page, /etcdserver: request timed out.*Welcome to nginx/s);
+      await untilPods(page, 2);
+      await inspect(context, '13-no-quorum');
+      await nextTask(page);
+    },
+  },
+  {
+    name: 'one member brings the quorum back, and no confirmed write is lost',
+    async act(context) {
+      const { page } = context;
+      await typeInTerminal(page, 'clear; kubelab component etcd-1 start; sleep 3; kubectl create configmap again; kubectl get configmaps');
+      await untilPrinted(page, /again created.*^menu\s.*^today\s/ms);
+      await inspect(context, '14-quorum-back');
+      await nextTask(page);
+    },
+  },
+  {
+    name: 'the restore of an earlier backup brings a deleted object back, and drops the later ones',
+    async act(context) {
+      const { page } = context;
+      await typeInTerminal(page, 'clear; kubectl delete configmap menu');
+      await untilPrinted(page, /"menu" deleted/);
+      await runCommand(page, 'Kubelab: Apply a Fault');
+      await page.locator('.quick-input-widget:visible input').first().fill('Restore a backup');
+      await pick(page, 'Restore a backup of etcd');
+      await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Apply the Fault' }).click();
+      await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
+      const text = await untilPrinted(page, /^menu\s.*end of list/ms);
+      if (/^(?:today|again)\s/m.test(text)) throw new Error(`the restore kept a later ConfigMap:\n${text}`);
+      await untilText(await lessonPage(page), 'Lesson 29 passed');
+      await untilPods(page, 2);
+      await inspect(context, '15-restored');
+    },
+  },
+  {
+    name: 'the commands for rewind, look and undo finish the tasks of a lesson',
+    async act(context) {
+      const { page } = context;
+      await startLesson(page, 33);
+      await goToInstant(page, 'Kubelab: Rewind Time', '1:10');
+      await nextTask(page);
+      await goToInstant(page, 'Kubelab: Look at a Past Revision', '0:50');
+      await untilPods(page, 4);
+      await inspect(context, '16-look');
+      await answer(page, 'Four');
+      await nextTask(page);
+      await runCommand(page, 'Kubelab: Show History of an Object');
+      await page.locator('.quick-input-widget:visible').getByText('Show the history of an object').waitFor();
+      await page.locator('.quick-input-widget:visible input').first().fill('menu');
+      await pick(page, 'menu');
+      await pick(page, 'created by');
+      await pick(page, 'Undo to This Version');
+      await nextTask(page);
+    },
+  },
+  {
+    name: 'a lesson keeps its progress through a restore and a fork',
+    async act(context) {
+      const { page } = context;
+      await returnToLive(await clusterPage(page));
+      await press(await lessonPage(page), /^Run/);
+      await untilPods(page, 0);
+      await runCommand(page, 'Kubelab: Restore a Past Revision');
+      await pick(page, 'before:');
+      await nextTask(page);
+      await typeInTerminal(page, 'kubectl scale deployment web --replicas=6');
+      await untilPods(page, 6);
+      await runCommand(page, 'Kubelab: Fork from a Past Instant');
+      await pick(page, 'before:');
+      await untilPods(page, 2);
+      await inspect(context, '17-fork');
+      await answer(page, 'A bookmark keeps it');
+      await nextTask(page);
+      await untilText(await lessonPage(page), 'Task 6 of');
+    },
+  },
+];
+
+async function startLesson(page: Page, number: number): Promise<void> {
+  const { title, chapter } = lessonText('lessons', number);
+  await openSideBar(page, 'Lessons');
+  await retry(async (timeout) => {
+    // The tree draws only the rows in sight, so all chapters are collapsed first.
+    await page.locator('.part.sidebar .monaco-list-row').first().waitFor({ timeout });
+    await page.locator('.part.sidebar .monaco-list').first().press('Control+ArrowLeft', { timeout });
+    await treeRow(page, chapter).locator('.monaco-tl-twistie.collapsed').click({ timeout });
+    await treeRow(page, title).click({ timeout });
+  });
+  const frame = await lessonPage(page);
+  await frame.getByRole('heading', { name: title }).waitFor();
+  await press(frame, /^Start lesson$/);
+  await untilText(frame, 'Task 1 of');
+}
+
+async function nextTask(page: Page): Promise<void> {
+  await press(await lessonPage(page), 'Next task');
+}
+
+async function runTask(page: Page): Promise<void> {
+  await press(await lessonPage(page), /^Run/);
+  await nextTask(page);
+}
+
+async function answer(page: Page, choice: string): Promise<void> {
+  const frame = await lessonPage(page);
+  await frame.getByRole('radio', { name: choice }).check();
+  await press(frame, 'Check answer');
+  await untilText(frame, 'Right:');
+}
+
+async function goToInstant(page: Page, command: string, instant: string): Promise<void> {
+  await runCommand(page, command);
+  await pick(page, 'Another instant');
+  await page.locator('.quick-input-widget:visible').getByText('An instant before').waitFor();
+  await page.keyboard.type(`${instant}\n`);
+}
+
+/** A narrow picture draws pods as tiles without a description, so this only counts them. */
+async function untilPods(page: Page, count: number): Promise<void> {
+  const cluster = await clusterPage(page);
+  await until(
+    `${count} pods of web`,
+    () => podLabels(cluster, 'web'),
+    (labels) => labels.length === count,
+  );
+}
+
+function untilPrinted(page: Page, pattern: RegExp): Promise<string> {
+  const read = async (): Promise<string> =>
+    (await page.locator('.editor-group-container .xterm-rows > div').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
+  return until(`the terminal shows ${pattern}`, read, (text) => pattern.test(text));
+}
