@@ -34,7 +34,8 @@ code{font:.93em var(--mono);color:inherit;background:var(--tint);padding:1px 3px
 .block{display:flex;align-items:flex-start;margin:0 0 10px;background:var(--tint);border:1px solid var(--line);border-radius:4px}
 pre{flex:1;min-width:0;margin:0;padding:6px 8px;white-space:pre-wrap;line-height:1.4}
 pre code{display:block;line-height:inherit;padding:0;background:none}
-code span{display:inline-block;vertical-align:top}
+code span{display:inline-block}
+pre span{vertical-align:top}
 button{font:inherit;color:inherit;background:none;border:0;padding:0;min-height:24px;cursor:pointer;text-align:left}
 :focus-visible{outline:2px solid var(--vscode-focusBorder)!important;outline-offset:1px}
 h1:focus-visible{outline:none!important}
