@@ -67,13 +67,18 @@ export function withEtcdProblem(parts: EtcdParts, why: Why): Why {
   return { ...why, steps: [`${etcd.text} Until that ends, the stored state of this object cannot change.`, ...why.steps], next: etcd.next };
 }
 
+const FORM_NEW_CLUSTER = 'kubelab fault backup now; kubelab fault apply restore-backup now';
 const RECONNECT = 'Restore its links, or continue its process';
 
 function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Trouble | undefined {
   const { kernel } = parts;
   const { name, role, failure } = member;
   const machine = machineOf(parts, member);
-  if (machine === undefined) return { text: 'was added, but no machine runs it', next: `etcdctl member remove ${member.id}` };
+  if (machine === undefined) {
+    // A removal needs a quorum. A restore forms a new cluster of the members that have machines.
+    const canHaveQuorum = 2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
+    return { text: 'was added, but no machine runs it', next: canHaveQuorum ? `etcdctl member remove ${member.id}` : FORM_NEW_CLUSTER };
+  }
   if (!kernel.isOn(machine))
     return { text: `is down, because ${machine.name} is switched off`, next: `kubelab machine ${machine.name} on` };
   const { isFull, syncDelayUs } = diskCondition(machine);

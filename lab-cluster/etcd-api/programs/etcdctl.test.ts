@@ -147,6 +147,14 @@ test('three members have one hash, hand over the leadership, and take a learner'
   expect(three.run(`etcdctl member remove ${id}`)).toContain('removed from cluster');
 });
 
+test('the advice of `kubelab why etcd` brings back the quorum that an absent second member has cost', () => {
+  const single = start();
+  single.run('etcdctl put a b; etcdctl member add absent --peer-urls https://absent:2380; sleep 5');
+  const advice = /→ (.*)/.exec(single.run('kubelab why etcd'))?.[1];
+  single.run(`${advice}; sleep 5`);
+  expect(single.run('etcdctl member list | wc -l; etcdctl get a')).toMatch(/^ *1\na\nb\n$/);
+});
+
 test('an added member gets a machine, can be promoted, and is part of the saved cluster', () => {
   const grown = start({ etcdMembers: 3 });
   const id = /^Member +(\w+)/.exec(grown.run('etcdctl member add etcd-7 --learner --peer-urls https://etcd-7:2380'))?.[1];
