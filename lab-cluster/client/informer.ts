@@ -170,9 +170,9 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#watch(): Task<WatchEnd> {
     const ended = new Promised<WatchEnd>();
     const { kind } = this;
-    const bookmarks = isFiltered(this.#options) && { allowWatchBookmarks: 'true' };
-    const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', ...bookmarks };
-    const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query } as const;
+    const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', allowWatchBookmarks: 'true' };
+    // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle cluster.
+    const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query, onlyResumes: true } as const;
     const stream = this.#client.transport.watch(request, routine, {
       opened(response) {
         if (response.code !== 200) ended.settle(response.code === 410 ? 'relist' : 'unreachable');
@@ -238,12 +238,4 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
 /** Objects in a list may lack apiVersion and kind. This adds them, because readers of an informer rely on them. */
 function withType<T extends KubeObject>(kind: Kind<T>, object: T): T {
   return object.kind === kind.kind ? object : { ...object, apiVersion: kind.apiVersion, kind: kind.kind };
-}
-
-/**
- * Whether changes of the resource can pass the informer by. Only then can its revision become too old to resume from.
- * Simplified: upstream's other informers ask for bookmarks, too. Here these would be a tenth of all events of an idle cluster.
- */
-function isFiltered({ namespace, labelSelector, fieldSelector }: InformerOptions): boolean {
-  return (namespace ?? labelSelector ?? fieldSelector) !== undefined;
 }

@@ -90,18 +90,6 @@ export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValida
   return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object) } };
 }
 
-const NO_TEXT = { duplicates: [], isYaml: false } as const;
-
-/**
- * Decodes a new version of `present`. Components send the stored object with some parts replaced, mostly to renew a Lease. The other
- * parts are then neither copied nor checked again, as in a patch.
- */
-export function decodeChanged(kind: Kind, request: ApiRequest, level: FieldValidation, present: KubeObject | undefined): Result<Decoded> {
-  const { body } = request;
-  const isShared = present !== undefined && kind.storedAs === undefined && isPlainObject(body) && body['metadata'] === present.metadata;
-  return isShared ? conform(kind, body, level, NO_TEXT, present) : decodeObject(kind, request, level);
-}
-
 /** An empty body is not valid JSON, but valid YAML. */
 function isMissing(request: ApiRequest): boolean {
   const { body } = request;

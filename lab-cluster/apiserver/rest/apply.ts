@@ -175,7 +175,7 @@ function appliedState(
   query: WriteQuery,
   config: Configuration,
   existing: KubeObject | undefined,
-): Result<Required<Wanted>> {
+): Result<Required<Omit<Wanted, 'isRenewal'>>> {
   const { kind, subresource } = call.route;
   const writer = { ...writerOf(call, query, server.sim.clock.timestamp), operation: 'Apply' as const };
   const live = existing === undefined ? undefined : asServed(kind, existing);

@@ -8,7 +8,7 @@ import { storedKindOf } from '../../api/stored-version.ts';
 import type { Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
 import { noteRequestObject, noteSentObject } from '../audit/audit.ts';
-import { decodeChanged } from '../encoding/decode.ts';
+import { decodeObject } from '../encoding/decode.ts';
 import type { ResourceCall } from '../call.ts';
 import { warn } from '../pipeline.ts';
 import type { Server } from '../server-state.ts';
@@ -20,6 +20,7 @@ import { matchName, matchNamespace } from './match-url.ts';
 import { parseWriteQuery, type WriteQuery } from './options.ts';
 import { otherUid } from './preconditions.ts';
 import { type Answer, refusal } from './read.ts';
+import { renewalOf } from './renewal.ts';
 import { dropRepeatedOwners } from './repeated-owners.ts';
 import { negotiate, representObject } from './tables.ts';
 
@@ -30,7 +31,13 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
   const request = subresource === 'status' ? withoutSpec(call.request) : call.request;
   const stored = storedKindOf(kind);
   const present = server.cache.get(stored, registryKey(stored, namespace, name));
-  const decoded = decodeChanged(kind, request, query.value.fieldValidation, present);
+  const renewal = renewalOf(call, query.value, present, server.sim.clock.timestamp);
+  if (renewal !== undefined) {
+    noteRequestObject(call, kind, renewal.object);
+    const renew = (existing: KubeObject): Wanted => (existing === present ? renewal : { object: cloneValue(renewal.object) });
+    return change(call, server, query.value, (existing) => ({ ok: true, value: renew(existing) }));
+  }
+  const decoded = decodeObject(kind, request, query.value.fieldValidation);
   if (!decoded.ok) return finished(refusal(call, decoded.status));
   for (const text of decoded.value.warnings) warn(call, text);
   const { object } = decoded.value;

@@ -42,6 +42,7 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
     matches: createMatcher(kind, selection),
     after,
     bookmarks,
+    onlyResumes: call.request.onlyResumes === true,
     announceInitialEnd: initial && bookmarks,
   };
   const isProtobuf = wantsProtobuf(call.request);

@@ -22,6 +22,8 @@ export interface WatchOptions {
   /** Sends changes after this revision. If it is undefined, the watch begins with the present objects as ADDED. */
   readonly after: number | undefined;
   readonly bookmarks: boolean;
+  /** The watcher needs a bookmark only if the resource has changed since the last one. */
+  readonly onlyResumes?: boolean;
   /** Whether a bookmark follows the present objects. */
   readonly announceInitialEnd: boolean;
 }
@@ -40,6 +42,8 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     name: new Map<string, Set<Watcher>>(),
     index: new Map<string, Set<Watcher>>(),
   };
+  /** Since the last bookmarks. */
+  #hasChanged = false;
   readonly #withBookmarks = new Set<Watcher>();
   readonly #observers: ((change: Change<T>) => void)[] = [];
 
@@ -92,6 +96,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     else this.#objects.set(version.key, object);
     const change = createChange(version.modRevision, nowUs, object, previous, version.commit);
     this.#window.push(change);
+    this.#hasChanged = true;
     for (const observer of this.#observers) observer(change);
     this.#dispatch(change);
     // The window keeps thousands of changes, and few are sent again.
@@ -144,10 +149,14 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
 
   /** Sends the revision of the cache to all watchers that want bookmarks. */
   bookmark(revision: number, ctx: Context): void {
+    const hasChanged = this.#hasChanged;
+    this.#hasChanged = false;
     if (this.#withBookmarks.size === 0) return;
     const event = { type: 'BOOKMARK', object: this.#bookmarkAt(revision) } as const;
     // A client that comes from another server may be ahead of this cache.
-    for (const { sink, after = 0 } of this.#withBookmarks) if (revision >= after) sink.send(event, ctx);
+    for (const { sink, after = 0, onlyResumes } of this.#withBookmarks) {
+      if (revision >= after && (hasChanged || onlyResumes !== true)) sink.send(event, ctx);
+    }
   }
 
   #sendPresent(watcher: Watcher, revision: number, ctx: Context): void {

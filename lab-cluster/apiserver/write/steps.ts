@@ -19,7 +19,7 @@ import { identify, keepIdentity, nameObject } from './identify.ts';
 import { ownChangedFields, ownSentFields } from './field-owners.ts';
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
 import { noteStorage, storeChange, storeNew } from './store.ts';
-import { checkSize, validate } from './validate.ts';
+import { checkSize, validate, validateRenewal } from './validate.ts';
 import { type Change, newWrite, type Wanted, type Write, type WriteRequest } from './write.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 
@@ -55,6 +55,8 @@ const steps: readonly Row[] = [
 
 const createSteps = steps.flatMap(({ create }) => create ?? []);
 const changeSteps = steps.flatMap(({ change }) => change ?? []);
+/** The other steps leave a renewed Lease as it is. */
+const renewalSteps: readonly Step<Change>[] = [mutate, validateRenewal, admit, storeChange];
 
 /** Skips a step when the object is stored again under another generated name. */
 function once(step: Step<Write>): Step<Write> {
@@ -119,7 +121,7 @@ export function* changeObject(
     // If the request decides the owners of fields, the owners can change even if nothing else does.
     if (object === existing && owners === undefined)
       return server.storage.replace(call.ctx, kind, existing, { type: 'write', object }, query);
-    return takeSteps(newWrite(request, wanted.value, existing), changeSteps);
+    return takeSteps(newWrite(request, wanted.value, existing), wanted.value.isRenewal ? renewalSteps : changeSteps);
   };
   const result = yield* server.storage.retry(call.ctx, kind, namespace, name, attempt);
   noteStorage(call, registryKey(kind, namespace, name), result);

@@ -11,12 +11,20 @@ import { noteStep, warn } from '../pipeline.ts';
 import { etcdFailure } from '../storage/etcd-client.ts';
 import type { Write } from './write.ts';
 
+const STEP = 'schema and validation';
+const PASSED = 'no rule is broken';
+
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
   const broken = escalation(write, env.authorizers) ?? checkRules(write) ?? paramAccess(write, env);
   if (broken === undefined && call.request.ignoresWarnings !== true)
     for (const text of warningsOf(storedKind, object, oldObject, subresource)) warn(call, text);
-  return noteStep(call, 'schema and validation', broken ?? 'no rule is broken');
+  return noteStep(call, STEP, broken ?? PASSED);
+}
+
+/** A later time breaks no rule. */
+export function validateRenewal(write: Write): Status | undefined {
+  return write.object === write.wanted.object ? noteStep(write.call, STEP, PASSED) : validate(write);
 }
 
 function checkRules(write: Write): Status | undefined {

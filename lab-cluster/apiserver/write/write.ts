@@ -17,6 +17,8 @@ export interface Wanted {
   readonly object: KubeObject;
   /** The owners of the fields, if the request decides them, as an apply does. Otherwise the client owns the fields that it changes. */
   readonly owners?: readonly ManagedFieldsEntry[];
+  /** The object is the stored Lease with a later time and its owner, and shares its other parts. */
+  readonly isRenewal?: true;
 }
 
 /** The data that stays the same when a request tries its write again. */

@@ -24,6 +24,7 @@ export const api = defineMethod({
     canUpgrade: optional(mark),
     canStream: optional(mark),
     ignoresWarnings: optional(mark),
+    onlyResumes: optional(mark),
   } satisfies ChecksOf<ApiRequest>,
   run(lab, request): ApiResponse | Promise<ApiResponse> {
     if (request.method === 'GET') return lab.cluster.read(request);

@@ -229,7 +229,10 @@ export class NodeAgent {
       }
     }
     if (this.#lease === undefined) return;
-    const renewed = yield* client.update(ctx, leases, { ...this.#lease, spec: { ...this.#lease.spec, ...spec } });
+    // Spreading is slow for the most frequent write. Only a client can have added other fields to the spec.
+    const { apiVersion, kind, metadata, spec: before } = this.#lease;
+    const hasOthers = Object.keys(before).some((key) => !(key in spec));
+    const renewed = yield* client.update(ctx, leases, { apiVersion, kind, metadata, spec: hasOthers ? { ...before, ...spec } : spec });
     this.#lease = renewed.ok ? renewed.value : undefined;
   }
 

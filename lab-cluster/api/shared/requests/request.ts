@@ -26,6 +26,8 @@ export interface ApiRequest {
   readonly canStream?: true;
   /** The client drops warnings, so the server need not look for them. */
   readonly ignoresWarnings?: true;
+  /** The watcher uses bookmarks only to resume, so it needs none while the resource does not change. */
+  readonly onlyResumes?: true;
 }
 
 export interface UserInfo {
