@@ -28,7 +28,7 @@ if (values.help || !Number.isInteger(count) || count < 1 || !Number.isInteger(re
   console.log(usage);
   process.exit(values.help ? 0 : 2);
 }
-const nodes = [process.execPath, ...(values.node ?? [])].map((file) => ({
+const nodes = [process.execPath, values.node ?? []].flat().map((file) => ({
   name: `Node ${execFileSync(file, ['--version'], { encoding: 'utf8' }).trim()}`,
   replay: (files) => inNode(file, 'replay', ...files),
 }));

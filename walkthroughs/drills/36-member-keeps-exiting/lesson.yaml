@@ -36,7 +36,7 @@ tasks:
       - when: { etcd: { members: 2 } }
         say: Two members cannot lose one. Add the third again, with `etcdctl member add NAME --peer-urls=https://NAME:2380`.
         mistake: etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
-      - when: { all: [{ printed: 'etcdserver: unhealthy cluster|URLs already exists' }, { not: { printed: removed from cluster } }] }
+      - when: { all: [{ printed: "etcdserver: unhealthy cluster|URLs already exists" }, { not: { printed: removed from cluster } }] }
         say: etcd rejects changes that endanger its quorum. Remove the damaged member first, and only that one.
         mistake: etcdctl member add etcd-2 --peer-urls=https://etcd-2:2380
       - when: { printed: "bad member ID" }

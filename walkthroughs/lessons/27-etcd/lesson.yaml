@@ -25,7 +25,7 @@ tasks:
       - title: You have seen the keys of the pods
         printed: "^/registry/pods/default/web-"
     hints:
-      - when: { printed: 'unknown flag: --(all-)?namespace|unknown shorthand flag' }
+      - when: { printed: "unknown flag: --(all-)?namespace|unknown shorthand flag" }
         say: etcd knows no namespaces and no kinds. Both are only parts of a key, so use `--prefix`.
         mistake: etcdctl get pods --namespace default
       - when: { requested: list, resource: pods }

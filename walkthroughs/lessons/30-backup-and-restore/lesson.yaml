@@ -112,7 +112,11 @@ tasks:
       - title: web is back, with 2 ready pods
         all:
           - { object: deployment/web, has: { status: { readyReplicas: 2 } } }
-          - { object: pod/etcd-control-plane, namespace: kube-system, has: { spec: { volumes: [{ hostPath: { path: /var/lib/restored } }] } } }
+          - {
+              object: pod/etcd-control-plane,
+              namespace: kube-system,
+              has: { spec: { volumes: [{ hostPath: { path: /var/lib/restored } }] } },
+            }
     hints:
       - when: { any: [{ requested: patch, resource: pods }, { requested: delete, resource: pods }] }
         say: The pod in the API is only a mirror. Change the manifest on the node.
