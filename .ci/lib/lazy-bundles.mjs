@@ -42,6 +42,22 @@ export const lazyBundles = [
     external: ['@grpc/proto-loader'],
     isOnlyForCommand: true,
   }),
+  lazyBundle({
+    what: 'The reader of image files',
+    entry: 'lab-cluster/node/images/image-file.ts',
+    file: 'extension/image-reader.cjs',
+    loaderFile: /[\\/]lab[\\/]load-image-reader\.ts$/,
+    names: { load: 'loadImageReader', exported: 'readImageText' },
+    ownModules: /./,
+  }),
+  lazyBundle({
+    what: 'The describer of objects',
+    entry: 'lab-cluster/kubectl/describe/describe.ts',
+    file: 'extension/describer.cjs',
+    loaderFile: /[\\/]kube[\\/]load-describer\.ts$/,
+    names: { load: 'loadDescriber', exported: 'describeObject' },
+    ownModules: /./,
+  }),
 ];
 
 /** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */

@@ -1,6 +1,6 @@
 // Reads an object from the API and describes it, with the describers of our kubectl.
 import type { KubeObject } from '../../lab-cluster/index.ts';
-import { describeObject } from '../../lab-cluster/kubectl/describe/describe.ts';
+import { loadDescriber } from './load-describer.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
 import { objectPath, type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
@@ -14,7 +14,7 @@ export async function describe(api: KubeApi, ref: ObjectRef, nowMs: number, loca
   const object = response.body as KubeObject;
   // kubectl has no such line, so it comes last.
   const more = object.kind === 'Service' ? localAddresses.map((address) => `From this computer:\t${address}`) : [];
-  const reading = describeObject(object, { nowMs, showsEvents: true, more });
+  const reading = loadDescriber()(object, { nowMs, showsEvents: true, more });
   let step = reading.next();
   while (step.done !== true) step = reading.next(await api.request(step.value));
   return step.value;

@@ -1,7 +1,8 @@
 // Reads the container images that the user describes in .kubelab/images/*.yaml of the opened folders, if the user trusts these.
-import { type ImageDefinition, readImageText } from '../../lab-cluster/index.ts';
+import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';
 import { textOf } from './errors.ts';
+import { loadImageReader } from './load-image-reader.ts';
 
 const FILES = '.kubelab/images/*.{yaml,yml}';
 const MAX_FILES = 1_000;
@@ -20,7 +21,7 @@ export async function readUserImages(): Promise<UserImages> {
   for (const file of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
     const name = vscode.workspace.asRelativePath(file);
     try {
-      const read = readImageText(new TextDecoder().decode(await vscode.workspace.fs.readFile(file)));
+      const read = loadImageReader()(new TextDecoder().decode(await vscode.workspace.fs.readFile(file)));
       if (read.ok) images.push(read.image);
       else problems.push(...read.problems.map((problem) => `${name}: ${problem}`));
     } catch (error) {

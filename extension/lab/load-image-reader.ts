@@ -1,0 +1,7 @@
+// Gives access to the reader of image files. The build replaces this file with one that loads the reader and its YAML parser at the
+// first call (.ci/lib/lazy-bundles.mjs), so that they do not slow down the activation.
+import { readImageText } from '../../lab-cluster/index.ts';
+
+export function loadImageReader(): typeof readImageText {
+  return readImageText;
+}
