@@ -38,10 +38,12 @@ while :; do
     -u | -g) shift 2 ;;
     -i | -s) shift; [ $# -gt 0 ] || set -- bash ;;
     -*) shift ;;
+    [A-Za-z_]*=*) export "$1"; shift ;;
     *) break ;;
   esac
 done
-exec env "$@"
+command -v "$1" >/dev/null || { echo "sudo: $1: command not found" >&2; exit 1; }
+exec "$@"
 `;
 
 /** Adds what is missing: the commands of Debian, and those of Kubernetes' components. */
