@@ -63,10 +63,11 @@ export class DebugSupport implements vscode.Disposable {
   /** A click in the gutter of the manifest that the user edits starts the session, if a cluster runs. */
   #watchGutter(): void {
     this.#gutter ??= vscode.debug.onDidChangeBreakpoints(({ added }) => {
-      const { lab, manifests } = this.#services();
+      const { lab } = this.#services();
       const document = vscode.window.activeTextEditor?.document;
       if (document === undefined || !lab.isRunning || !added.some((breakpoint) => fileOf(breakpoint) === document.uri.toString())) return;
-      if ((manifests.of(document)?.documents.length ?? 0) > 0) void this.attachFor(document);
+      // Not the parsed manifest, because there is none for a moment after each edit.
+      if (/^\s*"?apiVersion"?\s*:/m.test(document.getText())) void this.attachFor(document);
     });
   }
 }

@@ -1,6 +1,5 @@
 // What the debugger uses of the rest of the extension.
 import type { ManifestClient } from '../editor/manifest-client.ts';
-import type { Manifests } from '../editor/manifests.ts';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { Lab } from '../lab/lab.ts';
 
@@ -8,7 +7,6 @@ export interface DebugServices {
   readonly lab: Lab;
   readonly keeper: ClusterKeeper;
   readonly reader: ManifestClient;
-  readonly manifests: Manifests;
   readonly clusterView: { showLive(): void };
   readonly namespace: string;
   ensureCluster(): Promise<boolean>;
