@@ -1,4 +1,9 @@
 // Defines what a kind of object consists of: names, schema, defaults, validation, columns. Each kind is in <group>/<kind>/kind.ts.
+import type {
+  CustomResourceDefinitionSpec,
+  CustomResourceDefinitionVersion,
+  JSONSchemaProps,
+} from './apiextensions/custom-resource-definition/types.ts';
 import type { FieldError } from './shared/errors/field-errors.ts';
 import type { KubeObject } from './shared/object/object.ts';
 import type { Editable, WithoutDefaults } from './shared/object/writable.ts';
@@ -36,6 +41,16 @@ export interface StoredAs<T extends KubeObject> {
   fromStored(stored: KubeObject): T;
 }
 
+/** What a CustomResourceDefinition says about the kind of one of its versions. */
+export interface CustomKind {
+  readonly spec: CustomResourceDefinitionSpec;
+  readonly version: CustomResourceDefinitionVersion;
+  readonly schema: JSONSchemaProps;
+  readonly listKind: string;
+  /** Whether this is the served version that clients prefer. */
+  readonly isPreferred: boolean;
+}
+
 /** How the server treats one kind. The functions are methods so that any Kind<T> is a Kind. */
 export interface KindDefinition<T extends KubeObject> {
   /** Empty for the core group. */
@@ -52,6 +67,10 @@ export interface KindDefinition<T extends KubeObject> {
    * Absent if nothing differs.
    */
   readonly simplified?: string;
+  /** Set if the kind was made from a CustomResourceDefinition. */
+  readonly custom?: CustomKind;
+  /** For kinds that a client defines to use a custom resource, whose definition only the server knows. */
+  readonly isCustom?: true;
   /** Each has its file in apiserver/subresources/. */
   readonly subresources: readonly string[];
   /** The verbs that clients can use. The default is all verbs for stored objects. */
@@ -154,6 +173,8 @@ export interface Kind<T extends KubeObject = KubeObject> extends KindDefinition<
   readonly basePath: string;
   /** For example `deployments.apps`. In the core group just the plural. */
   readonly resource: string;
+  /** The first part of an object's name in traces, as in `pods/default/web`. For custom kinds it has the group, because plurals repeat. */
+  readonly collection: string;
 }
 
 /** Does not register the kind. Add the result to `registry.ts` in one line. */
@@ -164,6 +185,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     apiVersion: group === '' ? version : `${group}/${version}`,
     basePath: group === '' ? `/api/${version}` : `/apis/${group}/${version}`,
     resource: group === '' ? plural : `${plural}.${group}`,
+    collection: definition.custom === undefined && definition.isCustom !== true ? plural : `${plural}.${group}`,
   });
 }
 

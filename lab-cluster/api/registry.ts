@@ -157,10 +157,14 @@ export function isServedGroup(group: string): boolean {
 
 /** Finds a kind by the names that kubectl accepts, in any case: plural, singular, short name, `plural.group` or the kind itself. */
 export function findKind(word: string): Kind | undefined {
+  return findAmong(kinds, word);
+}
+
+export function findAmong(candidates: readonly Kind[], word: string): Kind | undefined {
   const wanted = word.toLowerCase();
   // Some kinds have an empty singular name, which must not match.
   if (wanted === '') return undefined;
-  return kinds.find(
+  return candidates.find(
     (kind) =>
       kind.plural === wanted ||
       kind.singular === wanted ||

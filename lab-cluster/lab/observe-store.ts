@@ -1,7 +1,10 @@
 // Reads etcd outside simulated time: objects now, objects at an earlier instant, and what changed in between.
+import { customResourceDefinitions } from '../api/apiextensions/custom-resource-definition/kind.ts';
+import type { CustomResourceDefinition } from '../api/apiextensions/custom-resource-definition/types.ts';
+import { builtInCatalog, type Catalog, catalogOf } from '../api/catalog.ts';
 import { kinds } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
-import { REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
+import { customPrefix, customResourceOfKey, REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
 import { holdsObject, type KeyValue, prefixEnd } from '../etcd/api.ts';
 import type { StoreReader } from '../etcd/data.ts';
 import type { Micros, SpanId } from '../sim/sim.ts';
@@ -12,6 +15,7 @@ import { type KeptRevision, lastVersionAt } from './time/archive-segment.ts';
 export interface StoredChange {
   /** `plural/namespace/name` or `plural/name`. */
   readonly object: string;
+  /** As `Kind.collection`: the plural of a custom resource has its group. */
   readonly plural: string;
   readonly revision: number;
   /** The object after the write. Undefined if the write deleted it. */
@@ -27,7 +31,9 @@ const prefixes = kinds
 function objectOfKey(key: string): { readonly object: string; readonly plural: string } | undefined {
   if (!key.startsWith(REGISTRY)) return undefined;
   const found = prefixes.find(({ prefix }) => key.startsWith(prefix));
-  return found === undefined ? undefined : { object: `${found.plural}/${key.slice(found.prefix.length)}`, plural: found.plural };
+  if (found !== undefined) return { object: `${found.plural}/${key.slice(found.prefix.length)}`, plural: found.plural };
+  const plural = customResourceOfKey(key);
+  return plural === undefined ? undefined : { object: `${plural}/${key.slice(customPrefix(plural)?.length)}`, plural };
 }
 
 /** One version of an object. */
@@ -45,13 +51,16 @@ export interface ObjectVersion {
 function keyOfObject(object: string): string | undefined {
   const [plural = '', second = '', third] = object.split('/');
   const kind = kinds.find((candidate) => candidate.plural === plural);
-  return kind && (third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third));
+  if (kind !== undefined) return third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third);
+  const prefix = customPrefix(plural);
+  return prefix && prefix + object.slice(plural.length + 1);
 }
 
 /** It reads the present from etcd. It reads the past from the archive if the cluster has one, and otherwise from etcd, too. */
 export class StoreObserver {
   readonly #store: () => StoreReader | undefined;
   readonly #archive: Archive | undefined;
+  #catalog = builtInCatalog;
 
   constructor(store: () => StoreReader | undefined, archive?: Archive) {
     this.#store = store;
@@ -65,6 +74,17 @@ export class StoreObserver {
   /** Grows with each restore, which replaces all objects at once. */
   get generation(): number {
     return this.#store()?.generation ?? 0;
+  }
+
+  /** The kinds that the cluster serves now. It stays the same value until a CustomResourceDefinition changes. */
+  get catalog(): Catalog {
+    return this.catalogAt(undefined);
+  }
+
+  catalogAt(timeUs: Micros | undefined): Catalog {
+    const definitions = this.listAt<CustomResourceDefinition>(customResourceDefinitions.plural, timeUs);
+    if (!this.#catalog.isOf(definitions)) this.#catalog = catalogOf(definitions);
+    return this.#catalog;
   }
 
   get archive(): Archive | undefined {
@@ -180,5 +200,5 @@ function objectIn(version: KeyValue | undefined): KubeObject | undefined {
 
 function prefixOf(plural: string): string | undefined {
   const kind = kinds.find((candidate) => candidate.plural === plural);
-  return kind && registryPrefix(kind);
+  return kind === undefined ? customPrefix(plural) : registryPrefix(kind);
 }

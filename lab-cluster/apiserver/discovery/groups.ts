@@ -2,6 +2,7 @@
 // Models kube-aggregator's priorities of API services and apimachinery/pkg/version.
 import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/registry.ts';
+import { byVersion } from '../../api/shared/names/version-order.ts';
 
 /** By falling priority. Clients that find a name in several groups use the first group. Groups missing here come last, by name. */
 const GROUP_ORDER = [
@@ -78,17 +79,4 @@ function readGroup(name: string): Group {
 function readVersion(group: string, version: string, members: readonly Kind[]): GroupVersion {
   const served = members.filter((kind) => kind.version === version).sort((left, right) => (left.plural < right.plural ? -1 : 1));
   return { group, version, apiVersion: group === '' ? version : `${group}/${version}`, kinds: served };
-}
-
-/** v2 before v1 before v1beta2 before v1beta1 before v1alpha1. */
-function byVersion(left: string, right: string): number {
-  const [leftRank, rightRank] = [versionRank(left), versionRank(right)];
-  return rightRank - leftRank || (left < right ? -1 : 1);
-}
-
-const STABILITY: Readonly<Record<string, number>> = { '': 2, beta: 1, alpha: 0 };
-
-function versionRank(version: string): number {
-  const [, major = '0', stage = '', minor = '0'] = /^v(\d+)(?:(beta|alpha)(\d+))?$/.exec(version) ?? [];
-  return (STABILITY[stage] ?? 0) * 1e6 + Number(major) * 1e3 + Number(minor);
 }

@@ -47,25 +47,40 @@ interface KindKeys {
   key: string;
 }
 
-const keysOfKinds = new WeakMap<Pick<Kind, 'group' | 'plural'>, KindKeys>();
+type Keyed = Pick<Kind, 'group' | 'plural' | 'custom'>;
 
-function keysOf(kind: Pick<Kind, 'group' | 'plural'>): KindKeys {
+const keysOfKinds = new WeakMap<Keyed, KindKeys>();
+
+function keysOf(kind: Keyed): KindKeys {
   let keys = keysOfKinds.get(kind);
   if (keys === undefined) {
-    const resource = OWN_GROUPS.has(kind.group) ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
+    const isOwn = kind.custom === undefined && OWN_GROUPS.has(kind.group);
+    const resource = isOwn ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
     keysOfKinds.set(kind, (keys = { prefix: `${REGISTRY}${resource}/`, namespace: undefined, name: undefined, key: '' }));
   }
   return keys;
 }
 
 /** The prefix of all objects of a kind, with the slash at its end. */
-export function registryPrefix(kind: Pick<Kind, 'group' | 'plural'>, namespace?: string): string {
+export function registryPrefix(kind: Keyed, namespace?: string): string {
   const { prefix } = keysOf(kind);
   return namespace === undefined ? prefix : `${prefix}${namespace}/`;
 }
 
+/** The prefix of a custom resource, by its name: `boats.harbor.example`. Undefined for a name without a group. */
+export function customPrefix(resource: string): string | undefined {
+  const dot = resource.indexOf('.');
+  return dot === -1 ? undefined : `${REGISTRY}${resource.slice(dot + 1)}/${resource.slice(0, dot)}/`;
+}
+
+/** The name of the custom resource that a key would belong to. The group of a custom resource always has a dot. */
+export function customResourceOfKey(key: string): string | undefined {
+  const [, group, plural] = /^\/registry\/([^/.]+\.[^/]+)\/([^/.]+)\//.exec(key) ?? [];
+  return group === undefined ? undefined : `${plural}.${group}`;
+}
+
 /** The key of one object. */
-export function registryKey(kind: Pick<Kind, 'group' | 'plural' | 'namespaced'>, namespace: string | undefined, name: string): string {
+export function registryKey(kind: Keyed & Pick<Kind, 'namespaced'>, namespace: string | undefined, name: string): string {
   const keys = keysOf(kind);
   if (keys.key === '' || keys.name !== name || keys.namespace !== namespace) {
     keys.namespace = namespace;

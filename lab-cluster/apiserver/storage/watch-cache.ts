@@ -1,4 +1,7 @@
 // The caches of all resources, updated by one watch on etcd. After a restart they are filled only from etcd.
+import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
+import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
+import { type Catalog, catalogOf } from '../../api/catalog.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -32,6 +35,7 @@ export class WatchCache {
   /** The same caches by kind, because every request needs one. All versions of a kind share a cache. */
   readonly #byKind = new Map<Kind, ResourceCache>();
   readonly #changed = new Signal();
+  #catalog: Catalog | undefined;
   #revision = 0;
   /** The newest revision that a write of this server has returned. */
   #written = 0;
@@ -43,6 +47,16 @@ export class WatchCache {
     this.#sim = sim;
     this.#etcd = etcd;
     for (const kind of kinds) this.#byPrefix.set(registryPrefix(kind), new ResourceCache(kind, 0));
+    this.#definitions?.observe(() => (this.#catalog = undefined));
+  }
+
+  /** The kinds that the server serves now. */
+  get catalog(): Catalog {
+    return (this.#catalog ??= catalogOf(this.#definitions?.list(undefined, () => true) ?? []));
+  }
+
+  get #definitions(): ResourceCache<CustomResourceDefinition> | undefined {
+    return this.#byPrefix.get(registryPrefix(customResourceDefinitions)) as ResourceCache<CustomResourceDefinition> | undefined;
   }
 
   /** The newest revision the cache has seen. */
