@@ -8,6 +8,7 @@ import type { Attempt } from '../unix/files/files.ts';
 import { contentFile } from '../unix/files/open-regular-file.ts';
 import type { Bytes, OpenFile } from '../unix/program.ts';
 import type { Computer } from './computer.ts';
+import type { ComputerLink } from './computer-link.ts';
 import { createDirectLink } from './direct-link.ts';
 import { loadComputer } from './load-computer.ts';
 
@@ -27,6 +28,8 @@ export interface ScriptRunnerOptions {
   readonly afterStep?: () => void;
   /** Called with what a script prints, as it appears. */
   readonly onOutput?: (text: string) => void;
+  /** How the programs reach the cluster. Default: directly, as its administrator. */
+  readonly link?: ComputerLink;
 }
 
 const WORKSPACE = '/workspace';
@@ -41,11 +44,11 @@ export class ScriptRunner {
   readonly #afterStep: (() => void) | undefined;
   readonly #onOutput: ((text: string) => void) | undefined;
 
-  constructor(cluster: Cluster, { files = {}, afterStep, onOutput }: ScriptRunnerOptions = {}) {
+  constructor(cluster: Cluster, { files = {}, afterStep, onOutput, link = createDirectLink(cluster) }: ScriptRunnerOptions = {}) {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
     this.#onOutput = onOutput;
-    this.#computer = new (loadComputer().Computer)(createDirectLink(cluster));
+    this.#computer = new (loadComputer().Computer)(link);
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
     this.#computer.makeFolders(WORKSPACE);

@@ -1,11 +1,16 @@
 // `npm run oracle`: sends all recorded requests of a real 1.34 API server to ours and compares the responses.
 // Flags: --only TEXT (cases whose id or path contains it; `protocol` for the HTTP protocol alone), --https (the HTTP protocol with a
 // served cluster; `traces` or `traces/NAME` for recorded kubectl sessions), --show N (differences to print for each case, default 3).
+// --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of their files or groups.
+// With it, --order also prints objects whose keys have another order.
 // --keep DIR writes compact copies of the recorded sessions, for testing/testdata/sessions/.
 // --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
 // has its own network.
 import { join } from 'node:path';
 import process from 'node:process';
+import { readRecordings } from './extensions/recording.ts';
+import { replayRecordings, replayReport } from './extensions/replay.ts';
+import { SimulatedTarget } from './extensions/simulated-target.ts';
 import { createHttpsConnection } from './https-connection.ts';
 import { createKubeconfigConnection } from './kubeconfig-connection.ts';
 import { createSimulatedConnection } from './simulated-connection.ts';
@@ -36,6 +41,11 @@ if (only?.startsWith('traces') === true) {
   const keepIn = flag('--keep');
   const options = { folder: join(folder, 'traces'), only: only.slice('traces/'.length), shown, print: console.log };
   await reportTraces({ ...options, ...(keepIn === undefined ? {} : { keepIn }) });
+  process.exit(0);
+}
+
+if (only === 'crd' || only?.startsWith('crd/') === true) {
+  await reportExtensions(only.slice('crd/'.length));
   process.exit(0);
 }
 
@@ -72,6 +82,14 @@ for (const resource of resources)
     ),
   );
 console.log(tally('golden', results));
+if (only === undefined) await reportExtensions('');
+
+async function reportExtensions(names: string): Promise<void> {
+  const recordings = readRecordings(folder);
+  if (recordings.length === 0) return console.log(`SKIPPED: no recordings in ${join(folder, 'crd')}; set ORACLE_DIR`);
+  const replayed = await replayRecordings(recordings, (each) => Promise.resolve(new SimulatedTarget(each)), names);
+  console.log(replayReport(replayed, shown, process.argv.includes('--order') ? 'shown' : 'hidden'));
+}
 
 function tally(name: string, of: readonly GoldenResult[]): string {
   const exact = of.filter((result) => result.exact).length;
