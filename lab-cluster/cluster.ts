@@ -25,6 +25,7 @@ import { DEFAULT_RUNTIME, installRuntime, type RuntimeName, runtimeOf } from './
 import { runtimeAddress, startRuntime } from './node/runtime/runtime.ts';
 import type { NetworkSources, PacketLog } from './lab/cluster-network.ts';
 import { componentHost } from './lab/component-host.ts';
+import { ComputerCalls } from './lab/computer-calls.ts';
 import { containerPrograms, staticPodPrograms } from './lab/container-programs.ts';
 import {
   answeringServer,
@@ -84,11 +85,13 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const { hasCloud } = preset;
   const packets: PacketLog = { listener: undefined };
   const sources: NetworkSources = { kernel, machines, packets };
+  const computerCalls = new ComputerCalls(kernel);
   const programs: Software['programs'] = (machine) =>
     controlPlanePrograms(sources, machine, {
       addons,
       servers,
       audit,
+      computerCalls,
       signing,
       compactionIntervalUs: (options.compactionIntervalMs ?? 0) * 1000,
       etcdHistoryLimit,
@@ -111,10 +114,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   kernel.start(machines.internet, { name: 'internet', run: startInternet });
   const installer: InstallerTools = { ...sources, startNode: (machine, cause) => startNewNode(sources, machine, software, cause) };
   continueChange(installer);
-  const watched = controllers.map((controller) => ({
-    name: controller.name,
-    watches: controller.watches.map((watch) => watch.kind.plural),
-  }));
+  const watched = controllers.map(({ name, watches }) => ({ name, watches: watches.map(({ kind }) => kind.plural) }));
   return new RunningCluster({
     kernel,
     machines,
@@ -123,6 +123,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     apiServer: () => answeringServer(sources, servers),
     changeControlPlane: (change, ctx) => beginChange(installer, change, ctx),
     audit,
+    computerCalls,
     packets,
     starts,
     signerSeed,

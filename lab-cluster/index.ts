@@ -11,6 +11,15 @@ export type {
   LoggedInput,
   Output,
 } from './lab/cluster-types.ts';
+export {
+  type DialAnswer,
+  type DialRequest,
+  hostWithPort,
+  isComputer,
+  MOST_ANSWER_BYTES,
+  TIMED_OUT,
+  TOO_LARGE,
+} from './apiserver/webhooks/dial.ts';
 export type { StoredChange } from './lab/observe-store.ts';
 export type { Preset } from './lab/presets/preset.ts';
 export { DEFAULT_PRESET, presetNamed, presets } from './lab/presets/registry.ts';

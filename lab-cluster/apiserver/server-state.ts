@@ -12,6 +12,7 @@ import type { EtcdClient } from './storage/etcd-client.ts';
 import type { Storage } from './storage/storage.ts';
 import type { TokenAuthority } from './authn/tokens.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
+import type { Dial } from './webhooks/dial.ts';
 import type { Siblings } from './write/siblings.ts';
 
 export interface Server {
@@ -34,6 +35,8 @@ export interface Server {
   readonly ask: Loopback;
   /** Sends requests to servers in pods. */
   readonly outbound: Outbound;
+  /** Sends requests to webhooks and aggregated servers. */
+  readonly dial: Dial;
   /** What a new cluster has from its provider. */
   readonly providerObjects: readonly InitialObject[];
   /** True once the objects that every cluster has exist. */

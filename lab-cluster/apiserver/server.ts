@@ -31,6 +31,7 @@ import { noOutbound, type Outbound } from './subresources/outbound.ts';
 import { Storage } from './storage/storage.ts';
 import { TokenAuthority } from './authn/tokens.ts';
 import { WatchCache } from './storage/watch-cache.ts';
+import { type Dial, noDial } from './webhooks/dial.ts';
 import { Siblings } from './write/siblings.ts';
 
 export interface ApiServerOptions {
@@ -43,6 +44,8 @@ export interface ApiServerOptions {
   readonly audit?: AuditLog;
   /** Without it, the server reaches no pods. */
   readonly outbound?: Outbound;
+  /** Without it, the server reaches no webhooks and no aggregated servers. */
+  readonly dial?: Dial;
   /** Objects that a new cluster has from its provider. */
   readonly providerObjects?: readonly InitialObject[];
   /** Without it, namespaces without labels allow every pod. */
@@ -81,6 +84,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     frozenAuditor: new Auditor(audit, sim.clock, sim.child('frozen audit').rng),
     ask: (request, ctx) => askSelf(server, request, ctx),
     outbound: options.outbound ?? noOutbound,
+    dial: options.dial ?? noDial,
     providerObjects: options.providerObjects ?? [],
     bootstrapped: false,
     rolesReady: false,

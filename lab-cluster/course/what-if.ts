@@ -17,6 +17,7 @@ export function whatIf(progress: Progress, options: ClusterOptions, script: stri
   const { cluster, current } = progress;
   if (cluster.inputsEndUs !== undefined) throw new Error('the history of this cluster is too long to be copied: reset the lesson');
   const copy = replay(createCluster, options, cluster.inputs, { timeUs: cluster.nowUs });
+  copy.computerCalls.endReplayed();
   const run = new LessonRun(progress.copyFor(copy), files);
   const { revision } = copy;
   const { output } = run.type(script);

@@ -2,6 +2,7 @@
 import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, type Input, type SavedState } from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
+import { type CallLoopback, ComputerCaller } from './computer-caller.ts';
 import { Debugger } from './debugger.ts';
 import { Keeper, type OpenKept } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
@@ -35,6 +36,8 @@ export interface LabExtras {
   readonly serve?: Serve;
   /** Listens on a port of this computer. Absent in browsers. */
   readonly listen?: ListenLocally;
+  /** Calls webhooks and aggregated servers on this computer. Absent in browsers. */
+  readonly callLoopback?: CallLoopback;
   /** A saved cluster, which the first start continues. */
   readonly resume?: SavedState;
   /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
@@ -63,6 +66,7 @@ export class Lab {
   /** Grows with each input and rewind. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
   readonly #packets: PacketFeed;
+  readonly #caller: ComputerCaller;
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
   readonly #gateway: ClusterGateway;
@@ -99,6 +103,11 @@ export class Lab {
     this.sessions = new SessionFeed(this.#gateway, post);
     this.lesson = new LessonFeed(post);
     this.#packets = new PacketFeed(post, platform);
+    this.#caller = new ComputerCaller({
+      call: extras.callLoopback,
+      mayCall: () => this.lesson.running === undefined,
+      put: (apply) => this.#putReply(apply),
+    });
     const { listen } = extras;
     this.terminals = new TerminalFeed({
       post,
@@ -341,6 +350,18 @@ export class Lab {
     else this.#pace?.wake();
   }
 
+  /** Applies the reply of a server on this computer. The rest of its request runs ahead of real time, like its beginning. */
+  #putReply(apply: () => void): void {
+    try {
+      this.#pace?.catchUp();
+      this.#pace?.addWaitingClient()();
+      apply();
+    } catch (error) {
+      return this.#fail(error);
+    }
+    this.#afterInput();
+  }
+
   /** The cluster that external clients reach. Undefined while there is none, or if it has failed. */
   #currentCluster(): { readonly cluster: Cluster; readonly pace: Pace } | undefined {
     if (this.#cluster === undefined || this.#pace === undefined || this.#failure !== '') return undefined;
@@ -365,6 +386,7 @@ export class Lab {
     this.#extras.onCluster?.(cluster, this.#options);
     this.keeper.follow(cluster, this.#options);
     this.#packets.follow(cluster);
+    this.#caller.follow(cluster);
     this.#pace = new Pace(
       cluster,
       this.#platform,
@@ -384,6 +406,7 @@ export class Lab {
     for (const cancel of this.#pending) cancel(reason);
     this.#pending.clear();
     this.#gateway.endAll();
+    this.#caller.endAll();
   }
 
   #fail(error: unknown): void {

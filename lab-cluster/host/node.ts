@@ -15,6 +15,7 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
     const { openKeptFolder } = await import('../serve/kept-folder.ts');
     return openKeptFolder(request, report);
   },
+  callLoopback: async (request, signal) => (await import('../serve/loopback-call.ts')).callLoopback(request, signal),
   userFiles: () => import('../serve/session-file.ts'),
   listen: async (options) => {
     const { listenLocally } = await import('../serve/local-port.ts');

@@ -270,4 +270,5 @@ export function closeLeftClients(cluster: Cluster): void {
   for (const stream of streams) if (stream > 0) cluster.apply({ type: 'close', stream });
   for (const session of sessions) if (session > 0) cluster.apply({ type: 'disconnect', session });
   for (const call of calls) if (call > 0) cluster.apply({ type: 'etcd', call, step: 'close' });
+  cluster.computerCalls.endReplayed();
 }

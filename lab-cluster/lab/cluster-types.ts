@@ -11,6 +11,7 @@ import type { ContainerProcesses } from '../node/runtime/container-processes.ts'
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketOrder, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import type { FaultBoard, FaultInput } from '../faults/board.ts';
+import type { ComputerCalls, ReplyInput } from './computer-calls.ts';
 import type { ControlPlaneChange } from './control-plane-changes.ts';
 import type { Why } from '../view/why/why.ts';
 import type { StoredChange, StoreObserver } from './observe-store.ts';
@@ -104,6 +105,7 @@ export type Input =
   /** Sets the cluster's calendar forward. No virtual time passes. */
   | { readonly type: 'clock'; readonly forwardSeconds: number }
   | EtcdInput
+  | ReplyInput
   | Action;
 
 /** An input with its own code. Lab methods use actions to change the cluster. */
@@ -201,6 +203,8 @@ export interface Cluster {
   readonly parts: ClusterParts;
   /** The faults so far. Only inputs may change them. */
   readonly faults: FaultBoard;
+  /** The API server's requests to servers on the user's computer. */
+  readonly computerCalls: ComputerCalls;
 
   /** Answers a GET at once from the stored objects, without running the simulation. Observers read the cluster with it. */
   read(request: ApiRequest): ApiResponse;

@@ -16,8 +16,10 @@ import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Context, Sim } from '../sim/sim.ts';
+import { dialOf } from './api-dial.ts';
 import { outboundOf } from './api-outbound.ts';
 import type { NetworkSources } from './cluster-network.ts';
+import type { ComputerCalls } from './computer-calls.ts';
 import { flagOf, openDataFolder } from './etcd-folder.ts';
 import { instanceName, type Machines, memberName } from './machines.ts';
 import { schedulerConfiguration } from './scheduler-configuration.ts';
@@ -40,6 +42,7 @@ export interface ControlPlaneOptions {
   readonly addons: readonly Addon[];
   readonly servers: ApiServers;
   readonly audit: AuditLog;
+  readonly computerCalls: ComputerCalls;
   readonly signing: Signing;
   readonly compactionIntervalUs: number;
   readonly etcdHistoryLimit: number | undefined;
@@ -126,7 +129,8 @@ export function memberAddress(machine: Machine): string {
 }
 
 /** As with kubeadm, the controller manager and the scheduler use the API server of their own machine. */
-function kubernetesPrograms({ kernel, machines }: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+  const { kernel, machines } = sources;
   const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud } = options;
   const process = instanceName(machines, API_SERVER, machine);
   const hasPeers = machines.loadBalancer !== undefined;
@@ -143,6 +147,7 @@ function kubernetesPrograms({ kernel, machines }: NetworkSources, machine: Machi
           audit,
           compactionIntervalUs,
           outbound: outboundOf(kernel, sim),
+          dial: dialOf(sources, sim, options.computerCalls),
           providerObjects: hasCloud ? storageObjects : [],
           addons: machine === machines.controlPlane ? addons : [],
           podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),

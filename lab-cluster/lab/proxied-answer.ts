@@ -1,4 +1,4 @@
-// Reads the answer of a server in a pod for the subresource `proxy`. An answer of unknown length, or one that changes the protocol,
+// Reads the answer of a server in a pod for the API server. An answer of unknown length, or one that changes the protocol,
 // stays connected with the client.
 import type { OutboundAnswer, OutboundRequest, RestOfAnswer } from '../apiserver/subresources/outbound.ts';
 import { SessionStream } from '../client/session-stream.ts';
@@ -11,7 +11,8 @@ import { ChunkReader } from './chunk-reader.ts';
 
 type Asked = Pick<OutboundRequest, 'method' | 'target' | 'headers' | 'body' | 'canStream'>;
 
-export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked, ctx: Context): Task<OutboundAnswer> {
+/** A body is cut after `mostBytes`. */
+export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked, ctx: Context, mostBytes?: number): Task<OutboundAnswer> {
   yield* connection.write(requestHead(request) + request.body);
   const reader = new MessageReader(connection);
   for (;;) {
@@ -29,7 +30,7 @@ export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked,
     if (request.canStream && isStream(answer.code, headers))
       return { ...answer, body: '', rest: streamOf(sim, connection, reader.received, headers, ctx) };
     const hasBody = request.method !== 'HEAD' && !/^(?:1..|204|304)$/.test(code);
-    const { body } = hasBody ? yield* reader.body(headers, { isResponse: true }) : { body: '' };
+    const { body } = hasBody ? yield* reader.body(headers, { isResponse: true, mostBytes }) : { body: '' };
     connection.close();
     return { ...answer, body };
   }

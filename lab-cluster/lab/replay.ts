@@ -35,6 +35,12 @@ export function replay(
 
 /** Like `replay` for a new cluster. It yields after some events, so that the caller can do other work. */
 export function* replaySteps(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd): Generator<void, void> {
+  cluster.computerCalls.isReplaying = true;
+  yield* runLog(cluster, log, end);
+  cluster.computerCalls.isReplaying = false;
+}
+
+function* runLog(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd): Generator<void, void> {
   const isAtEnd = (): boolean => 'revision' in end && cluster.nowUs >= end.fromUs && cluster.revision >= end.revision;
   /** The log of another program may name events that never come. So both limits count. */
   function* runTo(eventCount: number, atUs: Micros): Generator<void, void> {

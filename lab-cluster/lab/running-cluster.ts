@@ -9,6 +9,7 @@ import { answerFrozen, auditRefusal } from '../apiserver/frozen-read.ts';
 import type { Server } from '../apiserver/server-state.ts';
 import { storeOf } from '../etcd/data.ts';
 import type { PacketLog } from './cluster-network.ts';
+import type { ComputerCalls } from './computer-calls.ts';
 import { EtcdCalls } from './etcd-calls.ts';
 import { FaultBoard } from '../faults/board.ts';
 import { Switches } from './faults.ts';
@@ -50,6 +51,7 @@ export interface Assembly {
   /** Returns false if the change is refused. */
   readonly changeControlPlane: (change: Input & { type: 'controlPlane' }, ctx: Context) => boolean;
   readonly audit: AuditLog;
+  readonly computerCalls: ComputerCalls;
   readonly packets: PacketLog;
 }
 
@@ -61,6 +63,7 @@ const EVENTS_BETWEEN_ARCHIVING = 4;
 export class RunningCluster implements Cluster {
   readonly parts: ClusterParts;
   readonly faults: FaultBoard;
+  readonly computerCalls: ComputerCalls;
   readonly #inputLog: InputLog;
   readonly #kernel: Kernel;
   readonly #machines: Machines;
@@ -86,6 +89,8 @@ export class RunningCluster implements Cluster {
   constructor(assembly: Assembly) {
     const { kernel, machines, kubectl, controllers, apiServer, audit, packets, starts, signerSeed, inputLimit, archiveBytes } = assembly;
     this.#changeControlPlane = assembly.changeControlPlane;
+    this.computerCalls = assembly.computerCalls;
+    this.computerCalls.apply = (input) => this.apply(input);
     this.#inputLog = new InputLog(inputLimit);
     this.#starts = starts;
     this.#signerSeed = signerSeed;
@@ -193,6 +198,8 @@ export class RunningCluster implements Cluster {
         return this.#disconnect(input.session);
       case 'etcd':
         return this.#etcdCalls.apply(input, (event) => answer({ type: 'etcd', event }));
+      case 'reply':
+        return this.computerCalls.take(input);
       case 'fault':
       case 'repair':
       case 'backup':

@@ -17,6 +17,7 @@ import type { EtcdPorts } from './etcd/ports.ts';
 import { readImageFolder } from './image-folder.ts';
 import type { Output } from './run.ts';
 import { listenLocally } from './local-port.ts';
+import { callLoopback } from './loopback-call.ts';
 import { savedDate, withDate } from './saved-date.ts';
 import { serveHeldDirectory } from './serve-directory.ts';
 import { createServiceLines } from './service-lines.ts';
@@ -101,7 +102,6 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     const newLines = createServiceLines();
     let etcdPorts: EtcdPorts | undefined;
     const lab = new Lab({
-      listen: listenLocally,
       // Programs read the line of JSON from the standard output, so these lines go to the other one.
       onServices: (ports) => {
         for (const line of newLines(ports)) output.err(line);
@@ -204,7 +204,7 @@ class Lab {
         else if (message.event === 'services') onServices(message.ports);
       },
       nodePlatform,
-      extras,
+      { listen: listenLocally, callLoopback, ...extras },
     );
     this.#calls = new LabCalls((call) => void host.receive(call));
   }

@@ -10,6 +10,7 @@ import { LabHost } from '../host/lab-host.ts';
 import { nodePlatform } from '../host/node-platform.ts';
 import type { Cluster } from '../index.ts';
 import type { TimeLimits } from '../serve/connections.ts';
+import { callLoopback } from '../serve/loopback-call.ts';
 import { serveDirectory } from '../serve/serve-directory.ts';
 
 export interface HttpResponse {
@@ -41,6 +42,7 @@ export class ServedLab {
     // Messages are cloned, as between a worker and its parent.
     this.host = new LabHost((message) => 'id' in message && this.#calls.take(structuredClone(message)), nodePlatform, {
       ...extras,
+      callLoopback,
       onCluster: (cluster) => (this.cluster = cluster),
       serve: (gateway, options) => serveDirectory(gateway, { ...options, ...(timeLimits && { timeLimits }) }),
     });

@@ -53,19 +53,22 @@ export class MessageReader {
     return this.#received;
   }
 
-  /** `isResponse`: without a length, the body ends with the connection. */
-  *body(headers: Headers, { isResponse }: { readonly isResponse: boolean }): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
-    if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return yield* this.#chunks();
+  /** `isResponse`: without a length, the body ends with the connection. Reading stops after `mostBytes`. */
+  *body(
+    headers: Headers,
+    { isResponse, mostBytes = MOST_BODY_BYTES }: { readonly isResponse: boolean; readonly mostBytes?: number | undefined },
+  ): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
+    if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return yield* this.#chunks(mostBytes);
     const length = headerOf(headers, 'content-length');
     if (length === undefined && !isResponse) return { body: '', isComplete: true };
-    return yield* this.#take(length === undefined ? undefined : Number(length));
+    return yield* this.#take(length === undefined ? undefined : Number(length), mostBytes);
   }
 
   /** Reads `length` bytes. Undefined: all until the end. */
-  *#take(length: number | undefined): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
+  *#take(length: number | undefined, mostBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
     const parts = [this.#received];
     let size = this.#received.length;
-    while (size < (length ?? MOST_BODY_BYTES)) {
+    while (size < Math.min(length ?? mostBytes, mostBytes)) {
       const part = yield* this.#connection.read();
       if (part === '') break;
       parts.push(part);
@@ -76,16 +79,17 @@ export class MessageReader {
     return { body: all.slice(0, length ?? all.length), isComplete: length === undefined || all.length >= length };
   }
 
-  *#chunks(): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
+  *#chunks(mostBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
     const parts: Bytes[] = [];
-    for (;;) {
+    for (let left = mostBytes; ; ) {
       while (!this.#received.includes('\n')) if (!(yield* this.#receive())) return { body: parts.join(''), isComplete: false };
       const end = this.#received.indexOf('\n');
       const size = Number.parseInt(this.#received.slice(0, end), 16);
       this.#received = this.#received.slice(end + 1);
-      const chunk = yield* this.#take((Number.isNaN(size) ? 0 : size) + 2);
+      const chunk = yield* this.#take((Number.isNaN(size) ? 0 : size) + 2, left + 2);
+      left -= size;
       parts.push(chunk.body.slice(0, -2));
-      if (!chunk.isComplete || !(size > 0)) return { body: parts.join(''), isComplete: chunk.isComplete };
+      if (!chunk.isComplete || !(size > 0) || left < 0) return { body: parts.join(''), isComplete: chunk.isComplete };
     }
   }
 

@@ -1,0 +1,116 @@
+// Sends one HTTPS request of the API server to a server on this computer. It connects only to 127.0.0.1 and ::1, asks no DNS server
+// and follows no redirect. Errors have the words of Go's HTTP client.
+import { type IncomingMessage, request as httpRequest } from 'node:http';
+import { isIP, Socket } from 'node:net';
+import { performance } from 'node:perf_hooks';
+import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { gunzipSync } from 'node:zlib';
+import type { CallLoopback } from '../host/computer-caller.ts';
+import { type DialAnswer, type DialRequest, hostWithPort, isComputer, MOST_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../index.ts';
+import { certificateProblem, connectionProblem } from './loopback-problems.ts';
+
+type Reply = Omit<Extract<DialAnswer, { ok: true }>, 'tookMs'>;
+
+/** An error whose message is Go's already. */
+class GoError extends Error {}
+
+export const callLoopback: CallLoopback = async (request, signal) => {
+  const startMs = performance.now();
+  const took = (): { tookMs: number } => ({ tookMs: Math.round((performance.now() - startMs) * 10) / 10 });
+  const sockets: Socket[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  const ended = new Promise<never>((_, reject) => {
+    const end = (): void => reject(new GoError(TIMED_OUT));
+    signal.cancel = end;
+    // A pending request does not keep the process alive after the server has been closed.
+    timer = setTimeout(end, request.timeoutMs).unref();
+  });
+  try {
+    if (signal.isCancelled) throw new GoError('context canceled');
+    return { ...(await Promise.race([ended, exchange(request, sockets)])), ...took() };
+  } catch (error) {
+    return { ok: false, problem: error instanceof GoError ? error.message : connectionProblem(error), ...took() };
+  } finally {
+    clearTimeout(timer);
+    for (const socket of sockets) socket.destroy();
+  }
+};
+
+/** Adds the sockets that it opens to `sockets`. */
+async function exchange(request: DialRequest, sockets: Socket[]): Promise<Reply> {
+  const secure = await handshake(await connect(request, sockets), request);
+  sockets.push(secure);
+  const problem = request.caBundle === undefined ? undefined : certificateProblem(secure, request.serverName, new Date());
+  if (problem !== undefined) throw new GoError(`tls: failed to verify certificate: x509: ${problem}`);
+  const { method, target: path, body } = request;
+  const length = body === '' ? [] : ['Content-Length', String(body.length)];
+  const headers = [...request.headers.flat(), ...length, 'Accept-Encoding', 'gzip'];
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    const sent = httpRequest({ method, path, headers, createConnection: () => secure }, resolve);
+    // Like Go's client, it sends no such header.
+    if (!sent.headersSent) sent.removeHeader('connection');
+    sent.on('error', reject).end(Buffer.from(body, 'latin1'));
+  });
+  return replyOf(response);
+}
+
+async function connect({ host, port }: DialRequest, sockets: Socket[]): Promise<Socket> {
+  if (!isComputer(host)) throw new GoError(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
+  const addresses = isIP(host) === 0 ? ['127.0.0.1', '::1'] : [host];
+  for (const address of addresses) {
+    const socket = new Socket().unref();
+    sockets.push(socket);
+    const isOpen = await new Promise<boolean>((resolve) => {
+      socket.on('error', () => resolve(false)).connect({ host: address, port, noDelay: true }, () => resolve(true));
+    });
+    if (isOpen) return socket;
+  }
+  throw new GoError(`dial tcp ${hostWithPort(addresses[0] ?? host, port)}: connect: connection refused`);
+}
+
+/** `certificateProblem` verifies the certificate afterwards, before the request is sent. */
+function handshake(socket: Socket, { serverName, caBundle = '' }: DialRequest): Promise<TLSSocket> {
+  const options = {
+    socket,
+    ...(isIP(serverName) === 0 && { servername: serverName }),
+    ...(caBundle !== '' && { ca: Buffer.from(caBundle, 'base64') }),
+    // Go trusts every certificate of the bundle, also one that is no root.
+    allowPartialTrustChain: true,
+    rejectUnauthorized: false,
+    checkServerIdentity: () => undefined,
+    ALPNProtocols: ['http/1.1'],
+  };
+  return new Promise((resolve, reject) => {
+    const secure = connectTls(options, () => resolve(secure)).on('error', reject);
+  });
+}
+
+async function replyOf(response: IncomingMessage): Promise<Reply> {
+  if (Number(response.headers['content-length']) > MOST_ANSWER_BYTES) throw new GoError(TOO_LARGE);
+  const parts: Buffer[] = [];
+  let size = 0;
+  try {
+    for await (const part of response as AsyncIterable<Buffer>) {
+      size += part.length;
+      if (size > MOST_ANSWER_BYTES) break;
+      parts.push(part);
+    }
+  } catch {
+    throw new GoError('unexpected EOF');
+  }
+  if (size > MOST_ANSWER_BYTES) throw new GoError(TOO_LARGE);
+  const isPacked = response.headers['content-encoding'] === 'gzip' && size > 0;
+  const body = isPacked ? unpacked(Buffer.concat(parts)) : Buffer.concat(parts);
+  const headers = response.rawHeaders
+    .flatMap((name, at, all) => (at % 2 === 0 ? [[name, all[at + 1] ?? ''] as const] : []))
+    .filter(([name]) => !isPacked || !/^content-(?:encoding|length)$/i.test(name));
+  return { ok: true, code: response.statusCode ?? 0, headers, body: body.toString('latin1') };
+}
+
+function unpacked(bytes: Buffer): Buffer {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: MOST_ANSWER_BYTES });
+  } catch (error) {
+    throw new GoError(error instanceof RangeError ? TOO_LARGE : 'gzip: invalid header');
+  }
+}
