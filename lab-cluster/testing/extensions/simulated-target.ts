@@ -3,18 +3,21 @@ import { objectText } from '../../api/shared/go/json-text.ts';
 import type { ApiRequest, ApiResponse, StreamFrame, UserInfo } from '../../api/shared/requests/request.ts';
 import { responseHeaders } from '../../api/shared/requests/response-headers.ts';
 import { encodeBase64 } from '../../api/shared/text/base64.ts';
+import { type DialAnswer, type DialRequest, TIMED_OUT } from '../../apiserver/webhooks/dial.ts';
 import type { ComputerLink } from '../../computer/computer-link.ts';
 import { createDirectLink } from '../../computer/direct-link.ts';
 import { ScriptRunner } from '../../computer/script-runner.ts';
 import type { Cluster } from '../../index.ts';
 import { apiRequestOf, bodyOf } from '../../serve/http-request.ts';
 import { bootedCluster } from '../boot.ts';
+import { aggregatedAnswer, callOf, webhookAnswer } from './mock-servers.ts';
 import type { HookCall, RecordedRequest, Recording } from './recording.ts';
 import { type Answer, bodyText, type ClosedWatch, type KubectlResult, type Target } from './target.ts';
 
 const ADMIN: UserInfo = { name: 'oracle-admin', uid: 'oracle-admin', groups: ['system:masters'] };
 const USERS = { admin: ADMIN, bob: { name: 'bob', groups: [] }, nobody: undefined } as const;
 const NO_ANSWER: Answer = { status: 0, headers: {}, text: '' };
+const CALL_MS = 2;
 /** Longer than the API server's own limit for a request. */
 const LONGEST_MS = 70_000;
 /** A new controller manager waits for the lease of the old one. */
@@ -33,6 +36,12 @@ export class SimulatedTarget implements Target {
     this.#cluster = bootedCluster({ workers: 0, calendarMs: Date.parse(`${recording.day}T13:00:00Z`) });
     this.#cluster.apply({ type: 'kill', process: 'kube-scheduler' });
     this.servers = { hooksPort: 28_443, aggregatedPort: 28_444, caBundle: encodeBase64(this.#cluster.signerCertificate) };
+    this.#cluster.computerCalls.caller = (call, request) => {
+      const { answer, afterMs } = this.#answer(recording, request);
+      const reply = (): void => this.#cluster.apply({ type: 'reply', call, answer });
+      this.#cluster.parts.kubectl.sim.clock.after(Math.round(afterMs * 1000), false, reply);
+      return true;
+    };
   }
 
   send(recorded: RecordedRequest): Promise<Answer> {
@@ -80,6 +89,25 @@ export class SimulatedTarget implements Target {
 
   close(): Promise<void> {
     return Promise.resolve();
+  }
+
+  /** What the host of a cluster would report after a real call. */
+  #answer(recording: Recording, request: DialRequest): { readonly answer: DialAnswer; readonly afterMs: number } {
+    const { port, caBundle, method, target, timeoutMs } = request;
+    const failure = (problem: string, afterMs = CALL_MS) => ({ answer: { ok: false, problem, tookMs: afterMs } as const, afterMs });
+    const { hooksPort, aggregatedPort } = this.servers;
+    if (port !== hooksPort && port !== aggregatedPort) return failure(`dial tcp 127.0.0.1:${port}: connect: connection refused`);
+    if (caBundle !== undefined && caBundle !== this.servers.caBundle)
+      return failure('tls: failed to verify certificate: x509: certificate signed by unknown authority');
+    // Of a repeated header, the recorder noted the last value.
+    const headers = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]));
+    const call = callOf(method, target, headers, Buffer.from(request.body, 'latin1').toString());
+    this.calls.push(call);
+    const mock = port === hooksPort ? webhookAnswer(recording, call) : aggregatedAnswer(recording, call);
+    if (mock === undefined) return failure('EOF');
+    if (mock.delayMs >= timeoutMs) return failure(TIMED_OUT, timeoutMs);
+    const [afterMs, body] = [CALL_MS + mock.delayMs, Buffer.from(mock.text).toString('latin1')];
+    return { answer: { ok: true, code: mock.status, headers: Object.entries(mock.headers), body, tookMs: afterMs }, afterMs };
   }
 
   #runUntil(isDone: () => boolean): void {
