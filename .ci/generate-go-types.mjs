@@ -32,10 +32,10 @@ const SCALARS = {
   'k8s.io/apimachinery/pkg/types.UID': 'types.UID',
   'k8s.io/apimachinery/pkg/types.NodeName': 'types.NodeName',
   'k8s.io/apimachinery/pkg/types.NamespacedName': 'any',
-  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSON': 'any',
-  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrArray': 'any',
-  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrBool': 'any',
-  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrStringArray': 'any',
+  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSON': 'JSON',
+  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrArray': 'JSONSchemaPropsOrArray',
+  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrBool': 'JSONSchemaPropsOrBool',
+  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrStringArray': 'JSONSchemaPropsOrStringArray',
 };
 const PLAIN = new Set(['string', 'bool', 'int32', 'int64', 'float64', 'byte']);
 

@@ -7,8 +7,6 @@ interface Registry {
   readonly registry: string;
   /** Matches the text of a file that contains a definition. */
   readonly mark: RegExp;
-  /** A definition that is deliberately in no registry; its file says why. */
-  readonly except?: string;
 }
 
 const registries: readonly Registry[] = [
@@ -16,7 +14,6 @@ const registries: readonly Registry[] = [
     folder: 'lab-cluster/api',
     registry: 'lab-cluster/api/registry.ts',
     mark: /= defineKind\s*[<(]/,
-    except: 'lab-cluster/api/apiextensions/custom-resource-definition/kind.ts',
   },
   { folder: 'lab-cluster/controllers', registry: 'lab-cluster/controllers/registry.ts', mark: /= defineController\s*[<(]/ },
   { folder: 'lab-cluster/scheduler/plugins', registry: 'lab-cluster/scheduler/registry.ts', mark: /= definePlugin\s*[<(]|: \w*Plugin = / },
@@ -46,10 +43,8 @@ const registries: readonly Registry[] = [
 
 const sources = typescriptSources();
 
-describe.each(registries)('$registry', ({ folder, registry, mark, except }) => {
-  const defining = sources.filter(
-    ({ file, text }) => file.startsWith(`${folder}/`) && file !== except && !file.endsWith('.test.ts') && mark.test(text),
-  );
+describe.each(registries)('$registry', ({ folder, registry, mark }) => {
+  const defining = sources.filter(({ file, text }) => file.startsWith(`${folder}/`) && !file.endsWith('.test.ts') && mark.test(text));
 
   test(`lists everything that is defined in ${folder}`, () => {
     const listed = new Set(importsOf(readSource(registry)).map(({ target }) => target));

@@ -3,6 +3,7 @@ import { mutatingWebhookConfigurations } from './admissionregistration/mutating-
 import { validatingAdmissionPolicyBindings } from './admissionregistration/validating-admission-policy-binding/kind.ts';
 import { validatingAdmissionPolicies } from './admissionregistration/validating-admission-policy/kind.ts';
 import { validatingWebhookConfigurations } from './admissionregistration/validating-webhook-configuration/kind.ts';
+import { customResourceDefinitions } from './apiextensions/custom-resource-definition/kind.ts';
 import { apiServices } from './apiregistration/api-service/kind.ts';
 import { controllerRevisions } from './apps/controller-revision/kind.ts';
 import { daemonSets } from './apps/daemon-set/kind.ts';
@@ -117,6 +118,7 @@ export const kinds: readonly Kind[] = [
   serviceCidrs,
   ipAddresses,
   apiServices,
+  customResourceDefinitions,
   flowSchemas,
   priorityLevelConfigurations,
   componentStatuses,

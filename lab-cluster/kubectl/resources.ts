@@ -41,6 +41,7 @@ const table: readonly (readonly [apiVersion: string, namespaced: string, cluster
     'MutatingWebhookConfiguration ValidatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding',
   ],
   ['apiregistration.k8s.io/v1', '', 'APIService'],
+  ['apiextensions.k8s.io/v1', '', 'CustomResourceDefinition'],
   ['flowcontrol.apiserver.k8s.io/v1', '', 'FlowSchema PriorityLevelConfiguration'],
   ['authentication.k8s.io/v1', '', 'TokenReview SelfSubjectReview'],
   ['authorization.k8s.io/v1', 'LocalSubjectAccessReview', 'SubjectAccessReview SelfSubjectAccessReview SelfSubjectRulesReview'],

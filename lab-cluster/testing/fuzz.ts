@@ -32,6 +32,7 @@ const UPSTREAM_ERRORS: readonly { readonly message: RegExp; readonly why: string
     why: 'a strategic merge of a list of strings with a list of maps returns a plain error',
   },
   { message: /unknown patch type: /, why: 'a strategic merge patch with an unknown directive returns a plain error' },
+  { message: /failed to allocate a serviceIP .*range is full/, why: 'no address is free while the only ServiceCIDR is being deleted' },
   {
     message: /does not contain declared merge key: /,
     why: 'a strategic merge patch with a list item without merge key returns a plain error',

@@ -11,7 +11,6 @@ const recording = whole ?? committed;
 
 /** Recorded cases that differ, each with its reason. */
 const DIFFERENT: readonly { readonly test: (one: GoldenCase) => boolean; readonly why: string }[] = [
-  { test: ({ path }) => path.includes('customresourcedefinitions'), why: 'custom resources are not implemented' },
   {
     test: ({ response }) => / is invalid: patch: Invalid value: "\{/.test(JSON.stringify(response).replaceAll('\\', '')),
     why: 'the error for an invalid patched object quotes its fields in another order than Go',

@@ -477,6 +477,11 @@ const kinds: Readonly<Record<string, Role>> = {
     port: 'Which radio room takes the calls about one subject.',
     office: 'Which counter handles one kind of form.',
   },
+  CustomResourceDefinition: {
+    plain: 'A CustomResourceDefinition adds a kind to the API, with its names, its versions and the schema of its objects.',
+    port: 'The template for a new kind of paper at the harbour office.',
+    office: 'The template for a new kind of form.',
+  },
   FlowSchema: {
     plain: 'A FlowSchema assigns requests to a priority level, by their user and resource.',
     port: 'The rule by which calls are put on one channel or another.',

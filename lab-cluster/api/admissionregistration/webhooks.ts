@@ -5,7 +5,6 @@ import { BOOL } from '../../cel/types.ts';
 import type { KindDefinition } from '../kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../shared/columns.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../shared/errors/field-errors.ts';
-import { parseGoUrl } from '../shared/go/parse-url.ts';
 import { dns1035Label, dns1123Subdomain } from '../shared/names/names.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../shared/object/generation-and-status.ts';
@@ -13,6 +12,7 @@ import type { KubeObject } from '../shared/object/object.ts';
 import { writable } from '../shared/object/writable.ts';
 import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 import { type Errors, follow, validateSelector } from '../shared/validation/common-rules.ts';
+import { validateWebhookClient } from '../shared/validation/webhook-client.ts';
 import { completeRules, type MatchCondition, type Rule } from './match-rules.ts';
 import { FAILURE_POLICIES, MATCH_POLICIES, validateMatchConditions, validateRule } from './validate-match-rules.ts';
 
@@ -108,7 +108,7 @@ function validateWebhook(errors: Errors, at: string, webhook: Webhook): void {
   validateSelector(errors, `${at}.namespaceSelector`, webhook.namespaceSelector);
   validateSelector(errors, `${at}.objectSelector`, webhook.objectSelector);
   oneOf(errors, `${at}.reinvocationPolicy`, reinvocationPolicy, REINVOCATION_POLICIES);
-  validateClient(errors, `${at}.clientConfig`, webhook.clientConfig ?? {});
+  validateWebhookClient(errors, `${at}.clientConfig`, webhook.clientConfig ?? {});
   validateMatchConditions(errors, `${at}.matchConditions`, webhook.matchConditions ?? [], (text) =>
     checkExpression(text, [BOOL], conditionScope(false)),
   );
@@ -126,37 +126,6 @@ function validateFullName(errors: Errors, at: string, name: string): void {
   const problems = dns1123Subdomain(name);
   if (problems.length > 0) errors.push(invalid(at, name, problems.join(',')));
   else if (name.split('.').length < 3) errors.push(invalid(at, name, 'should be a domain with at least three segments separated by dots'));
-}
-
-function validateClient(errors: Errors, at: string, { url, service }: NonNullable<Webhook['clientConfig']>): void {
-  if ((url === undefined) === (service === undefined)) {
-    errors.push(required(at, 'exactly one of url or service is required'));
-  } else if (url !== undefined) validateUrl(errors, `${at}.url`, url);
-  else {
-    const { name = '', namespace = '', path, port = 0 } = service ?? {};
-    if (name === '') errors.push(required(`${at}.service.name`, 'service name is required'));
-    if (namespace === '') errors.push(required(`${at}.service.namespace`, 'service namespace is required'));
-    if (port < 1 || port > 65_535)
-      errors.push(invalid(`${at}.service.port`, port, 'port is not valid: must be between 1 and 65535, inclusive'));
-    if (path !== undefined && path !== '' && !path.startsWith('/'))
-      errors.push(invalid(`${at}.service.path`, path, "must start with a '/'"));
-  }
-}
-
-/** Models apiserver/pkg/util/webhook ValidateWebhookURL. */
-function validateUrl(errors: Errors, at: string, text: string): void {
-  const form = '; desired format: https://host[/path]';
-  const url = parseGoUrl(text);
-  if (typeof url === 'string') {
-    errors.push(required(at, `url must be a valid URL: ${url}${form}`));
-    return;
-  }
-  const { scheme, host, user, fragment, query } = url;
-  if (scheme !== 'https') errors.push(invalid(at, scheme, `'https' is the only allowed URL scheme${form}`));
-  if (host === '') errors.push(invalid(at, host, `host must be specified${form}`));
-  if (user !== undefined) errors.push(invalid(at, user, 'user information is not permitted in the URL'));
-  if (fragment !== '') errors.push(invalid(at, fragment, 'fragments are not permitted in the URL'));
-  if (query !== '') errors.push(invalid(at, query, 'query parameters are not permitted in the URL'));
 }
 
 function validateReviewVersions(errors: Errors, at: string, versions: readonly string[]): void {

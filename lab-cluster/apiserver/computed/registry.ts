@@ -3,7 +3,6 @@ import type { Kind } from '../../api/kind.ts';
 import { binding } from './binding.ts';
 import { componentStatus } from './component-status.ts';
 import type { ComputedResource } from './computed.ts';
-import { customResourceDefinition } from './custom-resource-definition.ts';
 import { localSubjectAccessReview } from './local-subject-access-review.ts';
 import { metricsOfNodes, metricsOfPods } from './metrics.ts';
 import { selfSubjectAccessReview } from './self-subject-access-review.ts';
@@ -15,7 +14,6 @@ import { tokenReview } from './token-review.ts';
 const computedResources: readonly ComputedResource[] = [
   binding,
   componentStatus,
-  customResourceDefinition,
   localSubjectAccessReview,
   metricsOfNodes,
   metricsOfPods,

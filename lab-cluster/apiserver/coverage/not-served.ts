@@ -10,12 +10,10 @@ const LATER_CRDS = 'Planned with custom resources and webhooks.';
 const NO_DEVICES = 'The simulated nodes have no devices to claim.';
 
 export const NOT_SERVED: readonly NotServed[] = [
-  { area: 'Kinds', name: 'apiextensions.k8s.io/v1 CustomResourceDefinition', why: LATER_CRDS },
   { area: 'Kinds', name: 'resource.k8s.io/v1 DeviceClass', why: NO_DEVICES },
   { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceClaim', why: NO_DEVICES },
   { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceClaimTemplate', why: NO_DEVICES },
   { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceSlice', why: NO_DEVICES },
-  { area: 'Subresources', name: 'apiextensions.k8s.io/v1 customresourcedefinitions/status', why: LATER_CRDS },
   { area: 'Subresources', name: 'resource.k8s.io/v1 resourceclaims/status', why: NO_DEVICES },
   { area: 'Admission', name: 'MutatingAdmissionWebhook', why: LATER_CRDS },
   { area: 'Admission', name: 'ValidatingAdmissionWebhook', why: LATER_CRDS },

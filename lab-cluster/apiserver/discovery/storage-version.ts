@@ -8,6 +8,7 @@ import { sha256 } from '../../sim/sha256.ts';
 /** Kinds that upstream stores in a version that the lab does not have. */
 const STORED_AS: Readonly<Record<string, string>> = {
   'storage.k8s.io/v1/VolumeAttributesClass': 'storage.k8s.io/v1beta1/VolumeAttributesClass',
+  'apiextensions.k8s.io/v1/CustomResourceDefinition': 'apiextensions.k8s.io/v1beta1/CustomResourceDefinition',
 };
 
 const HASHED_BYTES = 8;

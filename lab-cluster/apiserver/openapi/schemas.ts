@@ -18,6 +18,7 @@ import { STANDARD_SCHEMAS } from './standard-schemas.ts';
 
 const MARK = 'x-kubernetes-group-version-kind';
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
+const EXTENSIONS = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions';
 
 /** Scalars that have their own type in upstream's schemas. */
 const NAMED_SCALARS: Partial<Record<Scalar, string>> = {
@@ -94,7 +95,10 @@ export class SchemaCollector {
   addStandard(name: string): string {
     if (this.#schemas.has(name)) return name;
     const schema = (STANDARD_SCHEMAS[name] ?? DISCOVERY_SCHEMAS[name])?.(this.#dialect, (other) => this.refTo(this.addStandard(other)));
-    this.#schemas.set(name, withProse(name.slice(name.lastIndexOf('.') + 1), schema ?? { type: 'object' }));
+    this.#schemas.set(
+      name,
+      withProse(name.slice(name.lastIndexOf('.') + 1), schema ?? (name.startsWith(EXTENSIONS) ? {} : { type: 'object' })),
+    );
     return name;
   }
 
@@ -150,7 +154,7 @@ export class SchemaCollector {
       case 'map':
         return { ...text, type: 'object', additionalProperties: this.#item(value.item) };
       case 'scalar': {
-        const name = NAMED_SCALARS[value.scalar];
+        const name = value.goType.startsWith('v1.JSON') ? `${EXTENSIONS}.${value.goType}` : NAMED_SCALARS[value.scalar];
         return name === undefined
           ? { ...text, ...scalarSchema(value.scalar) }
           : this.#reference(this.addStandard(name), description, false);

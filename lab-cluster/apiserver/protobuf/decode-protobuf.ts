@@ -9,6 +9,7 @@ import {
   structOfKind,
   type ValueSchema,
 } from '../../api/shared/schema/schema-types.ts';
+import { isSchemaUnion, unionFormAt } from '../../api/shared/schema/schema-unions.ts';
 import { base64Of } from '../../api/shared/text/base64.ts';
 import { inspectJson } from '../encoding/json-value.ts';
 import { fieldNumbers } from './field-numbers.ts';
@@ -24,7 +25,12 @@ const ENVELOPE_RAW = 2;
 const EARLIEST_SECOND = -62_135_596_800;
 const LATEST_SECOND = 253_402_300_799;
 
+/** A schema can contain schemas without end. Each message is up to two levels in JSON, where the limit is twice this. */
+const MAX_DEPTH = 100;
+let depth = 0;
+
 export function decodeProtobuf(body: Uint8Array): Decoded {
+  depth = 0;
   if (MAGIC.some((byte, index) => body[index] !== byte)) {
     const problem = `provided data does not appear to be a protobuf message, expected prefix [${MAGIC.join(' ')}]`;
     return { ok: false, problem };
@@ -73,7 +79,11 @@ function readMessage(bytes: Uint8Array, struct: StructSchema, type: string, targ
   });
 }
 
-function readField({ name, value: schema, keepsZero }: FieldSchema, wire: WireValue, target: Record<string, unknown>): void {
+function readField(
+  { name, value: schema, keepsZero }: Pick<FieldSchema, 'name' | 'value' | 'keepsZero'>,
+  wire: WireValue,
+  target: Record<string, unknown>,
+): void {
   if (schema.form === 'list') {
     const list = (target[name] ??= []) as unknown[];
     if (wire.wire === 'bytes' && isVarint(schema.item))
@@ -113,7 +123,9 @@ function valueOf(schema: ValueSchema, wire: WireValue): unknown {
   switch (schema.form) {
     case 'struct': {
       const object: Record<string, unknown> = {};
+      if (++depth > MAX_DEPTH) throw new Malformed('exceeded max depth');
       readMessage(bytesOf(wire), schema.struct, schema.struct.name, object);
+      depth--;
       return object;
     }
     // A list inside a map is wrapped in a message.
@@ -156,8 +168,17 @@ function scalarOf(scalar: Scalar, schema: ValueSchema, wire: WireValue): unknown
     case 'MicroTime':
       return instant(bytesOf(wire), scalar);
     case 'any':
-      return embedded(bytesOf(wire));
+      return isSchemaUnion(schema) ? union(schema, bytesOf(wire)) : embedded(bytesOf(wire));
   }
+}
+
+function union(schema: ValueSchema, bytes: Uint8Array): unknown {
+  const forms: Record<string, unknown> = {};
+  readFields(bytes, (number, value) => {
+    const form = unionFormAt(schema, number)?.schema;
+    if (form !== undefined) readField({ name: form.form, value: form, keepsZero: true }, value, forms);
+  });
+  return forms['list'] ?? forms['struct'] ?? forms['scalar'] ?? null;
 }
 
 function isVarint(schema: ValueSchema): boolean {

@@ -11,6 +11,7 @@ import {
   type StructSchema,
   type ValueSchema,
 } from '../../api/shared/schema/schema-types.ts';
+import { isSchemaUnion, unionFormOf } from '../../api/shared/schema/schema-unions.ts';
 import { bytesOfBase64 } from '../../api/shared/text/base64.ts';
 import { fieldNumbers } from './field-numbers.ts';
 import { WireWriter } from './wire-writer.ts';
@@ -89,8 +90,9 @@ function absentValue(field: FieldSchema): unknown {
 function encodeField(writer: WireWriter, number: number, schema: ValueSchema, value: unknown): void {
   if (value === undefined) return;
   if (value === null) {
-    // A null in JSON is the zero time, which is an empty message.
-    if (schema.form === 'scalar' && schema.scalar.endsWith('Time')) writer.message(number, new WireWriter());
+    // A null in JSON is the zero time or a null in an enumeration. Both are empty messages.
+    if (schema.form === 'scalar' && (schema.scalar.endsWith('Time') || schema.goType === 'v1.JSON'))
+      writer.message(number, new WireWriter());
     return;
   }
   if (schema.form === 'list') {
@@ -101,7 +103,18 @@ function encodeField(writer: WireWriter, number: number, schema: ValueSchema, va
     }
   } else if (schema.form === 'struct') {
     writer.message(number, encodeStruct(value as Value, schema.struct, schema.struct.name));
-  } else if (schema.form === 'scalar') encodeScalar(writer, number, schema.scalar, value);
+  } else if (isSchemaUnion(schema)) writer.message(number, union(schema, value));
+  else if (schema.form === 'scalar') encodeScalar(writer, number, schema.scalar, value);
+}
+
+function union(schema: ValueSchema, value: unknown): WireWriter {
+  const writer = new WireWriter();
+  // A schema in the place of a boolean also counts as true.
+  for (const part of typeof value === 'boolean' ? [value] : [true, value]) {
+    const form = unionFormOf(schema, part);
+    if (form !== undefined) encodeField(writer, form.number, form.schema, part);
+  }
+  return writer;
 }
 
 function entry(key: string, item: ValueSchema, value: unknown): WireWriter {

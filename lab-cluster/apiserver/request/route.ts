@@ -1,6 +1,5 @@
 // Converts the path and method of a request to a verb on a resource. Pure; does not read objects.
 // Models apiserver/pkg/endpoints/request/requestinfo.go.
-import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
 import type { Kind, ResourceVerb } from '../../api/kind.ts';
 import { isServed, isServedGroup, kindOfResource } from '../../api/registry.ts';
 import { methodNotAllowed, noSuchResource } from '../../api/shared/errors/status-errors.ts';
@@ -172,9 +171,6 @@ function readPlace(group: string, version: string, all: readonly string[]): Loca
 }
 
 function placeOf(group: string, version: string, parts: readonly string[]): Location {
-  const { group: crdGroup, version: crdVersion, plural: crds } = customResourceDefinitions;
-  if (group === crdGroup && version === crdVersion && parts[0] === crds && parts.length <= 2)
-    return { kind: customResourceDefinitions, namespace: undefined, name: parts[1], subresource: undefined, object: parts.join('/') };
   // Upstream's router answers for unknown groups. A known group answers for the versions that it does not have.
   if (!isServed(group === '' ? version : `${group}/${version}`)) return isServedGroup(group) ? noSuchResource() : plainNotFound();
   const scoped = parts[0] === 'namespaces' && parts.length > 2 && !(parts.length === 3 && NAMESPACE_SUBRESOURCES.has(parts[2] as string));

@@ -72,7 +72,7 @@ const HEADINGS: Readonly<Record<string, string>> = {
 };
 
 /** Upstream has no printer for these kinds, so they have the default columns. */
-const PRINTED_PLAINLY = /^(limitranges|(cluster)?roles\..*|.*reviews\..*)$/;
+const PRINTED_PLAINLY = /^(limitranges|customresourcedefinitions\..*|(cluster)?roles\..*|.*reviews\..*)$/;
 
 function declared(text: string): readonly object[] {
   let priority = 0;

@@ -5,6 +5,7 @@ import { isPlainObject } from '../object/plain-object.ts';
 import type { KubeObject } from '../object/object.ts';
 import type { ApiResponse, ObjectList } from '../requests/request.ts';
 import { isNullable, structOf, structOfKind, type StructSchema, type ValueSchema } from '../schema/schema-types.ts';
+import { isSchemaUnion, unionFormOf } from '../schema/schema-unions.ts';
 import { fieldOrder } from './field-order.ts';
 
 /** How values of a type are written. The form `any` has no schema, so the value stays as it was sent. */
@@ -14,6 +15,8 @@ type Form =
   | { readonly is: 'list' | 'map'; readonly item: Form }
   /** A list that is written as null if it is empty. */
   | { readonly is: 'nullable'; readonly list: Form }
+  /** A schema of a CustomResourceDefinition, or another form of its field. */
+  | { readonly is: 'union'; readonly schema: ValueSchema }
   /** An object with its own kind and apiVersion. */
   | { readonly is: 'object' }
   /** An item of a list that states kind and apiVersion for all items, so they are omitted here. */
@@ -58,7 +61,8 @@ function formOfStruct(struct: StructSchema): Form {
 }
 
 function formOf(schema: ValueSchema | undefined): Form {
-  if (schema === undefined || schema.form === 'scalar') return ANY;
+  if (schema === undefined) return ANY;
+  if (schema.form === 'scalar') return isSchemaUnion(schema) ? { is: 'union', schema } : ANY;
   return schema.form === 'struct' ? formOfStruct(schema.struct) : { is: schema.form, item: formOf(schema.item) };
 }
 
@@ -171,6 +175,8 @@ function print(value: unknown, form: Form): string {
       return isPlainObject(value) ? printMap(value, form.item) : JSON.stringify(value);
     case 'nullable':
       return Array.isArray(value) && value.length === 0 ? 'null' : print(value, form.list);
+    case 'union':
+      return print(value, formOf(unionFormOf(form.schema, value)?.schema));
     case 'object':
       return printObject(value);
     case 'item':

@@ -20,7 +20,7 @@ const CHECKS: ReadonlyMap<string, readonly MetadataCheck[]> = new Map([
   ...listed('validatingadmissionpolicies validatingadmissionpolicybindings', ['generic create']),
   ...listed('runtimeclasses', ['generic create', 'generic update']),
   ...listed('apiservices', ['generic update', 'generic create']),
-  ...listed('leases', ['generic update']),
+  ...listed('leases customresourcedefinitions', ['generic update']),
   ...listed('poddisruptionbudgets events', []),
 ]);
 

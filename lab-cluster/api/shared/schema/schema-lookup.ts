@@ -3,6 +3,7 @@ import type { Kind } from '../../kind.ts';
 import type { Path } from './field-path.ts';
 import { goNamed } from './go-types.ts';
 import { type FieldSchema, type StructSchema, type ValueSchema, structOfKind } from './schema-types.ts';
+import { isSchemaUnion, unionFormOf } from './schema-unions.ts';
 
 export interface FieldFacts {
   readonly name: string;
@@ -51,7 +52,7 @@ function find(root: StructSchema | undefined, path: Path): Found | undefined {
   if (root === undefined) return undefined;
   let found: Found = { field: undefined, value: { form: 'struct', struct: root, goType: root.goName } };
   for (const step of path) {
-    const { value }: Found = found;
+    const value: ValueSchema = unionFormOf(found.value, typeof step === 'number' ? [] : {})?.schema ?? found.value;
     if (value.form === 'list') {
       if (typeof step !== 'number') return undefined;
       found = { field: found.field, value: value.item };
@@ -70,7 +71,8 @@ function find(root: StructSchema | undefined, path: Path): Found | undefined {
 
 function innermostStruct(value: ValueSchema): StructSchema | undefined {
   if (value.form === 'struct') return value.struct;
-  return value.form === 'scalar' ? undefined : innermostStruct(value.item);
+  const inner = value.form === 'scalar' ? unionFormOf(value, {})?.schema : value.item;
+  return inner === undefined ? undefined : innermostStruct(inner);
 }
 
 function factsOf(field: FieldSchema): FieldFacts {
@@ -118,7 +120,7 @@ const WORDS: Readonly<Record<string, string>> = {
 function printType(value: ValueSchema): string {
   switch (value.form) {
     case 'scalar':
-      return WORDS[value.scalar] ?? value.scalar;
+      return isSchemaUnion(value) ? value.goType.slice('v1.'.length) : (WORDS[value.scalar] ?? value.scalar);
     case 'struct':
       return value.struct.goName;
     case 'list':

@@ -41,6 +41,11 @@ const SCALARS: Readonly<Record<string, { readonly scalar: Scalar; readonly goTyp
   float64: { scalar: 'double', goType: 'float64' },
   bytes: { scalar: 'bytes', goType: '[]uint8' },
   any: { scalar: 'any', goType: 'interface {}' },
+  // The values in the schemas of CustomResourceDefinitions. schema-unions.ts says which forms the unions have.
+  JSON: { scalar: 'any', goType: 'v1.JSON' },
+  JSONSchemaPropsOrArray: { scalar: 'any', goType: 'v1.JSONSchemaPropsOrArray' },
+  JSONSchemaPropsOrBool: { scalar: 'any', goType: 'v1.JSONSchemaPropsOrBool' },
+  JSONSchemaPropsOrStringArray: { scalar: 'any', goType: 'v1.JSONSchemaPropsOrStringArray' },
   Quantity: { scalar: 'Quantity', goType: 'resource.Quantity' },
   IntOrString: { scalar: 'IntOrString', goType: 'intstr.IntOrString' },
   Time: { scalar: 'Time', goType: 'v1.Time' },
@@ -152,7 +157,7 @@ function readField(owner: string, go: GoField): FieldSchema {
 }
 
 /** `shownAs`: the name in messages, for a type that only gives another one a new name. */
-function readValue(type: string, shownAs?: string): ValueSchema {
+export function readValue(type: string, shownAs?: string): ValueSchema {
   const [, key, rest = ''] = /^(?:map\[(\S+?)\]|\[\])(.+)$/.exec(type) ?? [];
   if (rest !== '') {
     const item = readValue(rest.replace(/^\*/, ''));

@@ -17,6 +17,7 @@ import {
   isPrintedTime,
   structOfKind,
 } from './schema-types.ts';
+import { isSchemaUnion, unionFormOf } from './schema-unions.ts';
 
 export interface ShapeProblem {
   /** unknown: the schema has no such field. type: the value has the wrong JSON type. format: not a valid time, quantity or base64 text. */
@@ -55,6 +56,11 @@ export function conformShape(
   return walk(structOfKind(kind), object, true, reader);
 }
 
+/** Like `checkShape`, or with `prune` like `conformShape`, for a value that is no kind. */
+export function walkShape(struct: StructSchema | undefined, value: unknown, options: { readonly prune: boolean }): readonly ShapeProblem[] {
+  return walk(struct, value, options.prune, 'decoder');
+}
+
 /** The error that Go's decoder returns, if any. */
 export function decodeProblem(problems: readonly ShapeProblem[]): ShapeProblem | undefined {
   return problems.find((problem) => problem.stops) ?? problems.find((problem) => problem.what !== 'unknown');
@@ -67,7 +73,7 @@ const INT64_LIMIT = 2 ** 63;
 
 /** The state while one value is checked. */
 interface Walk {
-  readonly root: StructSchema;
+  readonly root: ValueSchema;
   readonly path: (string | number)[];
   problems: ShapeProblem[] | undefined;
   readonly prune: boolean;
@@ -76,7 +82,7 @@ interface Walk {
 
 function walk(struct: StructSchema | undefined, object: unknown, prune: boolean, reader: ShapeReader): readonly ShapeProblem[] {
   if (struct === undefined) return NONE;
-  const state: Walk = { root: struct, path: [], problems: undefined, prune, reader };
+  const state: Walk = { root: { form: 'struct', struct, goType: '' }, path: [], problems: undefined, prune, reader };
   if (typeof object !== 'object' || object === null || Array.isArray(object)) {
     return [
       {
@@ -200,8 +206,27 @@ function walkScalar(state: Walk, scalar: Scalar, goType: string, value: unknown)
     case 'bytes':
       return walkBytes(state, goType, value);
     case 'any':
-      return value;
+      return isSchemaUnion({ goType }) ? walkUnion(state, goType, value) : value;
   }
+}
+
+/** A union has a decoder of its own, which drops unknown fields silently, and whose errors end the decoding. */
+function walkUnion(state: Walk, goType: string, value: unknown): unknown {
+  if (Array.isArray(value) && value.length === 0 && goType.endsWith('Array')) return undefined;
+  const schema = unionFormOf({ goType }, value)?.schema;
+  if (schema === undefined) {
+    if (!goType.endsWith('OrBool')) return undefined;
+    reportStop(state, 'boolean or JSON schema expected');
+    return value;
+  }
+  const inner: Walk = { ...state, root: schema, path: [], problems: undefined };
+  walkValue(inner, schema, value);
+  const problem = decodeProblem(inner.problems ?? NONE);
+  if (problem !== undefined) {
+    const path = [...state.path, ...problem.path];
+    report(state, { ...problem, path, field: printPath(path), stops: true });
+  }
+  return value;
 }
 
 /** Bytes can be a base64 text or a list of numbers. */
@@ -279,6 +304,7 @@ function isZero(schema: ValueSchema, value: unknown): boolean {
 
 function zeroOf(scalar: Scalar): unknown {
   if (scalar === 'Quantity') return '0';
+  if (scalar === 'any') return null;
   return scalar === 'bool' ? false : scalar === 'int32' || scalar === 'int64' || scalar === 'double' || scalar === 'IntOrString' ? 0 : '';
 }
 
@@ -325,8 +351,8 @@ function cannotUnmarshal(state: Walk, value: unknown, goType: string, shown: str
 /** The innermost struct, then the fields that lead to the value, without indexes and keys of maps. */
 function goFieldPath({ root, path }: Walk): string {
   const names: string[] = [];
-  let owner = root.name;
-  let schema: ValueSchema = { form: 'struct', struct: root, goType: '' };
+  let owner = root.form === 'struct' ? root.struct.name : '';
+  let schema = root;
   for (const step of path) {
     if (schema.form === 'list' || schema.form === 'map') schema = schema.item;
     else if (schema.form === 'struct') {
