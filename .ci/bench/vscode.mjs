@@ -100,23 +100,31 @@ async function measureBlocking({ browser, say }) {
   ];
 }
 
-async function measureView({ browser, drive, say }) {
+async function measureView({ browser, drive, rounds, say }) {
   say('cluster view …');
   const empty = await browser.newPage();
   await empty.setContent('<p>empty</p>');
   const emptyFps = await drive.framesPerSecond(empty, 5);
   await empty.close();
-  const measured = await withVscode({ settings: roomy }, async ({ folder, server }) => {
-    const { page } = await openWorkbench(browser, server, { folder });
-    return drive.measureClusterView(page, folder);
-  });
+  const paints = [];
+  let fps;
+  for (let round = 1; round <= rounds; round += 1) {
+    await withVscode({ settings: roomy }, async ({ folder, server }) => {
+      const { page, context } = await openWorkbench(browser, server, { folder });
+      paints.push(await drive.measureFirstPaint(page, folder));
+      fps ??= await drive.measureRollout(page);
+      await context.close();
+    });
+  }
+  const paint = (key) => `${median(paints.map((each) => each[key])).toFixed(0)} ms`;
   return [
-    { what: 'cluster view, time from loading its page to the first paint', measured: `${measured.firstPaintMs.toFixed(0)} ms` },
+    { what: `cluster view, time from loading its page to the first paint, median of ${rounds}`, measured: paint('fromPageMs') },
+    { what: `cluster view, time from the command to the first paint, median of ${rounds}`, measured: paint('fromCommandMs') },
     {
       what: 'cluster view, frames per second during a rollout of 1,000 pods, compared with an empty page',
-      measured: measured.fps.toFixed(1),
+      measured: fps.toFixed(1),
       against: emptyFps.toFixed(1),
-      ratio: `${(measured.fps / emptyFps).toFixed(2)}×`,
+      ratio: `${(fps / emptyFps).toFixed(2)}×`,
     },
   ];
 }

@@ -1,9 +1,8 @@
 // The editor tab with the lesson page. It passes messages between the page and the course.
-import { randomBytes } from 'node:crypto';
 import { vscode } from '../vscode.ts';
 import type { FromPage, Page } from '../../webview/lesson/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
-import { clusterViewHtml } from '../views/cluster-view-html.ts';
+import { showPage } from '../views/show-page.ts';
 import { lessonPageType } from '../views/registry.ts';
 
 export class PagePanel implements vscode.Disposable {
@@ -45,22 +44,16 @@ export class PagePanel implements vscode.Disposable {
     if (this.#panel !== undefined) return void panel.dispose();
     this.#panel = panel;
     const { webview } = panel;
-    const dist = vscode.Uri.joinPath(this.#extensionUri, 'dist', 'webview');
     const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.#extensionUri, 'media', `lesson-${theme}.svg`);
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
-    webview.options = { enableScripts: true, enableForms: true, localResourceRoots: [dist] };
+    webview.options = { enableScripts: true, enableForms: true, localResourceRoots: [] };
     webview.onDidReceiveMessage((message: FromPage) => this.#messages.fire(message));
     panel.onDidChangeViewState(() => this.#visibility.fire());
     panel.onDidDispose(() => {
       this.#panel = undefined;
       this.#visibility.fire();
     });
-    webview.html = clusterViewHtml({
-      title: 'Lesson',
-      nonce: randomBytes(16).toString('base64url'),
-      cspSource: webview.cspSource,
-      scriptUri: webview.asWebviewUri(vscode.Uri.joinPath(dist, 'lesson.js')).toString(),
-    });
+    showPage(webview, this.#extensionUri, 'Lesson', 'lesson.js');
   }
 
   post(page: Page): void {

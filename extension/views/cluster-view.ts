@@ -1,6 +1,4 @@
 // The panel of the cluster view. It passes messages between the page and the cluster, and opens files and documents for the page.
-import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
@@ -16,7 +14,7 @@ import { AppliedSources } from './applied-sources.ts';
 import type { EditorColumns } from './editor-columns.ts';
 import type { ObjectDocuments } from './object-documents.ts';
 import { clusterViewType } from './registry.ts';
-import { clusterViewHtml } from './cluster-view-html.ts';
+import { showPage } from './show-page.ts';
 
 /** The only methods that the page may call. */
 const allowed: ReadonlySet<string> = new Set<ViewMethod>([
@@ -212,8 +210,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   #usePanel(panel: vscode.WebviewPanel): void {
     this.#panel = panel;
-    const dist = vscode.Uri.joinPath(this.#extensionUri, 'dist', 'webview');
-    panel.webview.options = { enableScripts: true, localResourceRoots: [dist, vscode.Uri.joinPath(this.#extensionUri, 'media')] };
+    panel.webview.options = { enableScripts: true, localResourceRoots: [] };
     const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.#extensionUri, 'media', `cluster-${theme}.svg`);
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
     panel.webview.onDidReceiveMessage((message: FromView) => void this.#receive(message));
@@ -224,17 +221,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       this.#stopListening();
       if (this.#panel === panel) this.#panel = undefined;
     });
-    panel.webview.html = this.#html(panel.webview, dist);
-  }
-
-  #html(webview: vscode.Webview, dist: vscode.Uri): string {
-    const style = vscode.Uri.joinPath(dist, 'main.css');
-    return clusterViewHtml({
-      nonce: randomBytes(16).toString('base64url'),
-      cspSource: webview.cspSource,
-      scriptUri: webview.asWebviewUri(vscode.Uri.joinPath(dist, 'main.js')).toString(),
-      ...(existsSync(style.fsPath) && { styleUri: webview.asWebviewUri(style).toString() }),
-    });
+    showPage(panel.webview, this.#extensionUri, 'Cluster', 'main.js');
   }
 
   /** VS Code unloads a hidden page, so it needs no pictures. The page sends `ready` again when it is visible. */

@@ -42,8 +42,8 @@ export function framesPerSecond(target: Page | Frame, seconds: number): Promise<
   );
 }
 
-/** Measures the first paint of the cluster view, and its frame rate while 1,000 pods start. */
-export async function measureClusterView(page: Page, folder: string): Promise<{ readonly firstPaintMs: number; readonly fps: number }> {
+/** Opens the cluster view while the cluster starts, and measures the time until its first paint. */
+export async function measureFirstPaint(page: Page, folder: string): Promise<Record<'fromPageMs' | 'fromCommandMs', number>> {
   writeFileSync(path.join(folder, 'many.yaml'), manyPods());
   await openFile(page, 'many.yaml');
   await until(
@@ -53,9 +53,19 @@ export async function measureClusterView(page: Page, folder: string): Promise<{ 
   );
   await runCommand(page, 'Kubelab: Start Cluster');
   await runCommand(page, 'Kubelab: Open Cluster View');
+  const askedMs = Date.now();
   const frame = await clusterPage(page);
   await frame.locator('kl-stage, kl-tiles').first().waitFor();
-  const firstPaintMs = await frame.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN);
+  const { originMs, fromPageMs } = await frame.evaluate(() => ({
+    originMs: performance.timeOrigin,
+    fromPageMs: performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
+  }));
+  return { fromPageMs, fromCommandMs: originMs + fromPageMs - askedMs };
+}
+
+/** Measures the frame rate of the cluster view while 1,000 pods start. Call it after `measureFirstPaint`. */
+export async function measureRollout(page: Page): Promise<number> {
+  const frame = await clusterPage(page);
   await editorTab(page, 'many.yaml').click();
   await runCommand(page, 'Apply File');
   // After Apply the cluster view replays the request. The measurement needs the live rollout.
@@ -65,7 +75,7 @@ export async function measureClusterView(page: Page, folder: string): Promise<{ 
     () => frame.getByText(/\d+ starting/).count(),
     (count) => count > 0,
   );
-  return { firstPaintMs, fps: await framesPerSecond(frame, 5) };
+  return framesPerSecond(frame, 5);
 }
 
 function manyPods(): string {

@@ -1,14 +1,14 @@
 // Creates the HTML page of the cluster view or of a lesson. Its policy allows only scripts and styles with the nonce of the page. Pure.
 
 export interface PageParts {
-  readonly title?: string;
+  readonly title: string;
   readonly nonce: string;
   readonly cspSource: string;
-  readonly scriptUri: string;
-  readonly styleUri?: string;
+  /** The code itself. A file would be a second request, which passes a service worker, the window and the extension's computer. */
+  readonly script: string;
 }
 
-export function clusterViewHtml({ title = 'Cluster', nonce, cspSource, scriptUri, styleUri }: PageParts): string {
+export function pageHtml({ title, nonce, cspSource, script }: PageParts): string {
   const policy = [
     "default-src 'none'",
     `script-src 'nonce-${nonce}'`,
@@ -16,7 +16,6 @@ export function clusterViewHtml({ title = 'Cluster', nonce, cspSource, scriptUri
     `font-src ${cspSource}`,
     `img-src ${cspSource} data:`,
   ].join('; ');
-  const style = styleUri === undefined ? '' : `<link rel="stylesheet" nonce="${nonce}" href="${styleUri}">\n`;
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -25,11 +24,16 @@ export function clusterViewHtml({ title = 'Cluster', nonce, cspSource, scriptUri
 <meta property="csp-nonce" content="${nonce}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title>
-${style}<style nonce="${nonce}">html, body { margin: 0; padding: 0; height: 100%; }</style>
+<style nonce="${nonce}">html, body { margin: 0; padding: 0; height: 100%; }</style>
 </head>
 <body>
-<script nonce="${nonce}" src="${scriptUri}"></script>
+<script nonce="${nonce}">${withoutMarkup(script)}</script>
 </body>
 </html>
 `;
+}
+
+/** These two would end the element or hide its end. They occur only in strings and patterns, where the escape means the same. */
+function withoutMarkup(script: string): string {
+  return script.replaceAll(/<(?=!--|\/script)/gi, '\\x3C');
 }
