@@ -192,7 +192,7 @@ class Checker {
     let joined: CelType | undefined;
     for (const { value, isOptional } of items) {
       const type = this.check(value);
-      joined = this.#join(value, joined, isOptional ? this.#unwrapped(value, type) : type);
+      joined = this.#join(joined, isOptional ? this.#unwrapped(value, type) : type);
     }
     return listType(joined ?? this.#unifier.fresh());
   }
@@ -201,9 +201,9 @@ class Checker {
     let keys: CelType | undefined;
     let values: CelType | undefined;
     for (const { key, value, isOptional } of entries) {
-      keys = this.#join(key, keys, this.check(key));
+      keys = this.#join(keys, this.check(key));
       const type = this.check(value);
-      values = this.#join(value, values, isOptional ? this.#unwrapped(value, type) : type);
+      values = this.#join(values, isOptional ? this.#unwrapped(value, type) : type);
     }
     return mapType(keys ?? this.#unifier.fresh(), values ?? this.#unifier.fresh());
   }
@@ -214,9 +214,9 @@ class Checker {
     return inside ?? type;
   }
 
-  #join(value: Expr, before: CelType | undefined, type: CelType): CelType {
+  #join(before: CelType | undefined, type: CelType): CelType {
     if (before === undefined) return type;
-    return this.#unifier.assign(before, type) ? moreGeneral(before, type) : this.#mismatch(value.at, before, type);
+    return this.#unifier.assign(before, type) ? moreGeneral(before, type) : DYN;
   }
 
   #fold(expr: Fold): CelType {

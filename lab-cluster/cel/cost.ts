@@ -10,13 +10,10 @@ export const LIST_COST = 10;
 export const MAP_COST = 30;
 
 export function characters(count: number): number {
-  // Round first, because 3 × 0.1 is slightly more than 0.3 in floating point.
-  return Math.ceil(Math.round(count * PER_CHARACTER * 1000) / 1000);
+  return Math.ceil(count * PER_CHARACTER);
 }
 
 const sizeAt = (args: readonly Value[], index: number): number => sizeOf(args[index] ?? null);
-
-export const FREE: Cost = () => 0;
 
 /** The function reads each character of an argument this many times. */
 export function traverses(index: number, times: number = 1): Cost {
@@ -31,11 +28,12 @@ export const joinsResult: Cost = (_, result) => characters(sizeOf(result) * 2);
 export const looksThrough: Cost = (args) => sizeAt(args, 1);
 export const wholeTree: Cost = (args) => treeCost(args[0] ?? null);
 export const containsAll: Cost = (args) => 1 + sizeAt(args, 0) * sizeAt(args, 1);
+export const parsesSelector: Cost = (args) => selectorCost(sizeAt(args, 1));
+
 /** Cost of parsing a selector. It assumes one requirement for every two characters. */
-export const parsesSelector: Cost = (args) => {
-  const size = sizeAt(args, 1);
+export function selectorCost(size: number): number {
   return LIST_COST + characters(size) + Math.ceil(Math.ceil(size * 0.5) * (LIST_COST + 40));
-};
+}
 
 export function patternCost(textSize: number, patternSize: number): number {
   return characters(textSize + 1) * Math.ceil(patternSize * PER_PATTERN_CHARACTER);

@@ -87,8 +87,8 @@ describe('expressions of CEL', () => {
     ['optional.none().hasValue()', false],
     ["optional.ofNonZeroValue('').hasValue()", false],
     ['object.?spec.replicas.optMap(r, r * 2).orValue(0)', 10n],
-    ['[?object.?nosuch, ?optional.of(1)] == [1]', true],
-    ["{?'a': object.?nosuch, 'b': 1} == {'b': 1}", true],
+    ['[?object.?nosuch, ?optional.of(dyn(1))] == [1]', true],
+    ["{?'a': object.?nosuch, 'b': dyn(1)} == {'b': 1}", true],
     ['optional.none().value()', 'error: optional.none() dereference'],
     // Strings.
     ["'hello'.charAt(1) + 'HeLLo'.lowerAscii() + 'é'.upperAscii()", 'ehelloé'],
@@ -97,7 +97,7 @@ describe('expressions of CEL', () => {
     ["'hello hello'.replace('he', 'we') + 'hello hello'.replace('he', 'we', 1)", 'wello wellowello hello'],
     ["'tacocat'.substring(4) + 'tacocat'.substring(0, 4)", 'cattaco'],
     ["['a', 'b'].join('-') + '  x '.trim() + strings.quote('q\"')", 'a-bx"q\\""'],
-    ["'%s has %d: %s'.format([dyn('x'), 3, [dyn('a'), 1]])", 'x has 3: ["a", 1]'],
+    ["'%s has %d: %s'.format(['x', 3, [dyn('a'), 1]])", 'x has 3: ["a", 1]'],
     ["'%.2f %x %X %b %o %%'.format([dyn(1234.567), 255, 'a', 5, 8])", '1,234.57 ff 61 101 10 %'],
     ["'%e'.format([1052.032911275])", '1.052033\u202f×\u202f10⁰³'],
     ["'abc 123'.find('[0-9]+') + '123 abc 456'.findAll('[0-9]+')[1]", '123456'],
@@ -200,7 +200,7 @@ describe('compilation errors', () => {
     ['request.operation.x', "ERROR: <input>:1:18: type 'string' does not support field selection"],
     ["'a'.matches('[a')", 'ERROR: <input>:1:13: invalid matches argument'],
     ["duration('1x')", 'ERROR: <input>:1:10: invalid duration argument'],
-    ["'%d'.format(['a'])", 'ERROR: <input>:1:14: decimal clause can only be used on integers, was given string'],
+    ["'%d'.format(['a'])", 'ERROR: <input>:1:14: error during formatting: decimal clause can only be used on integers, was given string'],
     ['[3].sort()', "ERROR: <input>:1:9: undeclared reference to 'sort' (in container '')"],
   ])('%s', (expression, expected) => {
     expect(String(run(expression).value).slice(0, expected.length)).toBe(expected);

@@ -1,6 +1,6 @@
-// The CEL environment of policies: their variables and functions. Models apiserver/pkg/cel/environment and
+// The functions of CEL, and the variables of policies. Models apiserver/pkg/cel/environment and
 // pkg/admission/plugin/cel/compile.go, with the libraries that Kubernetes 1.34 allows in new expressions.
-import { type Checked, checkCel, type Declarations } from './checker.ts';
+import { type Checked, checkCel } from './checker.ts';
 import { ADDRESSES } from './functions/addresses.ts';
 import { AUTHORIZER_FUNCTIONS } from './functions/authorizer.ts';
 import { COLLECTIONS } from './functions/lists.ts';
@@ -15,7 +15,7 @@ import { functionTable, type FunctionTable } from './overload.ts';
 import { parseCel } from './parser.ts';
 import { type Program, programOf } from './program.ts';
 import { NAMESPACE_TYPE, REQUEST_TYPE } from './request-types.ts';
-import { issuesText } from './syntax.ts';
+import { type Expr, issuesText } from './syntax.ts';
 import { type CelType, DYN, recordType, sameType, structType, TYPE_NAMES, typeType } from './types.ts';
 
 /** The variables that an expression can use in addition to those of the request. */
@@ -50,18 +50,23 @@ const FUNCTIONS: FunctionTable = functionTable([
   ...AUTHORIZER_FUNCTIONS,
 ]);
 
+const TYPES = Object.entries(TYPE_NAMES).map(([name, type]) => [name, typeType(type)] as const);
 const RESERVED = new Set(
   'as break const continue else false for function if import in let loop namespace null package return true var void while'.split(' '),
 );
 const PROGRAM_LIMIT = 1000;
 const programs = new Map<string, Compiled>();
 
+export function isReservedWord(name: string): boolean {
+  return RESERVED.has(name);
+}
+
 export function isCelIdentifier(name: string): boolean {
   return /^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) && !RESERVED.has(name);
 }
 
 function namesOf(scope: CelScope): ReadonlyMap<string, CelType> {
-  const names = new Map<string, CelType>(Object.entries(TYPE_NAMES).map(([name, type]) => [name, typeType(type)]));
+  const names = new Map<string, CelType>();
   names.set('object', scope.object ?? DYN);
   names.set('oldObject', scope.object ?? DYN);
   names.set('request', REQUEST_TYPE);
@@ -90,13 +95,21 @@ export function compileExpression(expression: string, scope: CelScope): Compiled
 }
 
 function compile(expression: string, scope: CelScope): Compiled {
+  const read = readExpression(expression, namesOf(scope));
+  return 'problem' in read ? read : { program: programOf(read.expr, read.checked).program, type: read.checked.type };
+}
+
+/** Parses and type-checks an expression that can use these variables. */
+export function readExpression(
+  expression: string,
+  variables: ReadonlyMap<string, CelType>,
+): { readonly expr: Expr; readonly checked: Checked } | { readonly problem: string } {
   const parsed = parseCel(expression);
   if ('issues' in parsed) return { problem: issuesText(expression, parsed.issues) };
-  const declarations: Declarations = { names: namesOf(scope), functions: FUNCTIONS };
-  const checked: Checked = checkCel(parsed.expr, declarations);
+  const checked = checkCel(parsed.expr, { names: new Map([...TYPES, ...variables]), functions: FUNCTIONS });
   const issues = checked.issues.length > 0 ? checked.issues : literalIssues(parsed.expr, checked);
   if (issues.length > 0) return { problem: issuesText(expression, issues) };
-  return { program: programOf(parsed.expr, checked), type: checked.type };
+  return { expr: parsed.expr, checked };
 }
 
 /** Prints a type as in messages outside the checker, for example `list(string)` or `null_type`. */

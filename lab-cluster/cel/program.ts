@@ -1,12 +1,14 @@
 // Compiles a checked expression to a function that evaluates it and counts the cost. Models cel-go's interpreter.
 import type { Checked } from './checker.ts';
 import { LIST_COST, MAP_COST } from './cost.ts';
-import { elementOf, noSuchOperator } from './functions/operators.ts';
+import { elementAt, isKey, isPresent, optionalElement, roundsOf } from './elements.ts';
+import { noSuchOperator } from './functions/operators.ts';
 import { ACCUMULATOR } from './macros.ts';
 import { accepts, type Overload } from './overload.ts';
+import { goRegex } from './regex.ts';
 import type { Call, Expr, Fold, ListLiteral, MapLiteral, Select } from './syntax.ts';
 import { TYPE_NAMES } from './types.ts';
-import { CelError, CelMap, CelOptional, CelTypeValue, CelUint, isList, KeyedMap, keyName, NONE, typeNameOf, type Value } from './values.ts';
+import { CelError, CelOptional, CelTypeValue, KeyedMap, keyName, typeNameOf, type Value } from './values.ts';
 
 /** One evaluation: its variables, and the cost so far. */
 interface Run {
@@ -30,13 +32,18 @@ const OVER_LIMIT = new CelError('operation cancelled: actual cost limit exceeded
 const CONVERSIONS = new Set(['bool', 'bytes', 'double', 'duration', 'int', 'string', 'timestamp', 'uint']);
 const NO_OVERLOAD = new CelError('no such overload');
 
-export function programOf(expr: Expr, checked: Checked): Program {
-  const step = new Compiler(checked).compile(expr);
-  return (variables, limit) => {
+const PATTERN_FUNCTIONS = new Set(['matches', 'find', 'findAll']);
+
+/** `problem` is the first error of a constant part, such as `int('x')`. The program also returns it when it reaches that part. */
+export function programOf(expr: Expr, checked: Checked): { readonly program: Program; readonly problem: string | undefined } {
+  const compiler = new Compiler(checked);
+  const step = compiler.compile(expr);
+  const program: Program = (variables, limit) => {
     const run: Run = { variables, locals: [], limit, cost: 0 };
     const value = step(run);
     return { value: run.cost > limit ? OVER_LIMIT : value, cost: run.cost };
   };
+  return { program, problem: compiler.problem };
 }
 
 function charge(run: Run, cost: number): CelError | undefined {
@@ -45,6 +52,7 @@ function charge(run: Run, cost: number): CelError | undefined {
 }
 
 class Compiler {
+  problem: string | undefined;
   readonly #checked: Checked;
 
   constructor(checked: Checked) {
@@ -109,6 +117,9 @@ class Compiler {
         return this.#index(expr);
       case '_+_':
         return this.#append(expr) ?? this.#function(expr);
+      case 'or':
+      case 'orValue':
+        return this.#alternative(expr);
       case '@in':
         return this.#membership(expr) ?? this.#function(expr);
       default:
@@ -122,11 +133,16 @@ class Compiler {
     const inputs = expr.target === undefined || isNamespaced ? expr.args : [expr.target, ...expr.args];
     const steps = inputs.map((arg) => this.compile(arg));
     const name = this.#checked.fullNames.get(expr) ?? expr.name;
-    const only = overloads.length === 1 && isCertain(inputs, this.#checked) ? overloads[0] : undefined;
-    const [constant] = inputs;
-    if (only !== undefined && CONVERSIONS.has(name) && inputs.length === 1 && constant?.kind === 'literal') {
+    const [only] = overloads;
+    const [constant, pattern] = inputs;
+    if (only !== undefined && CONVERSIONS.has(name) && constant?.kind === 'literal') {
       const converted = only.run(constant.value);
+      if (converted instanceof CelError) this.problem ??= converted.message;
       return () => converted;
+    }
+    if (PATTERN_FUNCTIONS.has(name) && pattern?.kind === 'literal' && typeof pattern.value === 'string') {
+      const regex = goRegex(pattern.value);
+      if (typeof regex === 'string') this.problem ??= regex;
     }
     return (run) => {
       const values: Value[] = [];
@@ -135,7 +151,8 @@ class Compiler {
         if (value instanceof CelError) return value;
         values.push(value);
       }
-      const overload = only ?? overloads.find(({ args }) => args.every((type, index) => accepts(type, values[index] ?? null)));
+      // Even a typed argument can be null, if its schema is nullable.
+      const overload = overloads.find(({ args }) => args.every((type, index) => accepts(type, values[index] ?? null)));
       if (overload === undefined) return this.#noOverload(name, overloads, values);
       const result = overload.run(...values);
       const overLimit = charge(run, overload.cost?.(values, result) ?? 1);
@@ -162,6 +179,17 @@ class Compiler {
       if (first instanceof CelError) return first;
       if (second instanceof CelError) return second;
       return typeof first === 'boolean' && typeof second === 'boolean' ? !decisive : NO_OVERLOAD;
+    };
+  }
+
+  /** Evaluates the argument only if the optional value is empty. */
+  #alternative({ name, target, args }: Call): Step {
+    const [first, second] = [this.compile(target as Expr), this.compile(args[0] as Expr)];
+    return (run) => {
+      const value = first(run);
+      if (!(value instanceof CelOptional)) return value;
+      if (value.value === undefined) return second(run);
+      return name === 'or' ? value : value.value;
     };
   }
 
@@ -349,51 +377,4 @@ function isChain(expr: Expr): boolean {
   if (expr.kind === 'ident') return true;
   if (expr.kind === 'select') return expr.mode !== 'test' && isChain(expr.operand);
   return expr.kind === 'call' && (expr.name === '_[_]' || expr.name === '_[?_]') && isChain(expr.args[0] as Expr);
-}
-
-/** True if the types of all arguments are known at compile time. */
-function isCertain(inputs: readonly Expr[], { types }: Checked): boolean {
-  return inputs.every((input) => {
-    const type = types.get(input);
-    return type !== undefined && type.kind !== 'dyn' && type.kind !== 'error' && type.params.every(({ kind }) => kind !== 'dyn');
-  });
-}
-
-function isKey(value: Value): boolean {
-  return (
-    typeof value === 'string' ||
-    typeof value === 'bigint' ||
-    typeof value === 'boolean' ||
-    typeof value === 'number' ||
-    value instanceof CelUint
-  );
-}
-
-function roundsOf(range: Value, isPair: boolean): readonly (readonly Value[])[] | undefined {
-  if (range instanceof CelMap) return range.keys().map((key) => (isPair ? [key, range.get(key) ?? null] : [key]));
-  if (range === null || typeof range !== 'object' || !isList(range)) return undefined;
-  return range.map((item, index) => (isPair ? [BigInt(index), item] : [item]));
-}
-
-function isPresent(value: Value, field: string): Value {
-  if (value instanceof CelOptional) return value.value !== undefined && isPresent(value.value, field) === true;
-  return value instanceof CelMap && value.get(field) !== undefined;
-}
-
-function optionalElement(value: Value, key: Value): Value {
-  const inside = value instanceof CelOptional ? value.value : value;
-  if (inside === undefined) return NONE;
-  const element = elementOf(inside, key);
-  return element === undefined ? NONE : new CelOptional(element);
-}
-
-function elementAt(container: Value, key: Value): Value {
-  const found = elementOf(container, key);
-  if (found !== undefined) return found;
-  if (container !== null && typeof container === 'object' && isList(container)) {
-    const isNumber = typeof key === 'bigint' || typeof key === 'number' || key instanceof CelUint;
-    if (!isNumber) return new CelError(`unsupported index type '${typeNameOf(key)}' in list`);
-    return new CelError(`index out of bounds: ${keyName(key)}`);
-  }
-  return new CelError(`no such key: ${keyName(key)}`);
 }

@@ -71,6 +71,31 @@ export abstract class CelMap {
   abstract readonly size: number;
   abstract get(key: Value): Value | undefined;
   abstract keys(): readonly Value[];
+
+  equals(other: CelMap): boolean {
+    if (this.size !== other.size) return false;
+    return this.keys().every((key) => {
+      const [mine, theirs] = [this.get(key), other.get(key)];
+      return mine !== undefined && theirs !== undefined && isEqual(mine, theirs);
+    });
+  }
+}
+
+/** What `==` and `+` do if their left list has no order. `equals` gets lists of the same length. */
+export interface ListRules {
+  equals(left: readonly Value[], right: readonly Value[]): boolean;
+  add(left: readonly Value[], right: readonly Value[]): readonly Value[];
+}
+
+const listRules = new WeakMap<readonly Value[], ListRules>();
+
+export function withRules(list: readonly Value[], rules: ListRules): readonly Value[] {
+  listRules.set(list, rules);
+  return list;
+}
+
+export function joinLists(left: readonly Value[], right: readonly Value[]): readonly Value[] {
+  return listRules.get(left)?.add(left, right) ?? [...left, ...right];
 }
 
 export type Value =
@@ -233,9 +258,10 @@ export function isEqual(left: Value, right: Value): boolean {
   }
   if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false;
   if (isList(left)) {
-    return isList(right) && left.length === right.length && left.every((item, index) => isEqual(item, right[index] ?? null));
+    if (!isList(right) || left.length !== right.length) return false;
+    return listRules.get(left)?.equals(left, right) ?? left.every((item, index) => isEqual(item, right[index] ?? null));
   }
-  if (left instanceof CelMap) return right instanceof CelMap && sameMap(left, right);
+  if (left instanceof CelMap) return right instanceof CelMap && left.equals(right);
   if (left instanceof Uint8Array) {
     return right instanceof Uint8Array && left.length === right.length && left.every((byte, index) => byte === right[index]);
   }
@@ -244,14 +270,6 @@ export function isEqual(left: Value, right: Value): boolean {
   if (left instanceof CelTypeValue) return right instanceof CelTypeValue && left.name === right.name;
   if (left instanceof CelOptional) return right instanceof CelOptional && sameOptional(left, right);
   return left instanceof CelObject && right instanceof CelObject && left.typeName === right.typeName && left.equals(right);
-}
-
-function sameMap(left: CelMap, right: CelMap): boolean {
-  if (left.size !== right.size) return false;
-  return left.keys().every((key) => {
-    const [one, other] = [left.get(key), right.get(key)];
-    return one !== undefined && other !== undefined && isEqual(one, other);
-  });
 }
 
 function sameOptional({ value: left }: CelOptional, { value: right }: CelOptional): boolean {

@@ -1,5 +1,5 @@
 // Functions on lists, sets and optional values. Models apiserver/pkg/cel/library/lists.go, cel-go's ext/sets.go and optional types.
-import { containsAll, FREE, wholeTree } from '../cost.ts';
+import { containsAll, wholeTree } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
 import {
   CelDuration,
@@ -14,7 +14,7 @@ import {
   NONE,
   type Value,
 } from '../values.ts';
-import { OPERATORS } from './operators.ts';
+import { evaluatedByProgram, OPERATORS } from './operators.ts';
 
 const ORDERED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
 const SUMMED: Readonly<Record<string, Value>> = { int: 0n, uint: new CelUint(0n), double: 0, duration: new CelDuration(0n) };
@@ -89,13 +89,13 @@ const SETS: readonly Overload[] = [
 const OPTIONALS: readonly Overload[] = [
   overload('optional.of(V): optional<V>', (value: Value) => new CelOptional(value)),
   overload('optional.ofNonZeroValue(V): optional<V>', (value: Value) => (isZero(value) ? NONE : new CelOptional(value))),
-  overload('optional.none(): optional<V>', () => NONE, FREE),
+  overload('optional.none(): optional<V>', () => NONE),
   overload('(optional<V>).hasValue(): bool', ({ value }: CelOptional) => value !== undefined),
-  overload('(optional<V>).value(): V', ({ value }: CelOptional) => value ?? new CelError('optional.none() dereference')),
-  overload('(optional<V>).or(optional<V>): optional<V>', (first: CelOptional, second: CelOptional) =>
-    first.value === undefined ? second : first,
+  overload('(optional<V>).value(): V', ({ value }: CelOptional) =>
+    value === undefined ? new CelError('optional.none() dereference') : value,
   ),
-  overload('(optional<V>).orValue(V): V', ({ value }: CelOptional, other: Value) => (value === undefined ? other : value)),
+  overload('(optional<V>).or(optional<V>): optional<V>', evaluatedByProgram),
+  overload('(optional<V>).orValue(V): V', evaluatedByProgram),
   overload('(list<V>).first(): optional<V>', (list: List) => (list[0] === undefined ? NONE : new CelOptional(list[0]))),
   overload('(list<V>).last(): optional<V>', (list: List) => (list.length === 0 ? NONE : new CelOptional(list.at(-1)))),
   overload('optional.unwrap(list<optional<V>>): list<V>', unwrap),

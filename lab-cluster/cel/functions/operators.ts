@@ -12,6 +12,7 @@ import {
   compareValues,
   isEqual,
   isList,
+  joinLists,
   type KeyedMap,
   keyName,
   type Value,
@@ -50,7 +51,7 @@ function add(left: Value, right: Value): Value {
   if (typeof left === 'number') return typeof right === 'number' ? left + right : NO_OVERLOAD;
   if (left instanceof CelUint) return right instanceof CelUint ? uint(left.value + right.value) : NO_OVERLOAD;
   if (left === null) return noSuchOperator('_+_');
-  if (typeof left === 'object' && isList(left)) return isList(right) ? [...left, ...right] : NO_OVERLOAD;
+  if (typeof left === 'object' && isList(left)) return isList(right) ? joinLists(left, right) : NO_OVERLOAD;
   if (left instanceof Uint8Array) return right instanceof Uint8Array ? Uint8Array.from([...left, ...right]) : NO_OVERLOAD;
   if (left instanceof CelTimestamp) return right instanceof CelDuration ? timestampOf(left.nanos + right.nanos) : NO_OVERLOAD;
   if (!(left instanceof CelDuration)) return noSuchOperator('_+_');
@@ -159,7 +160,7 @@ function mapInsert(map: Value, key: Value, value?: Value): Value {
 }
 
 /** Never called, because the program evaluates these operators itself, and only the arguments that it needs. */
-const evaluatedByProgram: Run = () => NO_OVERLOAD;
+export const evaluatedByProgram: Run = () => NO_OVERLOAD;
 
 export const OPERATORS: readonly Overload[] = [
   overload('_?_:_(bool, A, A): A', evaluatedByProgram),

@@ -1,6 +1,8 @@
 // Formats texts with values, as in `'%s has %d'.format([…])`. Models cel-go's ext/formatting.go.
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
 import { utf8Bytes } from '../../api/shared/text/utf8.ts';
+import type { CelIssue } from '../syntax.ts';
+import type { CelType } from '../types.ts';
 import { CelDuration, CelError, CelMap, CelTimestamp, CelTypeValue, CelUint, isList, typeNameOf, type Value } from '../values.ts';
 import { doubleText } from './standard.ts';
 import { durationText, timestampText } from './time.ts';
@@ -17,7 +19,46 @@ interface Clause {
   readonly end: number;
 }
 
+const WHOLE = ['int', 'uint'];
+const REAL = ['double', 'string'];
+/** For each verb: the kinds of types that it takes, and the message for others. */
+const VERBS: Readonly<Record<string, readonly [readonly string[], string]>> = {
+  s: [
+    [...WHOLE, ...REAL, 'bool', 'bytes', 'list', 'map', 'type', 'duration', 'timestamp', 'null'],
+    'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
+  ],
+  d: [WHOLE, 'decimal clause can only be used on integers'],
+  f: [REAL, 'fixed-point clause can only be used on doubles'],
+  e: [REAL, 'scientific clause can only be used on doubles'],
+  b: [[...WHOLE, 'bool'], 'only integers and bools can be formatted as binary'],
+  o: [WHOLE, 'octal clause can only be used on integers'],
+  x: [[...WHOLE, 'string', 'bytes'], 'only integers, byte buffers, and strings can be formatted as hex'],
+};
+
 export function formatText(text: string, values: readonly Value[]): Value {
+  return fill(text, values, printClause);
+}
+
+/** Checks a constant text against the types of its values. `at` is the place of the call. */
+export function formatIssue(
+  text: string,
+  values: readonly { readonly at: number; readonly type: CelType }[],
+  at: number,
+): CelIssue | undefined {
+  let place = at;
+  let used = 0;
+  const printed = fill(text, values, ({ verb }, value) => {
+    used++;
+    if (value.type.kind === 'dyn' || VERBS[verb.toLowerCase()]?.[0].includes(value.type.kind) === true) return '';
+    place = value.at;
+    return wrongType(verb, value.type.name);
+  });
+  if (printed instanceof CelError) return { at: place, message: printed.message };
+  if (used === values.length) return undefined;
+  return { at, message: `too many arguments supplied to string.format (expected ${used}, got ${values.length})` };
+}
+
+function fill<T>(text: string, values: readonly T[], print: (clause: Clause, value: T) => Printed): Printed {
   let printed = '';
   let next = 0;
   for (let at = 0; at < text.length; at++) {
@@ -36,9 +77,9 @@ export function formatText(text: string, values: readonly Value[]): Value {
     if (value === undefined) return new CelError(`index ${next} out of range`);
     next++;
     const clause = readClause(text, at + 1);
-    if (clause instanceof CelError) return clause;
-    const part = printClause(clause, value);
-    if (part instanceof CelError) return part;
+    if (clause instanceof CelError) return new CelError(`could not parse formatting clause: ${clause.message}`);
+    const part = print(clause, value);
+    if (part instanceof CelError) return new CelError(`error during formatting: ${part.message}`);
     printed += part;
     at = clause.end;
   }
@@ -58,6 +99,7 @@ function readClause(text: string, start: number): Clause | CelError {
   if (precision > MAX_PRECISION) {
     return new CelError(`error while parsing precision: precision ${digits} exceeds maximum allowed precision ${MAX_PRECISION}`);
   }
+  if (!/^[sdfeboxX]$/.test(verb)) return new CelError(`unrecognized formatting clause "${verb}"`);
   return { verb, precision, end: start + dotted };
 }
 
@@ -66,27 +108,26 @@ function printClause({ verb, precision }: Clause, value: Value): Printed {
     case 's':
       return plainText(value);
     case 'd':
-      return typeof value === 'bigint' || value instanceof CelUint
-        ? wholeOf(value).toString()
-        : wrong('decimal clause can only be used on integers', value);
+      return typeof value === 'bigint' || value instanceof CelUint ? wholeOf(value).toString() : wrong(verb, value);
     case 'f':
     case 'e':
       return realText(verb, precision, value);
     case 'b':
       if (typeof value === 'boolean') return value ? '1' : '0';
-      return radixText(2, value) ?? wrong('only integers and bools can be formatted as binary', value);
+      return radixText(2, value) ?? wrong(verb, value);
     case 'o':
-      return radixText(8, value) ?? wrong('octal clause can only be used on integers', value);
-    case 'x':
-    case 'X':
-      return hexText(verb, value);
+      return radixText(8, value) ?? wrong(verb, value);
     default:
-      return new CelError(`unrecognized formatting clause "${verb}"`);
+      return hexText(verb, value);
   }
 }
 
-function wrong(rule: string, value: Value): CelError {
-  return new CelError(`${rule}, was given ${typeNameOf(value)}`);
+function wrong(verb: string, value: Value): CelError {
+  return wrongType(verb, typeNameOf(value));
+}
+
+function wrongType(verb: string, typeName: string): CelError {
+  return new CelError(`${VERBS[verb.toLowerCase()]?.[1]}, was given ${typeName}`);
 }
 
 function wholeOf(value: bigint | CelUint): bigint {
@@ -97,17 +138,16 @@ function radixText(radix: number, value: Value): string | undefined {
   return typeof value === 'bigint' || value instanceof CelUint ? wholeOf(value).toString(radix) : undefined;
 }
 
-function hexText(verb: 'x' | 'X', value: Value): Printed {
+function hexText(verb: string, value: Value): Printed {
   const bytes = typeof value === 'string' ? utf8Bytes(value) : value instanceof Uint8Array ? [...value] : undefined;
   const digits = bytes?.map((byte) => byte.toString(16).padStart(2, '0')).join('') ?? radixText(16, value);
-  if (digits === undefined) return wrong('only integers, byte buffers, and strings can be formatted as hex', value);
+  if (digits === undefined) return wrong(verb, value);
   return verb === 'X' ? digits.toUpperCase() : digits;
 }
 
 function realText(verb: 'f' | 'e', precision: number, value: Value): Printed {
   const named = value === 'NaN' ? Number.NaN : value === 'Infinity' ? Infinity : value === '-Infinity' ? -Infinity : value;
-  const rule = verb === 'f' ? 'fixed-point clause can only be used on doubles' : 'scientific clause can only be used on doubles';
-  if (typeof named !== 'number') return wrong(rule, value);
+  if (typeof named !== 'number') return wrong(verb, value);
   if (!Number.isFinite(named)) return Number.isNaN(named) ? 'NaN' : named > 0 ? '∞' : '-∞';
   if (verb === 'f') return grouped(named.toFixed(precision));
   const [digits = '', exponent = '+0'] = named.toExponential(precision).split('e');
@@ -145,10 +185,7 @@ function plainText(value: Value): Printed {
   if (value instanceof CelDuration) return durationText(value.nanos);
   if (value instanceof CelTypeValue) return value.name;
   if (value instanceof Uint8Array) return latinText(value);
-  return wrong(
-    'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
-    value,
-  );
+  return wrong('s', value);
 }
 
 /** Inside lists and maps, texts are quoted, and times are marked to distinguish them from texts. */

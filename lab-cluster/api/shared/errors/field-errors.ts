@@ -12,6 +12,7 @@ const WORDS: Readonly<Record<FieldErrorType, string>> = {
   FieldValueTooLong: 'Too long',
   FieldValueTooMany: 'Too many',
   FieldValueTypeInvalid: 'Invalid value',
+  InternalError: 'Internal error',
 };
 
 const WITHOUT_VALUE: ReadonlySet<FieldErrorType> = new Set([
@@ -19,6 +20,7 @@ const WITHOUT_VALUE: ReadonlySet<FieldErrorType> = new Set([
   'FieldValueForbidden',
   'FieldValueTooLong',
   'FieldValueTypeInvalid',
+  'InternalError',
 ]);
 
 export function required(field: string, detail = ''): FieldError {
@@ -100,7 +102,8 @@ export type FieldErrorType =
   | 'FieldValueNotFound'
   | 'FieldValueTooLong'
   | 'FieldValueTooMany'
-  | 'FieldValueTypeInvalid';
+  | 'FieldValueTypeInvalid'
+  | 'InternalError';
 
 export interface FieldError {
   readonly type: FieldErrorType;

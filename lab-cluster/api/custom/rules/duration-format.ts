@@ -1,0 +1,27 @@
+// Reads a string of the format `duration`: Go's form, such as `1h30m`, or one with words, such as `3 days`.
+// Models kube-openapi/pkg/validation/strfmt/duration.go.
+import { parseDuration } from '../../../cel/functions/time.ts';
+import { CelDuration } from '../../../cel/values.ts';
+
+const SECOND = 1_000_000_000n;
+const UNITS: readonly (readonly [RegExp, bigint])[] = [
+  [/^(?:ns$|nano)/, 1n],
+  [/^(?:[uµ]s$|micro)/, 1000n],
+  [/^(?:ms$|milli)/, 1_000_000n],
+  [/^(?:s$|sec)/, SECOND],
+  [/^(?:m$|min)/, 60n * SECOND],
+  [/^(?:hr?$|hour)/, 3600n * SECOND],
+  [/^(?:d$|day)/, 86_400n * SECOND],
+  [/^(?:wk?$|week)/, 604_800n * SECOND],
+];
+
+export function durationNanos(text: string): bigint | undefined {
+  const plain = parseDuration(text);
+  if (plain instanceof CelDuration) return plain.nanos;
+  let nanos: bigint | undefined;
+  for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)\s*([A-Za-zµ]+)/g)) {
+    const unit = UNITS.find(([names]) => names.test(word.toLowerCase()));
+    if (unit !== undefined) nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(count) * unit[1]);
+  }
+  return nanos;
+}
