@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NEWER_FIELDS } from './lib/newer-fields.mjs';
+import { readRequestParameters } from './lib/request-parameters.mjs';
 import { readTypeComments } from './lib/type-comments.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -24,7 +25,7 @@ function isFresh() {
   const packages = [join(root, 'node_modules/@kubernetes/client-node/package.json'), join(comments, 'package.json')];
   const inputs = [
     fileURLToPath(import.meta.url),
-    ...['newer-fields', 'type-comments'].map((name) => join(root, `.ci/lib/${name}.mjs`)),
+    ...['newer-fields', 'request-parameters', 'type-comments'].map((name) => join(root, `.ci/lib/${name}.mjs`)),
     typesFile,
     ...packages,
   ];
@@ -79,7 +80,7 @@ function describeTypes() {
         names.map((field) => ({ name: field, description: '' })),
       );
   }
-  return found;
+  return { ...found, ...readRequestParameters(join(models, '../apis/CoreV1Api.d.ts')) };
 }
 
 /** The structs with their fields, including fields of embedded structs. */

@@ -1,8 +1,21 @@
-// The OpenAPI version 2 document of the whole API, for kubectl up to 1.28. It is built at the first request.
+// The OpenAPI version 2 document of the whole API, for helm and for kubectl up to 1.28. Its parts are built at the first request.
+import { builtInCatalog } from '../../api/catalog.ts';
+import type { Kind } from '../../api/kind.ts';
 import { servedVersions } from '../discovery/groups.ts';
+import { customPart, merged, type Part } from './custom-parts.ts';
 import { pathOf } from './document-v3.ts';
 import { type Operation, type Parameter, type PathItem, pathsOf, tagOf } from './operations.ts';
-import { ANY_TYPE, describeAnswer, describeBody, INFO, MEDIA_TYPES, PATCH_TYPES, SECURITY_SCHEMES, TEXT_TYPE } from './parts.ts';
+import {
+  ANY_TYPE,
+  bodyTypes,
+  CUSTOM_MEDIA_TYPES,
+  describeAnswer,
+  describeBody,
+  INFO,
+  MEDIA_TYPES,
+  SECURITY_SCHEMES,
+  TEXT_TYPE,
+} from './parts.ts';
 import { resourcesOperation, type RootOperation, rootOperations } from './root-operations.ts';
 import type { Schema } from './schema-description.ts';
 import { SchemaCollector } from './schemas.ts';
@@ -17,10 +30,14 @@ export interface DocumentV2 {
 }
 
 let document: DocumentV2 | undefined;
+const customParts = new WeakMap<Kind, Part>();
 
-export function documentV2(): DocumentV2 {
+export function documentV2({ customKinds } = builtInCatalog): DocumentV2 {
   document ??= describe();
-  return document;
+  if (customKinds.length === 0) return document;
+  const parts = customKinds.map((kind) => customPart(customParts, kind, 'v2', describePath));
+  const { paths, schemas } = merged([...parts, { paths: document.paths, schemas: document.definitions }]);
+  return { ...document, paths, definitions: schemas };
 }
 
 function describe(): DocumentV2 {
@@ -70,7 +87,7 @@ function describeOperation(operation: Operation, tag: string, collector: SchemaC
   const sent = body === undefined ? [] : [bodyParameter(operation, collector)];
   return {
     description,
-    consumes: body === 'Patch' ? PATCH_TYPES : [ANY_TYPE],
+    consumes: bodyTypes(operation),
     produces: producedTypes(operation),
     schemes: ['https'],
     tags: [tag],
@@ -82,7 +99,8 @@ function describeOperation(operation: Operation, tag: string, collector: SchemaC
   };
 }
 
-function producedTypes({ answers }: Operation): readonly string[] {
+function producedTypes({ answers, custom }: Operation): readonly string[] {
+  if (custom !== undefined) return CUSTOM_MEDIA_TYPES;
   if (answers.as === 'session') return [ANY_TYPE];
   return answers.as === 'text' ? [TEXT_TYPE, ...MEDIA_TYPES] : MEDIA_TYPES;
 }

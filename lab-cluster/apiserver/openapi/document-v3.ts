@@ -1,7 +1,19 @@
 // The OpenAPI version 3 document of one group version. Clients use it to explain, validate and merge objects.
+import type { Kind } from '../../api/kind.ts';
 import { type GroupVersion, servedVersions } from '../discovery/groups.ts';
+import { customPart, merged, type Part } from './custom-parts.ts';
 import { type Operation, type Parameter, type PathItem, pathsOf, tagOf } from './operations.ts';
-import { ANY_TYPE, describeAnswer, describeBody, INFO, MEDIA_TYPES, PATCH_TYPES, SECURITY_SCHEMES, TEXT_TYPE } from './parts.ts';
+import {
+  ANY_TYPE,
+  bodyTypes,
+  CUSTOM_MEDIA_TYPES,
+  describeAnswer,
+  describeBody,
+  INFO,
+  MEDIA_TYPES,
+  SECURITY_SCHEMES,
+  TEXT_TYPE,
+} from './parts.ts';
 import { resourcesOperation, type RootOperation, rootOperations } from './root-operations.ts';
 import type { Schema } from './schema-description.ts';
 import { SchemaCollector } from './schemas.ts';
@@ -23,8 +35,17 @@ export function documentV3(path: string): object | undefined {
   return document;
 }
 
+const CUSTOM_INFO = { title: 'Kubernetes CRD Swagger', version: 'v0.1.0' };
+const customParts = new WeakMap<Kind, Part>();
+
+/** The document of custom kinds that have one group and version. The part of each kind is built once. */
+export function customDocumentV3(kinds: readonly Kind[]): object {
+  const { paths, schemas } = merged(kinds.map((kind) => customPart(customParts, kind, 'v3', describePath)));
+  return { openapi: '3.0.0', info: CUSTOM_INFO, paths, components: { schemas } };
+}
+
 /** `api/v1`, `apis/apps/v1`. */
-export function pathOf({ group, apiVersion }: GroupVersion): string {
+export function pathOf({ group, apiVersion }: Pick<GroupVersion, 'group' | 'apiVersion'>): string {
   return group === '' ? `api/${apiVersion}` : `apis/${apiVersion}`;
 }
 
@@ -80,7 +101,8 @@ const STREAMED = ['application/json;stream=watch', 'application/vnd.kubernetes.p
 const LIST_TYPES = [...MEDIA_TYPES, ...STREAMED].sort();
 const REASONS: Readonly<Record<number, string>> = { 200: 'OK', 201: 'Created', 202: 'Accepted' };
 
-function answerTypes({ action, answers }: Operation): readonly string[] {
+function answerTypes({ action, answers, custom }: Operation): readonly string[] {
+  if (custom !== undefined) return CUSTOM_MEDIA_TYPES;
   if (answers.as === 'session') return [ANY_TYPE];
   if (answers.as === 'text') return [...MEDIA_TYPES, TEXT_TYPE];
   return action === 'list' ? LIST_TYPES : MEDIA_TYPES;
@@ -88,7 +110,7 @@ function answerTypes({ action, answers }: Operation): readonly string[] {
 
 function describeRequest(operation: Operation, collector: SchemaCollector): Schema {
   const schema = { schema: { $ref: describeBody(operation, collector) } };
-  const types = operation.body === 'Patch' ? [...PATCH_TYPES].sort() : [ANY_TYPE];
+  const types = bodyTypes(operation).toSorted();
   // The body of a delete is optional.
   return {
     content: Object.fromEntries(types.map((type) => [type, schema])),

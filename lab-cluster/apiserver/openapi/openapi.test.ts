@@ -28,8 +28,8 @@ interface DocumentTwo {
   readonly paths: Readonly<Record<string, unknown>>;
 }
 
-/** This list of groups depends on the groups that a server has. */
-const EXCEPT = ['DeleteOptions/x-kubernetes-group-version-kind'];
+/** The list of groups depends on the groups that a server has. Our documents omit two methods of proxies. */
+const EXCEPT = /^DeleteOptions\/x-kubernetes-group-version-kind$|\/proxy\/(?:head|options)$/;
 
 /** Upstream a separate server provides metrics, and the recorded cluster had none. */
 const builtIn = servedVersions().filter((served) => !pathOf(served).includes('metrics.k8s.io'));
@@ -38,51 +38,45 @@ const roots = rootOperations()
   .filter((document) => !document.includes('metrics.k8s.io'));
 const compared = builtIn.filter((served) => existsSync(join(folder, 'v3', fileOf(pathOf(served)))));
 
-describe.skipIf(!existsSync(join(folder, 'OpenAPI version 3, compared with a real API server')))(
-  'OpenAPI version 3, held against a real API server',
-  () => {
-    it('has a recording for every group version', () => expect(compared).toHaveLength(builtIn.length));
+describe.skipIf(!existsSync(join(folder, 'v3')))('OpenAPI version 3, compared with a real API server', () => {
+  it('has a recording for every group version', () => expect(compared).toHaveLength(builtIn.length));
 
-    it.each([...compared.map(pathOf), ...roots])('%s has the same schemas and paths', (path) => {
-      const real = JSON.parse(readFileSync(join(folder, 'v3', fileOf(path)), 'utf8')) as Document;
-      const ours = JSON.parse(JSON.stringify(documentV3(path))) as Document;
-      const found: string[] = [];
-      const schemas = Object.entries(ours.components.schemas ?? {});
-      expect(schemas.length).toBeGreaterThan(roots.includes(path) ? -1 : 5);
-      for (const [name, schema] of schemas) compare(real.components.schemas?.[name], schema, name.split('.').at(-1) ?? '', found);
-      const paths = Object.entries(ours.paths);
-      expect(paths.length).toBeGreaterThan(0);
-      for (const [name, item] of paths) compare(real.paths[name], item, name, found);
-      expect(found).toEqual([]);
-    });
-  },
-);
+  it.each([...compared.map(pathOf), ...roots])('%s has the same schemas and paths', (path) => {
+    const real = JSON.parse(readFileSync(join(folder, 'v3', fileOf(path)), 'utf8')) as Document;
+    const ours = JSON.parse(JSON.stringify(documentV3(path))) as Document;
+    const found: string[] = [];
+    const schemas = Object.entries(ours.components.schemas ?? {});
+    expect(schemas.length).toBeGreaterThan(roots.includes(path) ? -1 : 5);
+    for (const [name, schema] of schemas) compare(real.components.schemas?.[name], schema, name.split('.').at(-1) ?? '', found);
+    const paths = Object.entries(ours.paths);
+    expect(paths.length).toBeGreaterThan(0);
+    for (const [name, item] of paths) compare(real.paths[name], item, name, found);
+    expect(found).toEqual([]);
+  });
+});
 
-describe.skipIf(!existsSync(join(folder, 'OpenAPI version 2, compared with a real API server')))(
-  'OpenAPI version 2, held against a real API server',
-  () => {
-    it('has the same definitions', () => {
-      const real = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
-      const { definitions: ours, paths } = JSON.parse(JSON.stringify(documentV2())) as DocumentTwo;
-      const found: string[] = [];
-      const names = Object.keys(ours).filter((name) => !name.includes('.metrics.'));
-      expect(names.length).toBeGreaterThan(200);
-      for (const name of names) compare(real.definitions[name], ours[name], name.split('.').at(-1) ?? '', found);
-      for (const { document } of rootOperations().filter((one) => roots.includes(one.document))) {
-        compare(real.paths[`/${document}/`], paths[`/${document}/`], document, found);
-      }
-      expect(found).toEqual([]);
-    });
+describe.skipIf(!existsSync(join(folder, 'v2.json')))('OpenAPI version 2, compared with a real API server', () => {
+  it('has the same definitions', () => {
+    const real = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
+    const { definitions: ours, paths } = JSON.parse(JSON.stringify(documentV2())) as DocumentTwo;
+    const found: string[] = [];
+    const names = Object.keys(ours).filter((name) => !name.includes('.metrics.'));
+    expect(names.length).toBeGreaterThan(200);
+    for (const name of names) compare(real.definitions[name], ours[name], name.split('.').at(-1) ?? '', found);
+    for (const { document } of rootOperations().filter((one) => roots.includes(one.document))) {
+      compare(real.paths[`/${document}/`], paths[`/${document}/`], document, found);
+    }
+    expect(found).toEqual([]);
+  });
 
-    it('has the same descriptions for nine in ten types and fields', () => {
-      const { definitions: real } = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
-      const there = descriptionsOf(real);
-      const ours = [...descriptionsOf(documentV2().definitions as DocumentTwo['definitions'])].filter(([name]) => there.has(name));
-      expect(ours.length).toBeGreaterThan(2500);
-      expect(ours.filter(([name, text]) => text === there.get(name)).length / ours.length).toBeGreaterThan(0.9);
-    });
-  },
-);
+  it('has the same descriptions for nine in ten types and fields', () => {
+    const { definitions: real } = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
+    const there = descriptionsOf(real);
+    const ours = [...descriptionsOf(documentV2().definitions as DocumentTwo['definitions'])].filter(([name]) => there.has(name));
+    expect(ours.length).toBeGreaterThan(2500);
+    expect(ours.filter(([name, text]) => text === there.get(name)).length / ours.length).toBeGreaterThan(0.9);
+  });
+});
 
 describe('OpenAPI', () => {
   const lab = createApiLab();
@@ -144,7 +138,7 @@ function plain(value: unknown, path: string): unknown {
 /** Collects all differences, except those in descriptions. */
 function compare(there: unknown, here: unknown, path: string, found: string[]): void {
   const [real, ours] = [plain(there, path), plain(here, path)];
-  if (EXCEPT.includes(path) || JSON.stringify(real) === JSON.stringify(ours)) return;
+  if (EXCEPT.test(path) || JSON.stringify(real) === JSON.stringify(ours)) return;
   if (isPlainObject(real) && isPlainObject(ours)) {
     for (const key of new Set([...Object.keys(real), ...Object.keys(ours)])) {
       if (key === 'description') continue;

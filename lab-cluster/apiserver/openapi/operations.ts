@@ -26,6 +26,8 @@ export interface Operation {
   /** The type of the answer, its list, a Status, plain text, or a session of byte streams. */
   readonly answers: { readonly type: string; readonly as: 'object' | 'list' | 'status' | 'text' | 'session' };
   readonly codes: readonly number[];
+  /** The kind, if it is a custom one. Its `type` in `body` and `answers` is then `CUSTOM_TYPE`. */
+  readonly custom?: Kind;
 }
 
 export interface PathItem {
@@ -33,6 +35,9 @@ export interface PathItem {
   readonly parameters: readonly Parameter[];
   readonly operations: readonly Operation[];
 }
+
+/** No generated schema has this name, while a custom kind may be named like any of them. */
+export const CUSTOM_TYPE = '(custom)';
 
 const query = (name: string, type: Parameter['type'], description: string): Parameter => ({ name, in: 'query', type, description });
 const inPath = (name: string, description: string): Parameter => ({ name, in: 'path', type: 'string', description });
@@ -102,7 +107,7 @@ export function pathsOf(kind: Kind): readonly PathItem[] {
 }
 
 /** Moves parameters that all operations of a path share to the path. */
-function sharing({ path, parameters, operations }: PathItem): PathItem {
+export function sharing({ path, parameters, operations }: PathItem): PathItem {
   const [first, ...others] = operations;
   const shared = (first?.parameters ?? []).filter((one) => others.every((operation) => operation.parameters.includes(one)));
   const remaining = operations.map((operation) => ({
@@ -119,7 +124,7 @@ class Describer {
 
   constructor(kind: Kind) {
     this.#kind = kind;
-    this.#type = structNameOfKind(kind) ?? kind.kind;
+    this.#type = kind.custom === undefined ? (structNameOfKind(kind) ?? kind.kind) : CUSTOM_TYPE;
     this.#verbs = new Set(resourceFacts(kind).verbs);
   }
 
@@ -241,7 +246,7 @@ function groupWord(group: string): string {
 /** The tag of the group's operations, without the version: `core`, `apps`, `rbacAuthorization`. */
 export function tagOf(group: string): string {
   if (group === '') return 'core';
-  const [first = '', ...rest] = group.replace(/\.k8s\.io$/, '').split('.');
+  const [first = '', ...rest] = group.replace(/\.k8s\.io$/, '').split(/[.-]/);
   return first + rest.map(capital).join('');
 }
 

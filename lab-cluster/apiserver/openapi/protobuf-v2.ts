@@ -11,7 +11,10 @@ const INFO = { title: 1, version: 2 } as const;
 const PATH_ITEM = { get: 2, put: 3, post: 4, delete: 5, patch: 8, parameters: 9 } as const;
 const OPERATION = { tags: 1, description: 3, operationId: 5, produces: 6, consumes: 7, parameters: 8, responses: 9, schemes: 10 } as const;
 const OPERATION_EXTENSIONS = 13;
-const SCHEMA = { $ref: 1, format: 2, description: 4 } as const;
+const SCHEMA = { $ref: 1, format: 2, title: 3, description: 4, pattern: 13 } as const;
+const SCHEMA_DOUBLES = { multipleOf: 6, maximum: 7, minimum: 9 } as const;
+const SCHEMA_FLAGS = { exclusiveMaximum: 8, exclusiveMinimum: 10, uniqueItems: 16 } as const;
+const SCHEMA_COUNTS = { maxLength: 11, minLength: 12, maxItems: 14, minItems: 15, maxProperties: 17, minProperties: 18 } as const;
 const SCHEMA_PARTS = { required: 19, enum: 20, additionalProperties: 21, type: 22, items: 23, properties: 25, extensions: 31 } as const;
 
 const METHODS = ['get', 'put', 'post', 'delete', 'patch'] as const;
@@ -19,9 +22,19 @@ const METHODS = ['get', 'put', 'post', 'delete', 'patch'] as const;
 export function encodeDocumentV2({ swagger, info, paths, definitions }: DocumentV2): Uint8Array {
   const document = new WireWriter().text(DOCUMENT.swagger, swagger).message(DOCUMENT.info, texts(INFO, info));
   const pathList = new WireWriter();
-  for (const [path, item] of Object.entries(paths)) pathList.message(2, named(path, pathItem(item)));
-  document.message(DOCUMENT.paths, pathList).message(DOCUMENT.definitions, namedSchemas(definitions));
-  return document.bytes;
+  for (const [path, item] of Object.entries(paths)) pathList.binary(2, namedOnce(path, item, pathItem));
+  const schemaList = new WireWriter();
+  for (const [name, schema] of Object.entries(definitions)) schemaList.binary(1, namedOnce(name, schema, encodeSchema));
+  return document.message(DOCUMENT.paths, pathList).message(DOCUMENT.definitions, schemaList).bytes;
+}
+
+const encoded = new WeakMap<Schema, Uint8Array>();
+
+/** A new definition changes few parts of the document, so the others are not encoded again. */
+function namedOnce(name: string, value: Schema, encode: (value: Schema) => WireWriter): Uint8Array {
+  const bytes = encoded.get(value) ?? named(name, encode(value)).bytes;
+  encoded.set(value, bytes);
+  return bytes;
 }
 
 /** Gnostic encodes a map as pairs of name and value. */
@@ -44,10 +57,15 @@ function namedSchemas(schemas: Readonly<Record<string, Schema>>): WireWriter {
 function encodeSchema(schema: Schema): WireWriter {
   const writer = texts(SCHEMA, schema);
   const { required, properties, items, additionalProperties, type } = schema;
+  for (const [name, field] of Object.entries(SCHEMA_DOUBLES)) if (typeof schema[name] === 'number') writer.double(field, schema[name]);
+  for (const [name, field] of Object.entries(SCHEMA_FLAGS)) writer.flag(field, schema[name] === true);
+  for (const [name, field] of Object.entries(SCHEMA_COUNTS)) if (typeof schema[name] === 'number') writer.integer(field, schema[name]);
   if (Array.isArray(required)) writer.texts(SCHEMA_PARTS.required, required as string[]);
   if (Array.isArray(schema['enum'])) for (const word of schema['enum']) writer.message(SCHEMA_PARTS.enum, yamlValue(word));
   if (isSchema(additionalProperties))
     writer.message(SCHEMA_PARTS.additionalProperties, new WireWriter().message(1, encodeSchema(additionalProperties)));
+  if (typeof additionalProperties === 'boolean')
+    writer.message(SCHEMA_PARTS.additionalProperties, new WireWriter().integer(2, Number(additionalProperties)));
   if (typeof type === 'string') writer.message(SCHEMA_PARTS.type, new WireWriter().text(1, type));
   if (isSchema(items)) writer.message(SCHEMA_PARTS.items, new WireWriter().message(1, encodeSchema(items)));
   if (isSchema(properties)) writer.message(SCHEMA_PARTS.properties, namedSchemas(properties as Readonly<Record<string, Schema>>));

@@ -1,6 +1,7 @@
 // Writes the generated schemas in the notation of OpenAPI: descriptions, required fields, and how lists and maps are merged.
 // Models kube-openapi's generator and the extensions that client-go reads.
 // Simplified: the values of enumerations have no descriptions.
+import type { Kind } from '../../api/kind.ts';
 import { definitionName, type GoMarks, goNamed, isAtomic, isUnion } from '../../api/shared/schema/go-types.ts';
 import {
   defaultOf,
@@ -11,6 +12,7 @@ import {
   structOf,
   type ValueSchema,
 } from '../../api/shared/schema/schema-types.ts';
+import { customListSchema, customName, customSchema } from './custom-schemas.ts';
 import { DISCOVERY_SCHEMAS } from './discovery-schemas.ts';
 import { prose } from './prose.ts';
 import type { Dialect, Schema } from './schema-description.ts';
@@ -91,6 +93,22 @@ export class SchemaCollector {
     return name;
   }
 
+  /** Adds a custom kind and its list, and returns the full name of one of them. */
+  addCustom(kind: Kind, wanted: 'object' | 'list'): string {
+    const { custom } = kind;
+    const [name, list] = [customName(kind, kind.kind), customName(kind, custom?.listKind ?? '')];
+    if (custom !== undefined && !this.#schemas.has(name)) {
+      const references = {
+        dialect: this.#dialect,
+        objectMeta: this.addType('ObjectMeta'),
+        listMeta: this.addStandard(`${META}.ListMeta`),
+        refTo: (other: string) => this.refTo(other),
+      };
+      this.#schemas.set(name, customSchema(kind, custom, references)).set(list, customListSchema(kind, custom, references));
+    }
+    return wanted === 'list' ? list : name;
+  }
+
   /** Adds a type that every API has, such as Status, Patch or Time. */
   addStandard(name: string): string {
     if (this.#schemas.has(name)) return name;
@@ -154,7 +172,8 @@ export class SchemaCollector {
       case 'map':
         return { ...text, type: 'object', additionalProperties: this.#item(value.item) };
       case 'scalar': {
-        const name = value.goType.startsWith('v1.JSON') ? `${EXTENSIONS}.${value.goType}` : NAMED_SCALARS[value.scalar];
+        const name =
+          value.scalar === 'any' && value.goType.startsWith('v1.JSON') ? `${EXTENSIONS}.${value.goType}` : NAMED_SCALARS[value.scalar];
         return name === undefined
           ? { ...text, ...scalarSchema(value.scalar) }
           : this.#reference(this.addStandard(name), description, false);

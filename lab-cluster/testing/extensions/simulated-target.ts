@@ -100,7 +100,8 @@ export class SimulatedTarget implements Target {
     if (caBundle !== undefined && caBundle !== this.servers.caBundle)
       return failure('tls: failed to verify certificate: x509: certificate signed by unknown authority');
     // Of a repeated header, the recorder noted the last value.
-    const headers = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]));
+    const sent = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]));
+    const headers = { 'accept-encoding': 'gzip', ...sent };
     const call = callOf(method, target, headers, Buffer.from(request.body, 'latin1').toString());
     this.calls.push(call);
     const mock = port === hooksPort ? webhookAnswer(recording, call) : aggregatedAnswer(recording, call);

@@ -15,7 +15,7 @@ export function responseHeaders(response: ApiResponse): HeaderValues {
   const retry = isStatus(body) ? (body.details?.retryAfterSeconds ?? 0) : 0;
   return {
     'cache-control': UNCACHED,
-    ...(response.code === 304 ? {} : { 'content-type': raw?.contentType ?? JSON_TYPE }),
+    ...(response.code === 304 || raw?.contentType === '' ? {} : { 'content-type': raw?.contentType ?? JSON_TYPE }),
     ...(retry > 0 ? { 'retry-after': String(retry) } : {}),
     ...(warnings === undefined || warnings.length === 0 ? {} : { warning: warningHeaders(warnings) }),
     ...response.headers,
