@@ -99,7 +99,7 @@ class Parser {
   #close(symbol: string): void {
     if (this.#takeIf(symbol) !== undefined) return;
     const token = this.#peek();
-    if (token.kind === 'end') this.#fail(token, `missing '${symbol}' at '<EOF>'`);
+    if (token.kind === 'end' && symbol !== ':') this.#fail(token, `missing '${symbol}' at '<EOF>'`);
     this.#fail(token, `${this.#isNext(symbol, 1) ? 'extraneous' : 'mismatched'} input '${token.text}' expecting '${symbol}'`);
   }
 
@@ -191,10 +191,8 @@ class Parser {
   #afterDot(operand: Expr, dot: Token): Expr {
     const isOptional = this.#takeIf('?') !== undefined;
     const token = this.#take();
-    if (token.kind === 'escaped') {
-      return { kind: 'select', operand, field: token.text.slice(1, -1), mode: isOptional ? 'optional' : 'plain', at: dot.at };
-    }
-    if (token.kind !== 'identifier') {
+    if (token.kind === 'escaped') this.#report(token.at, "unsupported syntax: '`'");
+    else if (token.kind !== 'identifier') {
       const isWord = token.text === 'true' || token.text === 'false' || token.text === 'null';
       if (isWord) this.#fail(token, `mismatched input '${token.text}' expecting IDENTIFIER`);
       this.#fail(token, `no viable alternative at input '.${token.kind === 'end' ? '' : token.text}'`);

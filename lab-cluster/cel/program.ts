@@ -164,6 +164,9 @@ class Compiler {
   #noOverload(name: string, overloads: readonly Overload[], values: readonly Value[]): Value {
     const isOperator = /^[_!@-]/.test(name);
     if (isOperator) return overloads[0]?.run(...values) ?? noSuchOperator(name);
+    // The standard library has one implementation for all overloads of these functions.
+    if (name === 'size') return noSuchOperator(name);
+    if (['matches', 'contains', 'startsWith', 'endsWith'].includes(name)) return NO_OVERLOAD;
     return new CelError(`no such overload: ${name}(${values.map(typeNameOf).join(', ')})`);
   }
 
@@ -302,7 +305,7 @@ class Compiler {
           content = content.value;
         }
         if (!isKey(name)) return new CelError(`unsupported key type: ${typeNameOf(name)}`);
-        if (!map.add(name, content)) return new CelError(`Failed with repeated key ${keyName(name)}`);
+        map.set(name, content);
       }
       return charge(run, cost) ?? map;
     };
@@ -317,7 +320,7 @@ class Compiler {
       const elements = range(run);
       if (elements instanceof CelError) return elements;
       const rounds = roundsOf(elements, variables.length === 2);
-      if (rounds === undefined) return new CelError(`got '${typeNameOf(elements)}', expected iterable type`);
+      if (rounds === undefined) return new CelError(`got '${goTypeName(elements)}', expected iterable type`);
       let carried = start(run);
       const depth = run.locals.length;
       for (const round of rounds) {
@@ -351,6 +354,11 @@ class Compiler {
       return value;
     };
   }
+}
+
+function goTypeName(value: Value): string {
+  const name = typeNameOf(value).replace(/^.*\.|_type$/, '');
+  return `types.${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 
 function named(name: string): Step {

@@ -114,6 +114,7 @@ export const TYPE_NAMES: Readonly<Record<string, CelType>> = {
   list: listType(DYN),
   map: mapType(DYN, DYN),
   null_type: NULL,
+  optional_type: optionalType(DYN),
   string: STRING,
   type: typeType(),
   uint: UINT,

@@ -23,8 +23,11 @@ export class CelUint {
 export class CelTimestamp {
   /** Nanoseconds since 1970. */
   readonly nanos: bigint;
+  /** The zone in which it was written. Only its text depends on it. */
+  readonly offsetMinutes: number;
 
-  constructor(nanos: bigint) {
+  constructor(nanos: bigint, offsetMinutes: number = 0) {
+    this.offsetMinutes = offsetMinutes;
     this.nanos = nanos;
   }
 }
@@ -153,6 +156,11 @@ export class KeyedMap extends CelMap {
 
   keys(): readonly Value[] {
     return [...this.#entries.values()].map(([key]) => key);
+  }
+
+  /** Only the code that created the map may call this. */
+  set(key: Value, value: Value): void {
+    this.#entries.set(keyText(key), [key, value]);
   }
 
   /** Adds an entry. Returns false if the key exists. Only the code that created the map may call this. */

@@ -137,7 +137,7 @@ function contains({ address, bits }: CelCidr, other: Address): boolean {
 
 function holdsIp(range: CelCidr, ip: Value): Value {
   const read = typeof ip === 'string' ? readIp(ip) : (ip as CelIp);
-  return read instanceof CelError ? read : contains(range, read.address);
+  return read instanceof CelError ? new CelError('no such overload') : contains(range, read.address);
 }
 
 function holdsRange(range: CelCidr, other: Value): Value {
@@ -228,8 +228,9 @@ function readUrl(text: string): CelUrl | CelError {
   if (stray !== undefined) return failed(`invalid character ${goQuote(stray)} in host name`);
   const badPort = /:([^:\]]*)$/.exec(host)?.[1];
   if (badPort !== undefined && !/^\d*$/.test(badPort)) return failed(`invalid port ${goQuote(`:${badPort}`)} after host`);
-  if (!text.includes('://') && !path.startsWith('/')) return failed('invalid URI for request');
-  return new CelUrl(text, { scheme: scheme.toLowerCase(), host, path, query });
+  // What follows a scheme without a slash, as in `mailto:a@b`, is no path.
+  const isOpaque = host === '' && !path.startsWith('/');
+  return new CelUrl(text, { scheme: scheme.toLowerCase(), host, path: isOpaque ? '' : path, query });
 }
 
 function isControl(character: string): boolean {

@@ -37,8 +37,8 @@ function uint(value: bigint): Value {
 const MIN_TIME = -62_135_596_800n * 1_000_000_000n;
 const MAX_TIME = 253_402_300_800n * 1_000_000_000n;
 
-export function timestampOf(nanos: bigint): Value {
-  return nanos < MIN_TIME || nanos >= MAX_TIME ? new CelError('timestamp overflow') : new CelTimestamp(nanos);
+export function timestampOf(nanos: bigint, offsetMinutes: number = 0): Value {
+  return nanos < MIN_TIME || nanos >= MAX_TIME ? new CelError('timestamp overflow') : new CelTimestamp(nanos, offsetMinutes);
 }
 
 export function durationOf(nanos: bigint): Value {
@@ -53,7 +53,8 @@ function add(left: Value, right: Value): Value {
   if (left === null) return noSuchOperator('_+_');
   if (typeof left === 'object' && isList(left)) return isList(right) ? joinLists(left, right) : NO_OVERLOAD;
   if (left instanceof Uint8Array) return right instanceof Uint8Array ? Uint8Array.from([...left, ...right]) : NO_OVERLOAD;
-  if (left instanceof CelTimestamp) return right instanceof CelDuration ? timestampOf(left.nanos + right.nanos) : NO_OVERLOAD;
+  if (left instanceof CelTimestamp)
+    return right instanceof CelDuration ? timestampOf(left.nanos + right.nanos, left.offsetMinutes) : NO_OVERLOAD;
   if (!(left instanceof CelDuration)) return noSuchOperator('_+_');
   if (right instanceof CelTimestamp) return timestampOf(left.nanos + right.nanos);
   return right instanceof CelDuration ? durationOf(left.nanos + right.nanos) : NO_OVERLOAD;
@@ -62,7 +63,7 @@ function add(left: Value, right: Value): Value {
 function subtract(left: Value, right: Value): Value {
   if (left instanceof CelTimestamp) {
     if (right instanceof CelTimestamp) return durationOf(left.nanos - right.nanos);
-    return right instanceof CelDuration ? timestampOf(left.nanos - right.nanos) : NO_OVERLOAD;
+    return right instanceof CelDuration ? timestampOf(left.nanos - right.nanos, left.offsetMinutes) : NO_OVERLOAD;
   }
   if (left instanceof CelDuration) return right instanceof CelDuration ? durationOf(left.nanos - right.nanos) : NO_OVERLOAD;
   return arithmetic(
@@ -130,12 +131,12 @@ function comparison(name: string, test: (order: number) => boolean): readonly Ov
 
 function negate(value: Value): Value {
   if (typeof value === 'bigint') return int(-value);
-  return typeof value === 'number' ? -value : noSuchOperator('-_');
+  return typeof value === 'number' ? -value : NO_OVERLOAD;
 }
 
 function contains(value: Value, container: Value): Value {
   if (container instanceof CelMap) return container.get(value) !== undefined;
-  if (container === null || typeof container !== 'object' || !isList(container)) return noSuchOperator('@in');
+  if (container === null || typeof container !== 'object' || !isList(container)) return NO_OVERLOAD;
   return container.some((item) => isEqual(item, value));
 }
 
@@ -167,7 +168,7 @@ export const OPERATORS: readonly Overload[] = [
   overload('_&&_(bool, bool): bool', evaluatedByProgram),
   overload('_||_(bool, bool): bool', evaluatedByProgram),
   overload('@not_strictly_false(bool): bool', evaluatedByProgram),
-  overload('!_(bool): bool', (value: Value) => (typeof value === 'boolean' ? !value : noSuchOperator('!_'))),
+  overload('!_(bool): bool', (value: Value) => (typeof value === 'boolean' ? !value : NO_OVERLOAD)),
   overload('_==_(A, A): bool', isEqual, comparesBoth),
   overload('_!=_(A, A): bool', (left: Value, right: Value) => !isEqual(left, right), comparesBoth),
   ...['double', 'int', 'uint', 'duration'].map((type) => overload(`_+_(${type}, ${type}): ${type}`, add)),

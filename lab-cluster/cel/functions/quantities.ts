@@ -12,9 +12,12 @@ const SEMVER = 'kubernetes.Semver';
 class CelQuantity extends CelObject {
   readonly typeName = QUANTITY;
   readonly nanos: bigint;
+  /** False if upstream keeps it as a fraction. Then it is no integer, even if it equals one, like `1000m`. */
+  readonly hasIntegerForm: boolean;
 
-  constructor(nanos: bigint) {
+  constructor(nanos: bigint, hasIntegerForm: boolean) {
     super();
+    this.hasIntegerForm = hasIntegerForm;
     this.nanos = nanos;
   }
 
@@ -25,13 +28,31 @@ class CelQuantity extends CelObject {
 
 function quantity(text: string): Value {
   const parsed = parseQuantity(text);
-  return typeof parsed === 'string' ? new CelError(parsed) : new CelQuantity(parsed.nanos);
+  return typeof parsed === 'string' ? new CelError(parsed) : new CelQuantity(parsed.nanos, hasIntegerForm(text));
+}
+
+/** Models the fast path of resource.ParseQuantity, and the sign of its scale. */
+function hasIntegerForm(text: string): boolean {
+  const [, whole = '', fraction = '', suffix = ''] = /^[+-]?0*(\d*)\.?(\d*)(.*)$/.exec(text) ?? [];
+  const power = 'KMGTPE'.indexOf(suffix.charAt(0)) + 1;
+  if (suffix.endsWith('i')) return fraction === '' && whole.length + power * 3 <= 14;
+  const exponent = /^[eE]./.test(suffix) ? Number(suffix.slice(1)) : ('num kMGTPE'.indexOf(suffix || ' ') - 3) * 3;
+  return whole.length + fraction.length <= 18 && exponent >= fraction.length;
+}
+
+function sum(left: CelQuantity, right: CelQuantity | bigint, sign: bigint): CelQuantity {
+  const other = typeof right === 'bigint' ? new CelQuantity(right * NANO, true) : right;
+  const parts = [left, other].filter(({ nanos }) => nanos !== 0n);
+  return new CelQuantity(
+    left.nanos + sign * other.nanos,
+    parts.every((part) => part.hasIntegerForm),
+  );
 }
 
 /** Undefined if the quantity is not a whole number, or is too large for an int. */
-function wholeOf({ nanos }: CelQuantity): bigint | undefined {
+function wholeOf({ nanos, hasIntegerForm: isWhole }: CelQuantity): bigint | undefined {
   const whole = nanos / NANO;
-  return nanos % NANO !== 0n || whole < MIN_INT || whole > MAX_INT ? undefined : whole;
+  return !isWhole || whole < MIN_INT || whole > MAX_INT ? undefined : whole;
 }
 
 function orderOf<T extends bigint | number | string>(left: T, right: T): bigint {
@@ -49,16 +70,10 @@ const QUANTITIES: readonly Overload[] = [
   overload(`(${QUANTITY}).asApproximateFloat(): double`, ({ nanos }: CelQuantity) => Number(nanos) / 1e9),
   overload(`(${QUANTITY}).asInteger(): int`, (value: CelQuantity) => wholeOf(value) ?? new CelError('cannot convert value to integer')),
   overload(`(${QUANTITY}).isInteger(): bool`, (value: CelQuantity) => wholeOf(value) !== undefined),
-  overload(
-    `(${QUANTITY}).add(${QUANTITY}): ${QUANTITY}`,
-    (left: CelQuantity, right: CelQuantity) => new CelQuantity(left.nanos + right.nanos),
-  ),
-  overload(`(${QUANTITY}).add(int): ${QUANTITY}`, (left: CelQuantity, right: bigint) => new CelQuantity(left.nanos + right * NANO)),
-  overload(
-    `(${QUANTITY}).sub(${QUANTITY}): ${QUANTITY}`,
-    (left: CelQuantity, right: CelQuantity) => new CelQuantity(left.nanos - right.nanos),
-  ),
-  overload(`(${QUANTITY}).sub(int): ${QUANTITY}`, (left: CelQuantity, right: bigint) => new CelQuantity(left.nanos - right * NANO)),
+  ...[QUANTITY, 'int'].flatMap((type) => [
+    overload(`(${QUANTITY}).add(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) => sum(left, right, 1n)),
+    overload(`(${QUANTITY}).sub(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) => sum(left, right, -1n)),
+  ]),
 ];
 
 class CelSemver extends CelObject {

@@ -152,7 +152,7 @@ function realText(verb: 'f' | 'e', precision: number, value: Value): Printed {
   if (verb === 'f') return grouped(named.toFixed(precision));
   const [digits = '', exponent = '+0'] = named.toExponential(precision).split('e');
   // Upstream formats the number for the language English, which writes the exponent as ×10⁰³.
-  return `${digits}\u202f×\u202f10${superscript(exponent)}`;
+  return `${digits}×10${superscript(exponent)}`;
 }
 
 /** Separates thousands with commas, as in English. */
@@ -181,7 +181,7 @@ function plainText(value: Value): Printed {
   if (isList(value)) return listText(value);
   if (value instanceof CelMap) return mapText(value);
   if (value instanceof CelUint) return value.value.toString();
-  if (value instanceof CelTimestamp) return timestampText(value.nanos);
+  if (value instanceof CelTimestamp) return timestampText(value);
   if (value instanceof CelDuration) return durationText(value.nanos);
   if (value instanceof CelTypeValue) return value.name;
   if (value instanceof Uint8Array) return latinText(value);
@@ -193,7 +193,7 @@ function innerText(value: Value): Printed {
   if (typeof value === 'string') return goQuote(value);
   if (typeof value === 'number') return Number.isFinite(value) ? value.toFixed(DEFAULT_PRECISION) : goQuote(doubleText(value));
   if (value instanceof Uint8Array) return `b${goQuote(latinText(value))}`;
-  if (value instanceof CelTimestamp) return `timestamp(${goQuote(timestampText(value.nanos))})`;
+  if (value instanceof CelTimestamp) return `timestamp(${goQuote(timestampText(value))})`;
   if (value instanceof CelDuration) return `duration(${goQuote(durationText(value.nanos))})`;
   if (
     value !== null &&
@@ -224,7 +224,7 @@ function mapText(map: CelMap): Printed {
     const [name, value] = [innerText(key), innerText(map.get(key) ?? null)];
     if (name instanceof CelError) return name;
     if (value instanceof CelError) return value;
-    pairs.push(`${name}: ${value}`);
+    pairs.push(`${name}:${value}`);
   }
   return `{${pairs.sort().join(', ')}}`;
 }

@@ -1,5 +1,6 @@
 // Timestamps and durations in CEL. Models cel-go's common/types/{timestamp,duration}.go.
-// Simplified: the only time zones are UTC and offsets like +02:00, not names like Europe/Berlin.
+import { timeZoneProblem } from '../../api/shared/time/time-zone.ts';
+import { utcOffset } from '../../api/shared/time/wall-clock.ts';
 import { overload, type Overload } from '../overload.ts';
 import { type CelDuration, CelError, type CelTimestamp, type Value } from '../values.ts';
 import { durationOf, timestampOf } from './operators.ts';
@@ -57,7 +58,7 @@ export function parseTimestamp(text: string): Value | undefined {
   const offset = offsetMinutes(zone);
   if (offset === undefined) return undefined;
   const seconds = BigInt(millis / 1000 - offset * 60);
-  return timestampOf(seconds * NANOS + BigInt(fraction.slice(0, 9).padEnd(9, '0')));
+  return timestampOf(seconds * NANOS + BigInt(fraction.slice(0, 9).padEnd(9, '0')), offset);
 }
 
 function offsetMinutes(zone: string): number | undefined {
@@ -68,11 +69,12 @@ function offsetMinutes(zone: string): number | undefined {
   return match[1] === '-' ? -minutes : minutes;
 }
 
-export function timestampText(nanos: bigint): string {
+export function timestampText({ nanos, offsetMinutes: offset }: CelTimestamp): string {
   const rest = ((nanos % NANOS) + NANOS) % NANOS;
-  const whole = new Date(Number((nanos - rest) / 1_000_000n)).toISOString().slice(0, 19);
+  const whole = new Date(Number((nanos - rest) / 1_000_000n) + offset * 60_000).toISOString().slice(0, 19);
   const fraction = rest.toString().padStart(9, '0').replace(/0+$/, '');
-  return `${whole}${fraction === '' ? '' : `.${fraction}`}Z`;
+  const zone = offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${new Date(Math.abs(offset) * 60_000).toISOString().slice(11, 16)}`;
+  return `${whole}${fraction === '' ? '' : `.${fraction}`}${zone}`;
 }
 
 /** Functions that return a part of a timestamp, by name. */
@@ -91,8 +93,10 @@ const PARTS: Readonly<Record<string, (date: Date) => number>> = {
 
 function partOf(part: (date: Date) => number): (instant: CelTimestamp, zone?: string) => Value {
   return ({ nanos }, zone = '') => {
-    const offset = offsetMinutes(zone);
-    if (offset === undefined) return new CelError(`unknown time zone ${zone}`);
+    const minutes = offsetMinutes(zone);
+    const problem = minutes === undefined ? timeZoneProblem(zone) : undefined;
+    if (problem !== undefined) return new CelError(problem);
+    const offset = minutes ?? utcOffset(zone, Number(nanos / NANOS)) / 60;
     const millis = nanos / 1_000_000n - (nanos % 1_000_000n < 0n ? 1n : 0n);
     return BigInt(part(new Date(Number(millis) + offset * 60_000)));
   };

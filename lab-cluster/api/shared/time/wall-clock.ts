@@ -61,7 +61,7 @@ export function printedWallTime(zone: string, at: Seconds): string {
 }
 
 /** The seconds that the zone is ahead of UTC. */
-function utcOffset(zone: string, at: Seconds): Seconds {
+export function utcOffset(zone: string, at: Seconds): Seconds {
   const { standard, summer } = ruleOf(zone);
   if (summer === undefined) return standard;
   const year = new Date((at + standard) * 1000).getUTCFullYear();
