@@ -8,7 +8,7 @@ import { compareObjects } from './compare.ts';
 import { difference, exclude, type FieldSet, intersection, union } from './field-set.ts';
 import { decodeEntries, entryOf, isSameOwner, listOf, type OwnerEntry } from './managed-entries.ts';
 import { mergeValues } from './merge-values.ts';
-import type { StructType } from './merge-type.ts';
+import type { RootType } from './merge-type.ts';
 import { withoutUnowned, type Writer } from './ownership.ts';
 import { prune } from './prune.ts';
 import { toFieldSet } from './to-field-set.ts';
@@ -25,7 +25,7 @@ export type ApplyOutcome =
   | { readonly type: 'conflicts'; readonly conflicts: readonly Conflict[] };
 
 export interface ApplyRequest {
-  readonly type: StructType;
+  readonly type: RootType;
   /** Undefined if the object does not exist yet. */
   readonly live: KubeObject | undefined;
   readonly config: Json;

@@ -2,11 +2,19 @@
 // share. Models structured-merge-diff/typed Compare, but with added and modified fields in one set, because no caller
 // distinguishes them.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
-import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { isPlainObject, ownField } from '../../api/shared/object/plain-object.ts';
 import { addChild, beginNode, endNode, type RecentNodes } from './build-set.ts';
-import { type FieldSet, LEAF, nodeOf } from './field-set.ts';
+import { type FieldSet, LEAF, nodeOf, union } from './field-set.ts';
 import { elementOf } from './list-items.ts';
-import type { ListType, MergeField, MergeType, StructType } from './merge-type.ts';
+import {
+  type ListType,
+  type MergeField,
+  type MergeType,
+  type ObjectType,
+  type RootType,
+  type StructType,
+  typeOfField,
+} from './merge-type.ts';
 import { fieldElement } from './path-element.ts';
 
 export interface Changes {
@@ -15,6 +23,7 @@ export interface Changes {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
+type KeyedType = ObjectType | (MergeType & { readonly form: 'map' });
 
 const NOTHING: Fields = Object.freeze({});
 const NO_CHANGES: Changes = { taken: undefined, removed: undefined };
@@ -23,7 +32,6 @@ const SHORT = 16;
 const EMPTY_LIST: readonly unknown[] = [];
 
 const recentNodes = new WeakMap<object, RecentNodes>();
-const FREE_NODES: RecentNodes = [];
 
 interface ComparedLists {
   readonly type: ListType;
@@ -37,9 +45,10 @@ const recentLists: ComparedLists[] = [];
 const LIST_LIMIT = 4;
 
 /** Both must be objects of the kind. The top-level field `reset` is ignored. */
-export function compareObjects(type: StructType, before: object, after: object, reset?: string): Changes {
+export function compareObjects(type: RootType, before: object, after: object, reset?: string): Changes {
   if (before === after) return NO_CHANGES;
-  return compareStructs(type, before as Fields, after as Fields, reset);
+  if (type.form === 'struct') return compareStructs(type, before as Fields, after as Fields, reset);
+  return compareMaps(type, before as Fields, after as Fields, reset);
 }
 
 /** All fields of a value that did not exist before, containers included. */
@@ -47,13 +56,14 @@ function everythingIn(type: MergeType, value: unknown): FieldSet {
   if (typeof value !== 'object' || value === null) return LEAF;
   switch (type.form) {
     case 'whole':
+    case 'atomic':
       return LEAF;
     case 'list':
       return Array.isArray(value) ? allItems(type, value, true) : LEAF;
     case 'struct':
       return Array.isArray(value) ? LEAF : allFields(type, value as Fields);
     case 'map':
-    case 'free':
+    case 'object':
       return Array.isArray(value) ? LEAF : allEntries(type, value as Fields);
   }
 }
@@ -70,10 +80,16 @@ function allFields(type: StructType, fields: Fields): FieldSet {
   return endNode(start, true, recentOf(type)) ?? LEAF;
 }
 
-function allEntries(type: MergeType, entries: Fields): FieldSet {
-  const item = type.form === 'map' ? type.item : type;
+function entryType(type: KeyedType, name: string): MergeType | undefined {
+  return type.form === 'map' ? type.item : typeOfField(type, name);
+}
+
+function allEntries(type: KeyedType, entries: Fields): FieldSet {
   const start = beginNode();
-  for (const name in entries) if (entries[name] !== undefined) addChild(fieldElement(name), everythingIn(item, entries[name]));
+  for (const name in entries) {
+    const item = entryType(type, name);
+    if (item !== undefined && entries[name] !== undefined) addChild(fieldElement(name), everythingIn(item, entries[name]));
+  }
   return endNode(start, true, recentOf(type)) ?? LEAF;
 }
 
@@ -89,17 +105,27 @@ function compareValues(type: MergeType, before: unknown, after: unknown): Change
   if (before === after) return NO_CHANGES;
   switch (type.form) {
     case 'whole':
+    case 'atomic':
       return deepEqual(before, after) ? NO_CHANGES : { taken: LEAF, removed: undefined };
     case 'struct':
       return compareStructs(type, fieldsOf(before), fieldsOf(after));
     case 'list':
+      // Custom resources tell null from an empty list.
+      if ((before === null || after === null) && itemsOf(before ?? after).length === 0) return { taken: LEAF, removed: undefined };
       return compareLists(type, itemsOf(before), itemsOf(after));
     case 'map':
-      return compareMaps(type, type.item, fieldsOf(before), fieldsOf(after));
-    case 'free':
-      if (isPlainObject(before) && isPlainObject(after)) return compareMaps(type, type, before, after);
-      return deepEqual(before, after) ? NO_CHANGES : { taken: LEAF, removed: undefined };
+      return compareMaps(type, fieldsOf(before), fieldsOf(after));
+    case 'object':
+      return isPlainObject(before) && isPlainObject(after) ? compareMaps(type, before, after) : compareUnlike(type, before, after);
   }
+}
+
+/** At most one of the values is an object. Null counts as an object without fields, if the other one has some. */
+function compareUnlike(type: ObjectType, before: unknown, after: unknown): Changes {
+  if (deepEqual(before, after)) return NO_CHANGES;
+  const inner = compareMaps(type, fieldsOf(before), fieldsOf(after));
+  if ((before === null || after === null) && inner !== NO_CHANGES) return inner;
+  return { taken: union(LEAF, inner.taken), removed: inner.removed };
 }
 
 function isEmpty(entries: Fields): boolean {
@@ -139,13 +165,15 @@ function compareStructs(type: StructType, before: Fields, after: Fields, reset?:
   return changesOf(taken, removed);
 }
 
-function compareMaps(type: MergeType, item: MergeType, before: Fields, after: Fields): Changes {
+function compareMaps(type: KeyedType, before: Fields, after: Fields, reset?: string): Changes {
   let removed: Record<string, FieldSet> | undefined;
   const start = beginNode();
   for (const name in after) {
     const value = after[name];
-    const previous = before[name];
-    if (value === previous || value === undefined) continue;
+    const previous = ownField(before, name);
+    if (value === previous || value === undefined || name === reset) continue;
+    const item = entryType(type, name);
+    if (item === undefined) continue;
     if (previous === undefined) {
       addChild(fieldElement(name), everythingIn(item, value));
       continue;
@@ -156,7 +184,8 @@ function compareMaps(type: MergeType, item: MergeType, before: Fields, after: Fi
   }
   const taken = endNode(start, false, recentOf(type));
   for (const name in before) {
-    if (before[name] !== undefined && after[name] === undefined) (removed ??= {})[fieldElement(name)] = everythingIn(item, before[name]);
+    const item = before[name] === undefined || ownField(after, name) !== undefined ? undefined : entryType(type, name);
+    if (item !== undefined) (removed ??= {})[fieldElement(name)] = everythingIn(item, before[name]);
   }
   return changesOf(taken, removed);
 }
@@ -262,7 +291,6 @@ function indexItems(type: ListType, items: readonly unknown[]): ReadonlyMap<stri
 }
 
 function recentOf(type: MergeType): RecentNodes {
-  if (type.form === 'free') return FREE_NODES;
   let recent = recentNodes.get(type);
   if (recent === undefined) recentNodes.set(type, (recent = []));
   return recent;

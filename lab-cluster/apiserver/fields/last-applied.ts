@@ -6,7 +6,7 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Conflict } from './apply.ts';
 import { compareObjects } from './compare.ts';
 import { difference, type FieldSet } from './field-set.ts';
-import type { StructType } from './merge-type.ts';
+import type { RootType } from './merge-type.ts';
 import { toFieldSet } from './to-field-set.ts';
 import { typedProblem } from './typed-problems.ts';
 
@@ -18,7 +18,7 @@ type Json = Readonly<Record<string, unknown>>;
 
 /** Returns the conflicts that client-side apply has not caused. */
 export function conflictsBeyondLastApplied(
-  type: StructType,
+  type: RootType,
   live: KubeObject,
   manager: string,
   conflicts: readonly Conflict[],
@@ -33,7 +33,7 @@ export function conflictsBeyondLastApplied(
 }
 
 /** The fields that client-side apply has set, and that have not changed since. */
-function allowedSet(type: StructType, live: KubeObject): FieldSet | undefined {
+function allowedSet(type: RootType, live: KubeObject): FieldSet | undefined {
   const text = live.metadata.annotations?.[LAST_APPLIED];
   const applied = text === undefined ? undefined : parsed(text);
   if (!isPlainObject(applied) || applied['apiVersion'] !== live.apiVersion || typedProblem(type, applied) !== undefined) return undefined;

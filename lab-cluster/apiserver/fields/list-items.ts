@@ -6,7 +6,7 @@ import { keyElement, valueElement } from './path-element.ts';
 /** Caches the elements of short values, because names, types and ports occur often. */
 const CACHE_LIMIT = 1024;
 const CACHED_LENGTH = 256;
-const elements = new Map<ListType, Map<unknown, string>>();
+const elements = new WeakMap<ListType, Map<unknown, string>>();
 
 export function elementOf(type: ListType, item: unknown): string | ElementProblem {
   const problem = cannotKey(type, item);

@@ -17,8 +17,21 @@ export type MergeType =
   | StructType
   | { readonly form: 'map'; readonly item: MergeType }
   | ListType
-  /** JSON without a schema. Its maps are merged by key, and its lists are replaced as a whole. */
-  | { readonly form: 'free' };
+  | ObjectType
+  /** A list or object of a custom resource that is owned as a whole. `inner` is the type of an item, or of the object. */
+  | { readonly form: 'atomic'; readonly isList: boolean; readonly inner: MergeType };
+
+export type RootType = StructType | ObjectType;
+
+/** A JSON object without a Go type. So null and empty values stay as they are, and any name can be a key. */
+export interface ObjectType {
+  readonly form: 'object';
+  readonly fields: ReadonlyMap<string, MergeType>;
+  /** The type of all other fields. Undefined if there are none. */
+  readonly rest: MergeType | undefined;
+  /** True if the value can also be a scalar or a list, which is replaced as a whole. */
+  readonly isUntyped: boolean;
+}
 
 export interface StructType {
   readonly form: 'struct';
@@ -44,12 +57,24 @@ export interface ListType {
   readonly item: MergeType;
 }
 
-const FREE: MergeType = { form: 'free' };
+/** JSON without a schema. */
+export const FREE: ObjectType = {
+  form: 'object',
+  fields: new Map(),
+  get rest() {
+    return FREE;
+  },
+  isUntyped: true,
+};
 const structs = new Map<StructSchema, StructType>();
 const UNKNOWN: StructType = { form: 'struct', fields: {}, always: [] };
 
-/** The type of a kind's objects. A kind without a schema has no known fields. */
-export function mergeTypeOf(kind: Pick<Kind, 'apiVersion' | 'kind'>): StructType {
+export function typeOfField({ fields, rest }: ObjectType, name: string): MergeType | undefined {
+  return fields.get(name) ?? rest;
+}
+
+/** The type of a built-in kind's objects. A kind without a schema has no known fields. */
+export function builtInType(kind: Pick<Kind, 'apiVersion' | 'kind'>): StructType {
   const schema = structOfKind(kind);
   return schema === undefined ? UNKNOWN : structType(schema);
 }

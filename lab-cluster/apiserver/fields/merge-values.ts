@@ -1,9 +1,9 @@
 // Merges an applied configuration into the live object: its values replace the live ones, and everything else stays. Unchanged
 // parts are shared with the live object. Models structured-merge-diff/typed Merge.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
-import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { isPlainObject, ownField } from '../../api/shared/object/plain-object.ts';
 import { elementOf } from './list-items.ts';
-import type { ListType, MergeType } from './merge-type.ts';
+import { type ListType, type MergeType, typeOfField } from './merge-type.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -12,15 +12,19 @@ export function mergeValues(type: MergeType, live: unknown, applied: unknown): u
   if (live === undefined) return applied;
   switch (type.form) {
     case 'whole':
+    case 'atomic':
       return deepEqual(live, applied) ? live : applied;
     case 'struct':
       return mergeFields(live, applied, (name) => type.fields[name]?.type);
     case 'map':
       return mergeFields(live, applied, () => type.item);
-    case 'free':
-      return isPlainObject(live) && isPlainObject(applied) ? mergeFields(live, applied, () => type) : applied;
+    case 'object':
+      // Null replaces only an empty object.
+      if (!isPlainObject(applied) && (applied !== null || !isPlainObject(live) || Object.keys(live).length === 0)) return applied;
+      return mergeFields(live, applied, (name) => typeOfField(type, name));
     case 'list':
-      return mergeLists(type, Array.isArray(live) ? live : [], Array.isArray(applied) ? applied : []) ?? live;
+      if (!Array.isArray(live) || (live.length === 0 && applied === null)) return applied;
+      return mergeLists(type, live, Array.isArray(applied) ? applied : []) ?? live;
   }
 }
 
@@ -29,7 +33,7 @@ function mergeFields(live: unknown, applied: unknown, typeOf: (name: string) => 
   let result: Record<string, unknown> | undefined;
   for (const name of Object.keys(applied)) {
     const type = typeOf(name);
-    const before = live[name];
+    const before = ownField(live, name);
     const merged = type === undefined ? applied[name] : mergeValues(type, before, applied[name]);
     if (merged !== before) (result ??= { ...(live as Fields) })[name] = merged;
   }

@@ -6,7 +6,7 @@ import type { KubeObject, ManagedFieldsEntry } from '../../api/shared/object/obj
 import { type Changes, compareObjects } from './compare.ts';
 import { difference, type FieldSet, isLeaf, union } from './field-set.ts';
 import { capUpdates, decodeEntries, entryOf, isSameOwner, listOf, type Owner, type OwnerEntry } from './managed-entries.ts';
-import type { StructType } from './merge-type.ts';
+import type { RootType } from './merge-type.ts';
 import { fieldElement } from './path-element.ts';
 import { LayoutCache } from './layout.ts';
 
@@ -37,21 +37,21 @@ export function withoutUnowned(set: FieldSet | undefined): FieldSet | undefined 
 }
 
 /** The owners of a new object. `reset` names the top-level field that the kind's strategy resets. */
-export function ownersOfNew(type: StructType, object: object, writer: Writer, reset: string | undefined): ManagedFieldsList | undefined {
+export function ownersOfNew(type: RootType, object: object, writer: Writer, reset: string | undefined): ManagedFieldsList | undefined {
   let known = fieldsOfNew.get(type);
   if (known === undefined || known.reset !== reset) fieldsOfNew.set(type, (known = { reset, cache: new LayoutCache() }));
   const changes = known.cache.get(object, () => compareObjects(type, NO_OBJECT, object, reset));
   return updatedList(NONE, undefined, changes, writer);
 }
 
-const fieldsOfNew = new WeakMap<StructType, { readonly reset: string | undefined; readonly cache: LayoutCache<Changes> }>();
+const fieldsOfNew = new WeakMap<RootType, { readonly reset: string | undefined; readonly cache: LayoutCache<Changes> }>();
 
 /**
  * The owners of an object after an update. `sent` is the list in the request: clients may edit the list with the whole object,
  * but not through a subresource.
  */
 export function ownersAfterUpdate(
-  type: StructType,
+  type: RootType,
   existing: KubeObject,
   next: KubeObject,
   sent: unknown,

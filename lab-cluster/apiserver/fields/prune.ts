@@ -28,11 +28,12 @@ function removeItems(type: MergeType, value: unknown, doomed: FieldSet | undefin
     case 'struct':
     case 'map':
       return isPlainObject(value) ? removeFields(type, value, doomed) : value;
-    case 'free':
+    case 'object':
       return isPlainObject(value) ? removeFields(type, value, doomed) : null;
     case 'list':
       return Array.isArray(value) ? removeListItems(type, value, doomed) : value;
     case 'whole':
+    case 'atomic':
       return typeof value === 'object' ? null : value;
   }
 }

@@ -2,7 +2,7 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { type FieldSet, isLeaf, isMember, LEAF, nodeOf, SELF } from './field-set.ts';
 import { elementOf } from './list-items.ts';
-import type { ListType, MergeType } from './merge-type.ts';
+import { type ListType, type MergeType, typeOfField } from './merge-type.ts';
 import { fieldElement } from './path-element.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -11,19 +11,41 @@ type Fields = Readonly<Record<string, unknown>>;
 export function toFieldSet(type: MergeType, value: unknown): FieldSet | undefined {
   switch (type.form) {
     case 'whole':
+    case 'atomic':
       return LEAF;
     case 'struct':
-      return isPlainObject(value) ? ofFields(value, (name) => type.fields[name]?.type, false) : undefined;
+      return isPlainObject(value)
+        ? ofFields(
+            value,
+            (name) => type.fields[name]?.type,
+            () => false,
+          )
+        : undefined;
     case 'map':
-      return isPlainObject(value) ? ofFields(value, () => type.item, true) : undefined;
+      return isPlainObject(value)
+        ? ofFields(
+            value,
+            () => type.item,
+            () => true,
+          )
+        : undefined;
     case 'list':
       return Array.isArray(value) ? ofItems(type, value) : undefined;
-    case 'free':
-      return isPlainObject(value) ? ofFields(value, () => type, true) : LEAF;
+    case 'object':
+      if (!isPlainObject(value)) return value === null ? undefined : LEAF;
+      return ofFields(
+        value,
+        (name) => typeOfField(type, name),
+        (name) => !type.fields.has(name),
+      );
   }
 }
 
-function ofFields(fields: Fields, typeOf: (name: string) => MergeType | undefined, areEntries: boolean): FieldSet | undefined {
+function ofFields(
+  fields: Fields,
+  typeOf: (name: string) => MergeType | undefined,
+  isEntry: (name: string) => boolean,
+): FieldSet | undefined {
   const children: Record<string, FieldSet> = {};
   for (const name of Object.keys(fields)) {
     const value = fields[name];
@@ -31,7 +53,7 @@ function ofFields(fields: Fields, typeOf: (name: string) => MergeType | undefine
     if (type === undefined || value === undefined) continue;
     const inner = toFieldSet(type, value);
     const isEmpty = value === null || (isPlainObject(value) && isLeaf(value as FieldSet));
-    const set = areEntries || isEmpty ? asMember(inner) : inner;
+    const set = isEntry(name) || isEmpty ? asMember(inner) : inner;
     if (set !== undefined) children[fieldElement(name)] = set;
   }
   return isLeaf(children) ? undefined : nodeOf(children);
@@ -60,7 +82,8 @@ export function withNamedFields(type: MergeType, set: FieldSet | undefined): Fie
     const child = set[element] as FieldSet;
     const inner = typeAt(type, element);
     const named = inner === undefined || isLeaf(child) ? child : (withNamedFields(inner, child) as FieldSet);
-    children[element] = type.form === 'struct' && inner !== undefined ? asMember(named) : named;
+    const isDeclared = type.form === 'object' ? type.fields.has(element.slice(2)) : type.form === 'struct' && inner !== undefined;
+    children[element] = isDeclared ? asMember(named) : named;
   }
   return nodeOf(children);
 }
@@ -73,9 +96,10 @@ export function typeAt(type: MergeType, element: string): MergeType | undefined 
     case 'map':
     case 'list':
       return type.item;
-    case 'free':
-      return type;
+    case 'object':
+      return element.startsWith('f:') ? typeOfField(type, element.slice(2)) : undefined;
     case 'whole':
+    case 'atomic':
       return undefined;
   }
 }

@@ -2,7 +2,7 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Scalar, ValueSchema } from '../../api/shared/schema/schema-types.ts';
 import { elementOf } from './list-items.ts';
-import type { MergeType } from './merge-type.ts';
+import { type MergeType, typeOfField } from './merge-type.ts';
 import { fieldElement, printElement } from './path-element.ts';
 
 /** Returns one problem in a line, and several below a heading. */
@@ -16,7 +16,13 @@ export function typedProblem(type: MergeType, value: unknown): string | undefine
 function check(type: MergeType, value: unknown, path: string, problems: string[]): void {
   if (value === null || value === undefined) return;
   switch (type.form) {
-    case 'free':
+    case 'object':
+      if (type.isUntyped && !isPlainObject(value)) return;
+      return checkFields(value, path, problems, (name) => typeOfField(type, name));
+    case 'atomic':
+      if (!type.isList) return check(type.inner, value, path, problems);
+      if (!Array.isArray(value)) return report(problems, path, `expected list, got ${shown(value)}`);
+      for (const [index, item] of (value as unknown[]).entries()) check(type.inner, item, `${path}[${index}]`, problems);
       return;
     case 'whole':
       return checkSchema(type.schema, value, path, problems);

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { WriteQuery } from '../rest/options.ts';
 import type { ResourceCall } from '../call.ts';
 import { managerName } from './manager-name.ts';
-import { mergeTypeOf } from './merge-type.ts';
+import { mergeTypeOf } from './kind-type.ts';
 import { ownersAfterUpdate, ownersOfNew, type Writer } from './ownership.ts';
 
 export function writerOf(call: ResourceCall, query: WriteQuery, time: string): Writer {

@@ -16,7 +16,7 @@ import { jsonTypeName } from '../encoding/json-value.ts';
 import { applyConflict } from '../fields/apply-conflict.ts';
 import { applyConfiguration, type ApplyRequest } from '../fields/apply.ts';
 import { conflictsBeyondLastApplied, withLastApplied } from '../fields/last-applied.ts';
-import { mergeTypeOf } from '../fields/merge-type.ts';
+import { mergeTypeOf } from '../fields/kind-type.ts';
 import { resetFieldsOf } from '../fields/reset-fields.ts';
 import { typedProblem } from '../fields/typed-problems.ts';
 import { writerOf } from '../fields/write-owners.ts';

@@ -10,7 +10,7 @@ import { noteRequestObject } from '../audit/audit.ts';
 import { contentTypeOf, decodeObject } from '../encoding/decode.ts';
 import { applyConflict } from '../fields/apply-conflict.ts';
 import { applyConfiguration } from '../fields/apply.ts';
-import { mergeTypeOf } from '../fields/merge-type.ts';
+import { mergeTypeOf } from '../fields/kind-type.ts';
 import { ownersAfterUpdate, type Writer } from '../fields/ownership.ts';
 import { ownersOfScale, ownersOfScaled } from '../fields/scale-owners.ts';
 import { writerOf } from '../fields/write-owners.ts';
