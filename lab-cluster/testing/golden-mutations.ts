@@ -40,6 +40,8 @@ const mutators: Readonly<Record<string, Mutator>> = {
     const metadata = document?.['metadata'];
     const name = isRecord(metadata) ? metadata['name'] : undefined;
     if (one.method !== 'POST' || one.status === 409 || typeof name !== 'string' || name === '') return undefined;
+    // The name of a definition follows from its spec.
+    if (document?.['kind'] === 'CustomResourceDefinition') return undefined;
     const renamed = `${name.slice(0, 1)}q${name.slice(1)}`;
     const mutated = { ...document, metadata: { ...(metadata as Document), name: renamed } };
     const quoted = JSON.stringify(JSON.stringify(name)).slice(1, -1);

@@ -6,6 +6,7 @@ import { beginGeneration, countGeneration, keepSpec } from '../../shared/object/
 import { setDefinitionDefaults, withStorageVersion } from './defaults.ts';
 import type { CustomResourceDefinition } from './types.ts';
 import { validateDefinition, validateDefinitionStatus, validateDefinitionUpdate } from './validate.ts';
+import { formatWarnings } from './validate-schema.ts';
 
 export const customResourceDefinitions: Kind<CustomResourceDefinition> = defineKind<CustomResourceDefinition>({
   group: 'apiextensions.k8s.io',
@@ -37,5 +38,6 @@ export const customResourceDefinitions: Kind<CustomResourceDefinition> = defineK
   validate: validateDefinition,
   validateUpdate: validateDefinitionUpdate,
   validateStatusUpdate: validateDefinitionStatus,
+  warnings: formatWarnings,
   columns: [nameColumn, createdAtColumn],
 });

@@ -5,7 +5,7 @@ import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom
 import { duplicate, type FieldError, forbidden, goQuote, invalid, printFieldErrors, required } from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
 import { utf8Length } from '../../shared/text/utf8.ts';
-import { correlate, type Correlation } from './pairs.ts';
+import { correlate, type Correlation } from '../schema/correlation.ts';
 import type { CompiledRule } from './compile-rules.ts';
 import { validFieldPath } from './field-path.ts';
 import { type RuleNode, ruleTreeOf } from './rule-tree.ts';

@@ -1,5 +1,6 @@
 // Creates and prints field errors in Kubernetes' words: `spec.replicas: Invalid value: -1: must be greater than or equal to 0`.
 // Models staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go.
+import { goFloat } from '../go/go-float.ts';
 import { aggregate } from './aggregate.ts';
 
 const WORDS: Readonly<Record<FieldErrorType, string>> = {
@@ -19,7 +20,6 @@ const WITHOUT_VALUE: ReadonlySet<FieldErrorType> = new Set([
   'FieldValueRequired',
   'FieldValueForbidden',
   'FieldValueTooLong',
-  'FieldValueTypeInvalid',
   'InternalError',
 ]);
 
@@ -55,11 +55,11 @@ export function notFound(field: string, value: unknown): FieldError {
 }
 
 export function tooLong(field: string, maxBytes: number): FieldError {
-  return { type: 'FieldValueTooLong', field, detail: `may not be more than ${maxBytes} bytes` };
+  return { type: 'FieldValueTooLong', field, detail: `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}` };
 }
 
 export function tooMany(field: string, count: number, max: number): FieldError {
-  return { type: 'FieldValueTooMany', field, value: count, detail: `must have at most ${max} items` };
+  return { type: 'FieldValueTooMany', field, value: count, detail: `must have at most ${max} ${max === 1 ? 'item' : 'items'}` };
 }
 
 /** The message without the field, for a cause in a Status. */
@@ -77,6 +77,7 @@ export function printFieldErrors(errors: readonly FieldError[]): string {
 /** Go prints values as JSON with `<`, `>` and `&` escaped. */
 function printValue(value: unknown): string {
   if (typeof value === 'string') return goQuote(value);
+  if (typeof value === 'number' && Number.isFinite(value) && (!Number.isInteger(value) || Math.abs(value) > 2 ** 63)) return goFloat(value);
   return (JSON.stringify(value) ?? 'null').replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 

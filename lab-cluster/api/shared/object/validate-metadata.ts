@@ -44,6 +44,12 @@ export function validateObjectMeta(
   return errors;
 }
 
+/** The metadata of an object inside a custom resource, which needs neither name nor namespace. */
+export function validateEmbeddedMeta(metadata: Partial<ObjectMeta>): readonly FieldError[] {
+  const kind = { nameRule: 'path-segment', namespaced: metadata.namespace !== undefined, plural: 'customresourcedefinitions' } as const;
+  return validateObjectMeta(kind, { name: 'any', ...metadata });
+}
+
 /** Allows a trailing dash, because the server adds a suffix that starts with a letter or digit. */
 function maskTrailingDash(prefix: string): string {
   return prefix.length > 1 && prefix.endsWith('-') ? `${prefix.slice(0, -2)}a` : prefix;
