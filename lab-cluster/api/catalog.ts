@@ -90,7 +90,12 @@ export class Catalog {
 /** A definition cannot add kinds to a built-in version of a group, because the server of that version answers first. */
 function servedKinds(definition: CustomResourceDefinition): readonly Kind[] {
   const kinds = kindsOfDefinition(definition);
-  return registry.isServedGroup(definition.spec.group) ? kinds.filter((kind) => !registry.isServed(kind.apiVersion)) : kinds;
+  if (!registry.isServedGroup(definition.spec.group)) return kinds;
+  return overlapsBuiltIn(definition) ? [] : kinds.filter((kind) => !registry.isServed(kind.apiVersion));
+}
+
+export function overlapsBuiltIn({ metadata }: CustomResourceDefinition): boolean {
+  return registry.kinds.some(({ resource }) => resource === metadata.name);
 }
 
 /** The catalog of a cluster without custom resources. */

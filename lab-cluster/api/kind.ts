@@ -14,14 +14,14 @@ export type ResourceVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'pat
 /** A table column of `kubectl get`. Columns with priority 0 are always printed, those with priority 1 only with `-o wide`. */
 export interface Column<T extends KubeObject> {
   readonly name: string;
-  readonly type: 'string' | 'integer' | 'boolean' | 'date';
+  readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   readonly format?: string;
   readonly description: string;
   readonly priority: number;
   /**
    * `dateUs` is the current date in microseconds since 1970, for ages. Must also print incomplete objects like upstream.
    */
-  cell(object: T, dateUs: number): string | number | boolean;
+  cell(object: T, dateUs: number): string | number | boolean | null;
 }
 
 /** A condition of a whole row, for programs that read tables. */
@@ -150,6 +150,8 @@ export interface KindDefinition<T extends KubeObject> {
    * Models pkg/registry/core/namespace/storage.
    */
   readonly emptiedFirst?: { mark(object: T): T; isHeld(object: T): boolean };
+  /** For definitions: the first delete only makes this change, whatever its options. Later ones are as usual. `now` is a timestamp. */
+  markedFirst?(object: T, now: string): T;
   /** The grace period in seconds after which a deleted pod is removed. Absent if objects are removed at once. */
   deletionGraceSeconds?(object: T, asked: number | undefined): number;
   /** What happens to dependents if the request does not say. Unsupported: there are never dependents, whatever the request says. */

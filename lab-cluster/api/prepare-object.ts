@@ -8,7 +8,7 @@ import { fillStatus } from './shared/schema/fill-status.ts';
 
 /** Can change `object`. */
 export function prepareForCreate(kind: Kind, object: KubeObject, requester?: UserInfo): void {
-  dropDisabledFields(object);
+  if (kind.custom === undefined) dropDisabledFields(object);
   kind.prepareForCreate?.(object, requester);
 }
 
@@ -18,7 +18,7 @@ export function prepareForUpdate(kind: Kind, next: KubeObject, previous: KubeObj
     kind.prepareForStatusUpdate?.(next, previous, now);
     return fillStatus(kind, next);
   }
-  dropDisabledFields(next);
+  if (kind.custom === undefined) dropDisabledFields(next);
   if (subresource === undefined || subresource === 'scale') kind.prepareForUpdate?.(next, previous);
   else kind.subresourceRules?.[subresource]?.prepare(next, previous, now);
 }

@@ -36,6 +36,7 @@ export function asStored(kind: Kind, object: KubeObject): KubeObject {
 
 /** The name of a kind's internal Go type, for example `core.ConfigMap`. */
 export function internalTypeName(kind: Kind): string {
+  if (kind.custom !== undefined) return 'unstructured.Unstructured';
   const { group, kind: name } = storedKindOf(kind);
   return `${group === '' ? 'core' : group.split('.')[0]}.${name}`;
 }

@@ -1,5 +1,6 @@
 // Decodes and validates objects without a server: types, defaults, rules. API server and editor both use these functions, so their
 // results always agree.
+import { coerceObject } from './custom/schema/coerce.ts';
 import type { Kind } from './kind.ts';
 import { deprecationOf, warningsOf } from './object-warnings.ts';
 import { prepareForCreate } from './prepare-object.ts';
@@ -33,7 +34,7 @@ export type ConformResult = { readonly ok: true; readonly value: ConformedObject
 
 /** Converts a decoded value to an object of this kind, or returns the decoder's error. Changes `value`, so callers must pass their own copy. */
 export function conformToKind(kind: Kind, value: Readonly<Record<string, unknown>>, reader?: ShapeReader): ConformResult {
-  const problems = conformShape(kind, value, reader);
+  const problems = kind.custom === undefined ? conformShape(kind, value, reader) : coerceObject(kind.custom.schema, value);
   const broken = decodeProblem(problems);
   if (broken !== undefined) return { ok: false, problem: broken.message };
   return { ok: true, value: { object: value as unknown as KubeObject, unknown: problems.map((problem) => problem.message) } };
@@ -61,7 +62,7 @@ export function checkCreate(kind: Kind, object: KubeObject): CheckResult {
 export function validateCreate(kind: Kind, object: KubeObject): readonly FieldError[] {
   const own = kind.validate?.(object) ?? [];
   // If the kind's own validation skips metadata, the generic part checks it, and only if there are no other errors.
-  if (kind.checksMetadata === false && own.length > 0) return own;
+  if (kind.custom !== undefined || (kind.checksMetadata === false && own.length > 0)) return own;
   const errors = validateObjectMeta(kind, object.metadata);
   return own.length === 0 ? errors : errors.length === 0 ? own : [...errors, ...own];
 }
@@ -70,6 +71,7 @@ export function validateCreate(kind: Kind, object: KubeObject): readonly FieldEr
 export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObject): readonly FieldError[] {
   const all = kind.validateUpdate?.(next, previous) ?? kind.validate?.(next) ?? [];
   const common = validateCommonMeta(next.metadata, previous.metadata);
+  if (kind.custom !== undefined) return [...common, ...all];
   const checks = updateChecksOf(kind);
   // Without any error and with unchanged finalizers, the repeated checks below cannot find one.
   const { generateName, finalizers } = previous.metadata;
@@ -120,7 +122,7 @@ function metadataErrors(kind: Kind, check: MetadataCheck, next: KubeObject, prev
 /** All errors of an update of the status. */
 export function validateStatusUpdate(kind: Kind, next: KubeObject, previous: KubeObject): readonly FieldError[] {
   if (kind.validateStatusUpdate === undefined) return validateUpdate(kind, next, previous);
-  if (!repeatsChecksForStatus(kind))
+  if (kind.custom !== undefined || !repeatsChecksForStatus(kind))
     return [...validateCommonMeta(next.metadata, previous.metadata), ...kind.validateStatusUpdate(next, previous)];
   return afterMetadata(kind, next, previous, kind.validateStatusUpdate(next, previous));
 }

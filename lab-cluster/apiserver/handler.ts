@@ -33,6 +33,7 @@ import { timedOut, timeoutUs } from './request/request-timeout.ts';
 import type { Server } from './server-state.ts';
 import { sentWarnings } from './encoding/sent-warnings.ts';
 import { subresourceOf } from './subresources/registry.ts';
+import { mediaTypeProblem } from './custom/media-types.ts';
 
 /** The address from which the server sends requests to itself. */
 const LOOPBACK = '::1';
@@ -59,9 +60,10 @@ export function* handle(
   server: Server,
   request: ApiRequest,
   ctx: Context,
-  target: Route = route(request),
+  routed: Route = route(request, server.cache.catalog),
   arrival: Arrival = { timeUs: server.sim.clock.nowUs, address: LOOPBACK },
 ): Task<Answer> {
+  const target = mayBeUnseen(server, routed) ? yield* routeAgain(server, request, ctx, routed) : routed;
   const record = server.auditor.begin(arrival, request);
   const call = createCall(request, ctx, target, record);
   const userAgent: unknown = request.headers?.['user-agent'];
@@ -75,6 +77,19 @@ export function* handle(
   const answer = sent === answered.response ? answered : { ...answered, response: sent };
   server.metrics.answered(target, request.method, answer.response.code, server.sim.clock.nowUs - arrival.timeUs);
   return observed(server, call, answer);
+}
+
+/** Whether the path may belong to a definition that the cache does not have yet. */
+function mayBeUnseen({ hasPeers, cache }: Server, target: Route): boolean {
+  return target.type === 'refused' && (hasPeers || cache.revision === 0) && target.requested?.group.includes('.') === true;
+}
+
+/** A client takes 404 to mean that all objects are gone. So a server that cannot know answers with an error. */
+function* routeAgain(server: Server, request: ApiRequest, ctx: Context, first: Route): Task<Route> {
+  const late = yield* server.cache.catchUp(ctx);
+  return late !== undefined && first.type === 'refused' && server.cache.revision === 0
+    ? { ...first, status: late }
+    : route(request, server.cache.catalog);
 }
 
 /** Logs the answer for the audit, and for a stream or session also its end. Counts open streams. */
@@ -184,6 +199,8 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   if (misnamed !== undefined)
     return finished(refusal(call, badRequest(`Name parameter invalid: ${goQuote(target.name ?? '')}: ${misnamed}`)));
   if (target.kind.deprecated !== undefined) for (const text of deprecationOf(target.kind)) warn(call, text);
+  const unsupported = target.kind.custom === undefined ? undefined : mediaTypeProblem(call as ResourceCall);
+  if (unsupported !== undefined) return finished(refusal(call, unsupported));
   if (call.request.isTooLarge === true && readsBody(target)) return finished(refusal(call, requestTooLarge(MAX_BYTES)));
   // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is up to date.
   // Simplified: upstream's write does not wait for those of other servers, so its admission plugins may see older objects.
@@ -241,8 +258,11 @@ function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdH
   const health = answerHealth(server, path, call.request.query, etcd);
   if (health !== undefined) return { response: health, end: { code: health.code, saw: health.raw?.text ?? '', detail: call.detail } };
   if (path === 'metrics')
-    return { response: metricsAnswer(server.metrics, (kind) => server.cache.of(kind).size), end: { code: 200, detail: call.detail } };
-  const response = discover(path, call.request, server.tokens);
+    return {
+      response: metricsAnswer(server.metrics, server.cache.catalog.kinds, (kind) => server.cache.of(kind).size),
+      end: { code: 200, detail: call.detail },
+    };
+  const response = discover(path, call.request, server.cache.catalog, server.tokens);
   if (response === undefined) return refusal(call, plainNotFound());
   if (call.request.method !== 'GET' && isRouted(path)) return refusal(call, methodNotAllowed(undefined));
   return { response, end: { code: response.code, detail: call.detail } };

@@ -14,6 +14,7 @@ import type { TokenAuthority } from './authn/tokens.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
 import type { Dial } from './webhooks/dial.ts';
 import type { Siblings } from './write/siblings.ts';
+import type { CustomVersions } from './custom/versions.ts';
 
 export interface Server {
   readonly sim: Sim;
@@ -22,6 +23,7 @@ export interface Server {
   readonly etcd: EtcdClient;
   readonly storage: Storage;
   readonly cache: WatchCache;
+  readonly versions: CustomVersions;
   readonly siblings: Siblings;
   readonly authorizers: Authorizers;
   readonly tokens: TokenAuthority;

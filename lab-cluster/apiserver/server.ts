@@ -33,6 +33,9 @@ import { TokenAuthority } from './authn/tokens.ts';
 import { WatchCache } from './storage/watch-cache.ts';
 import { type Dial, noDial } from './webhooks/dial.ts';
 import { Siblings } from './write/siblings.ts';
+import { convertObjects } from './custom/convert.ts';
+import { keepDefinitions } from './custom/lifecycle.ts';
+import { CustomVersions } from './custom/versions.ts';
 
 export interface ApiServerOptions {
   readonly etcd: EtcdEndpoints;
@@ -67,13 +70,15 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
   const metrics = new Metrics(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   const etcd = new EtcdClient(sim, options.etcd, metrics);
   const cache = new WatchCache(sim, etcd, kinds.filter(isStored));
+  const versions = new CustomVersions((ctx, kind, objects, apiVersion) => convertObjects(server, ctx, kind, objects, apiVersion));
   const { audit = { listener: undefined } } = options;
   const server: Server = {
     sim,
     hasPeers: options.hasPeers === true,
     etcd,
     cache,
-    storage: new Storage(sim, etcd, cache),
+    versions,
+    storage: new Storage(sim, etcd, cache, versions),
     siblings: new Siblings(),
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),
@@ -105,6 +110,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
 /** The server is ready when the initial objects exist, which needs etcd. */
 function* open(server: Server, addons: readonly InstalledAddon[], life: Context): Task<void> {
   yield* bootstrap(server, life);
+  keepDefinitions(server, life);
   keepAvailability(server);
   if (server.hasPeers) {
     keepOwnEndpoint(server, life);
@@ -119,7 +125,7 @@ function* open(server: Server, addons: readonly InstalledAddon[], life: Context)
 function* askSelf(server: Server, request: ApiRequest, ctx: Context): Task<ApiResponse> {
   const { trace } = server.sim;
   const authenticated = { ...request, user: SELF };
-  const target = route(authenticated);
+  const target = route(authenticated, server.cache.catalog);
   const named = nameOf(authenticated, target);
   const sent = trace.start('request', ctx, named);
   const span = trace.start('serve', sent, named);
@@ -135,7 +141,7 @@ function serve(server: Server, exchange: ApiExchange): void {
   const { sim } = server;
   const arrivedUs = sim.clock.nowUs;
   const request = asRequest(exchange.request);
-  const target = route(request);
+  const target = route(request, server.cache.catalog);
   const span = sim.trace.start('serve', exchange.ctx, nameOf(request, target));
   const reads = request.method === 'GET';
   const workUs = reads ? READ_BASE_US + sim.rng.below(READ_JITTER_US) : WRITE_BASE_US + sim.rng.below(WRITE_JITTER_US);

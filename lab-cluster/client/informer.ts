@@ -146,7 +146,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     const span = trace.start(
       'watch',
       { span: this.#why.span, background: failures >= attemptsInForeground },
-      { object: kind.plural, verb: 'list' },
+      { object: kind.collection, verb: 'list' },
     );
     // The first list may come from the server's cache. Later lists must not be older than what the informer has already seen.
     const listed = yield* this.#client.list(span, kind, { ...this.#options, ...(this.#revision === '' ? { resourceVersion: '0' } : {}) });

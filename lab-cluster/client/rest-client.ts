@@ -59,7 +59,7 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
     get: (ctx, kind, namespace, name) =>
       call(ctx, 'get', nameOf(kind, namespace, name), { method: 'GET', path: pathOf(kind, namespace, name) }),
     list: <T extends KubeObject>(ctx: Context, kind: Kind<T>, list: ListOptions = {}) =>
-      call<ObjectList<T>>(ctx, 'list', kind.plural, { method: 'GET', path: pathOf(kind, list.namespace), query: listQuery(list) }),
+      call<ObjectList<T>>(ctx, 'list', kind.collection, { method: 'GET', path: pathOf(kind, list.namespace), query: listQuery(list) }),
     update: (ctx, kind, object) => call(ctx, 'update', nameOfObject(kind, object), put(kind, object)),
     updateStatus: (ctx, kind, object) => call(ctx, 'update', `${nameOfObject(kind, object)}/status`, put(kind, object, 'status')),
     updateSubresource: (ctx, kind, object, subresource) =>
@@ -105,7 +105,7 @@ export function listQuery(options: ListOptions): Record<string, string> {
 
 /** `plural/namespace/name` or `plural/name`, the form in which spans name objects. */
 export function nameOf(kind: Kind, namespace: string | undefined, name: string): string {
-  return namespace === undefined || !kind.namespaced ? `${kind.plural}/${name}` : `${kind.plural}/${namespace}/${name}`;
+  return namespace === undefined || !kind.namespaced ? `${kind.collection}/${name}` : `${kind.collection}/${namespace}/${name}`;
 }
 
 function nameOfObject(kind: Kind, object: KubeObject): string {

@@ -1,6 +1,7 @@
 // Client-side apply of one object. It yields its requests and sends none itself, so that the editor's promises and the generators of the
 // program `kubectl` run the same steps.
 // Models staging/src/k8s.io/kubectl/pkg/cmd/apply.
+import { escapedForHtml } from '../api/shared/go/go-values.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
@@ -8,7 +9,7 @@ import { isFailure } from './kube-api.ts';
 import { missingAnnotationWarning } from './kubectl-words.ts';
 import { collectionPath, objectPath, type Resource } from './resources.ts';
 import { threeWayPatch } from './three-way-patch.ts';
-import { escapedForHtml, isMap, type JsonMap, sortedJson } from './values.ts';
+import { isMap, type JsonMap, sortedJson } from './values.ts';
 
 export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 

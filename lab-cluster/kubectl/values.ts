@@ -40,8 +40,3 @@ export function sortedJson(value: unknown): string {
     isMap(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))) : inner,
   );
 }
-
-/** Escapes the characters that Go's encoder escapes in JSON, so that a page can contain it. */
-export function escapedForHtml(json: string): string {
-  return json.replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
-}

@@ -1,8 +1,9 @@
 // Answers a GET from the stored objects at once, without running the simulation. It uses the rules and messages of the API server.
 // The explorer, the editor and clients of a paused cluster read this way. Requests of kubectl travel over the simulated network.
+import { builtInCatalog, type Catalog } from '../api/catalog.ts';
+import { hasConversionWebhook, readAs } from '../api/custom/versions.ts';
 import { badRequest, expired, notFoundStatus } from '../api/shared/errors/status-errors.ts';
-import type { KubeObject } from '../api/shared/object/object.ts';
-import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
+import type { ApiRequest, ApiResponse, ObjectList } from '../api/shared/requests/request.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import { discover } from '../apiserver/discovery/discover.ts';
 import { readContinueToken, writeContinueToken } from '../apiserver/rest/continue-token.ts';
@@ -16,35 +17,42 @@ import type { Now } from '../sim/sim.ts';
 import type { StoreObserver } from './observe-store.ts';
 
 /** Whether `answerRead` can answer the request: the answer depends only on stored objects, or never changes. */
-export function isReadOfTheStore(request: ApiRequest): boolean {
-  const target = route(request);
+export function isReadOfTheStore(request: ApiRequest, catalog: Catalog): boolean {
+  const target = route(request, catalog);
   if (target.type === 'refused') return request.method === 'GET';
-  if (target.type === 'nonResource') return target.verb === 'get' && discover(target.path) !== undefined;
+  if (target.type === 'nonResource') return target.verb === 'get' && discover(target.path, {}, catalog) !== undefined;
   const { verb, kind, subresource } = target;
+  if (hasConversionWebhook(kind) && kind.custom?.version.storage !== true) return false;
   return (verb === 'get' || verb === 'list') && kind.computed !== true && (subresource === undefined || subresource === 'status');
 }
 
 export function answerRead(store: StoreObserver, request: ApiRequest, now: Now): ApiResponse {
-  const target = route(request);
+  const catalog = catalogFor(store, request);
+  const target = route(request, catalog);
   if (target.type === 'refused') return refused(target.status);
-  if (target.type === 'nonResource') return discover(target.path, request) ?? refused(plainNotFound());
+  if (target.type === 'nonResource') return discover(target.path, request, catalog) ?? refused(plainNotFound());
   const form = negotiate(request);
   if (!form.ok) return refused(form.status);
   if (target.name === undefined) return list(store, request, target, (items) => representList(target.kind, items, form.value, now));
   const object = store.objectAt(
-    target.namespace === undefined ? `${target.kind.plural}/${target.name}` : `${target.kind.plural}/${target.namespace}/${target.name}`,
+    target.namespace === undefined
+      ? `${target.kind.collection}/${target.name}`
+      : `${target.kind.collection}/${target.namespace}/${target.name}`,
   );
   if (object === undefined) return refused(notFoundStatus(target.kind, target.name));
-  return { code: 200, body: representObject(target.kind, object, form.value, now) };
+  return { code: 200, body: representObject(target.kind, readAs(target.kind, object), form.value, now) };
 }
 
-type ListBody = Exclude<ApiResponse['body'], KubeObject | Status | undefined>;
+/** Most reads are of built-in kinds, and need not list the definitions. */
+function catalogFor(store: StoreObserver, request: ApiRequest): Catalog {
+  return route(request).type === 'resource' ? builtInCatalog : store.catalog;
+}
 
 function list(
   store: StoreObserver,
   request: ApiRequest,
   { kind, namespace }: ResourceRequest,
-  represent: (items: ListBody) => ListBody,
+  represent: (list: Pick<ObjectList, 'metadata' | 'items'>) => ObjectList,
 ): ApiResponse {
   const query = parseListQuery(kind, request.query, false);
   if (!query.ok) return refused(query.status);
@@ -55,12 +63,12 @@ function list(
   const asked = start === undefined ? (match === 'Exact' ? resourceVersion : undefined) : start.revision;
   const revision = asked === undefined || asked < 0 ? store.revision : asked;
   if (revision > store.revision) return refused(tooLargeVersion(revision, store.revision));
-  const all = revision === store.revision ? store.listAt(kind.plural) : store.listAtRevision(kind.plural, revision);
+  const all = revision === store.revision ? store.listAt(kind.collection) : store.listAtRevision(kind.collection, revision);
   if (all === undefined)
     return refused(start === undefined ? expired('The resourceVersion for the provided list is too old.') : outdatedPage(start));
   const matches = createMatcher(kind, { namespace, labels, fields });
   const from = start?.startKey ?? '';
-  const found = all.filter((object) => matches(object) && keyBelow(kind, namespace, object) >= from);
+  const found = all.map((object) => readAs(kind, object)).filter((object) => matches(object) && keyBelow(kind, namespace, object) >= from);
   const items = limit > 0 && resourceVersion !== 0 ? found.slice(0, limit) : found;
   const last = items.at(-1);
   const next =
@@ -73,8 +81,6 @@ function list(
   return {
     code: 200,
     body: represent({
-      apiVersion: kind.apiVersion,
-      kind: `${kind.kind}List`,
       metadata: { resourceVersion: String(revision), ...next },
       items,
     }),

@@ -236,7 +236,7 @@ export class RunningCluster implements Cluster {
   readAs(request: ApiRequest): ApiResponse | NetFault | undefined {
     const server = this.#apiServer();
     if (server === undefined || server === 'starting') return 'refused';
-    if (!isReadOfTheStore(request)) return undefined;
+    if (!isReadOfTheStore(request, server.cache.catalog)) return undefined;
     return answerFrozen(server, request, this.#machines.laptop.address, () => this.read(request));
   }
 

@@ -5,12 +5,13 @@ import type {
   CustomResourceDefinitionNames,
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
-  JSONSchemaProps,
 } from '../apiextensions/custom-resource-definition/types.ts';
-import { type CustomKind, defineKind, type Kind } from '../kind.ts';
-import { ageColumn, nameColumn } from '../shared/columns.ts';
+import { defineKind, type Kind } from '../kind.ts';
 import { byVersion } from '../shared/names/version-order.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
+import { columnsOf, selectableFieldsOf } from './columns.ts';
+import { strategyOf } from './strategy.ts';
+import { schemaOf } from './versions.ts';
 
 /** Versions of a definition share their spec until it changes. So its kinds stay the same values, and what is cached for them stays. */
 const made = new WeakMap<
@@ -24,13 +25,19 @@ export function kindsOfDefinition(definition: CustomResourceDefinition): readonl
   const names = namesOf(definition);
   const known = made.get(spec);
   if (known !== undefined && deepEqual(known.names, names)) return known.kinds;
-  const served = spec.versions.filter((version) => version.served).sort((left, right) => byVersion(left.name, right.name));
-  const listKind = names.listKind ?? `${names.kind}List`;
-  const kinds = served.map((version, at) =>
-    kindOfVersion(names, { spec, version, schema: schemaOf(version), listKind, isPreferred: at === 0 }),
-  );
+  const kinds = servedVersions(spec).map((version) => kindOfVersion(spec, names, version));
   made.set(spec, { names, kinds });
   return kinds;
+}
+
+/** The kind of the storage version, even if that is not served. */
+export function storageKindOf(definition: CustomResourceDefinition): Kind | undefined {
+  const version = definition.spec.versions.find(({ storage }) => storage);
+  return version && kindOfVersion(definition.spec, namesOf(definition), version);
+}
+
+function servedVersions({ versions }: CustomResourceDefinitionSpec): readonly CustomResourceDefinitionVersion[] {
+  return versions.filter(({ served }) => served).sort((left, right) => byVersion(left.name, right.name));
 }
 
 /** A definition that no server has seen has no accepted names. */
@@ -42,14 +49,21 @@ function namesOf({
   return accepted?.plural && accepted.kind ? accepted : spec.names;
 }
 
-const ANYTHING: JSONSchemaProps = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-
-export function schemaOf(version: CustomResourceDefinitionVersion | undefined): JSONSchemaProps {
-  return version?.schema?.openAPIV3Schema ?? ANYTHING;
-}
-
-function kindOfVersion(names: CustomResourceDefinitionNames, custom: CustomKind): Kind {
-  const { spec, version } = custom;
+function kindOfVersion(
+  spec: CustomResourceDefinitionSpec,
+  names: CustomResourceDefinitionNames,
+  version: CustomResourceDefinitionVersion,
+): Kind {
+  const served = servedVersions(spec);
+  const custom = {
+    spec,
+    version,
+    schema: schemaOf(version),
+    listKind: names.listKind ?? `${names.kind}List`,
+    isPreferred: served[0] === version,
+  };
+  const successor = served.find(({ name, deprecated }) => deprecated !== true && byVersion(name, version.name) < 0);
+  const advice = successor === undefined ? '' : `; use ${spec.group}/${successor.name} ${names.kind}`;
   return defineKind({
     group: spec.group,
     version: version.name,
@@ -62,6 +76,9 @@ function kindOfVersion(names: CustomResourceDefinitionNames, custom: CustomKind)
     custom,
     subresources: (['status', 'scale'] as const).filter((name) => version.subresources?.[name] !== undefined),
     unconditionalUpdate: false,
-    columns: [nameColumn, ageColumn],
+    ...(version.deprecated === true ? { deprecated: `deprecated${advice}` } : {}),
+    ...strategyOf(names.kind, custom),
+    columns: columnsOf(version),
+    selectableFields: selectableFieldsOf(version),
   });
 }

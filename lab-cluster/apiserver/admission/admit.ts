@@ -111,8 +111,8 @@ function pluginsOf(kind: Kind): KindPlugins {
   return plugins;
 }
 
-function choosePlugins({ plural }: Kind): KindPlugins {
-  const plugins = admissionPlugins.filter(({ plurals }) => plurals?.includes(plural) ?? true);
+function choosePlugins({ collection }: Kind): KindPlugins {
+  const plugins = admissionPlugins.filter(({ plurals }) => plurals?.includes(collection) ?? true);
   const callsOf = (phase: Phase): readonly PluginCall[] =>
     plugins.flatMap((plugin) => {
       const { handles, [phase]: run } = plugin;

@@ -28,8 +28,8 @@ export const limitRanger: AdmissionPlugin = {
   plurals: ['pods', 'persistentvolumeclaims'],
   handles: (request) =>
     creates(request, pods) ||
-    (request.operation === 'UPDATE' && request.kind.plural === 'pods' && request.subresource === 'resize') ||
-    (request.kind.plural === 'persistentvolumeclaims' && request.operation !== 'DELETE' && request.subresource === undefined),
+    (request.operation === 'UPDATE' && request.kind.collection === 'pods' && request.subresource === 'resize') ||
+    (request.kind.collection === 'persistentvolumeclaims' && request.operation !== 'DELETE' && request.subresource === undefined),
   mutate: (request, env) => {
     if (!isAbout(request, pods) || request.oldObject?.metadata.deletionTimestamp !== undefined) return undefined;
     const ranges = rangesOf(request, env);

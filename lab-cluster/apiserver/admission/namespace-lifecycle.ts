@@ -11,7 +11,7 @@ const PERMANENT = new Set(['default', 'kube-system', 'kube-public']);
 export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   handles: (request) =>
-    request.operation === 'DELETE' ? request.kind.plural === 'namespaces' : request.operation !== 'CONNECT' && request.kind.namespaced,
+    request.operation === 'DELETE' ? request.kind.collection === 'namespaces' : request.operation !== 'CONNECT' && request.kind.namespaced,
   mutate: (request, { cache }) => {
     if (request.operation === 'DELETE') {
       return PERMANENT.has(request.name) ? forbiddenStatus(namespaces, request.name, 'this namespace may not be deleted') : undefined;

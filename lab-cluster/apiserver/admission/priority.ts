@@ -19,7 +19,7 @@ export const priority: AdmissionPlugin = {
     return request.operation === 'CREATE' ? resolve(request, env) : keep(request);
   },
   validate: (request, env) => {
-    if (request.kind.plural !== 'priorityclasses') return undefined;
+    if (request.kind.collection !== 'priorityclasses') return undefined;
     const present = globalDefault(env);
     const { name } = request.object.metadata;
     if (present === undefined || (request.operation === 'UPDATE' && present.metadata.name === name)) return undefined;

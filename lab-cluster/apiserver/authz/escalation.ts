@@ -22,7 +22,7 @@ type BindingObject = KubeObject & BindingParts;
 /** Returns an error if the user may not write this role or binding. Undefined for all other kinds. */
 export function escalation(request: AdmissionRequest, authorizers: Authorizers): Status | undefined {
   const { kind, operation, user, object, oldObject } = request;
-  if (kind.group !== RBAC_GROUP || (operation !== 'CREATE' && operation !== 'UPDATE')) return undefined;
+  if (kind.group !== RBAC_GROUP || kind.custom !== undefined || (operation !== 'CREATE' && operation !== 'UPDATE')) return undefined;
   if (user.groups.includes(MASTERS)) return undefined;
   if (oldObject !== undefined && changesOnlyOwnership(object, oldObject)) return undefined;
   return kind.plural.endsWith('bindings') ? bindingEscalation(request, authorizers) : roleEscalation(request, authorizers);

@@ -1,5 +1,6 @@
 // Discovery in one document: all resources below /api or /apis. Its ETag tells clients whether something changed.
 // Models apiserver/pkg/endpoints/discovery/aggregated.
+import type { Catalog } from '../../api/catalog.ts';
 import { sha256 } from '../../sim/sha256.ts';
 import type { Conversion } from '../encoding/negotiation.ts';
 import { type Group, groups } from './groups.ts';
@@ -21,16 +22,18 @@ export interface AggregatedDocument {
   readonly body: object;
 }
 
-const documents = new Map<string, AggregatedDocument>();
+const documentsOf = new WeakMap<Catalog, Map<string, AggregatedDocument>>();
 
-/** Each document is built once, because the registries do not change while a server runs. */
-export function aggregatedDocument(root: 'api' | 'apis', version: string): AggregatedDocument {
+/** Each document is built once for a catalog. */
+export function aggregatedDocument(root: 'api' | 'apis', version: string, catalog: Catalog): AggregatedDocument {
+  const documents = documentsOf.get(catalog) ?? new Map<string, AggregatedDocument>();
+  documentsOf.set(catalog, documents);
   const key = `${root} ${version}`;
   let document = documents.get(key);
   if (document === undefined) {
-    const items = groups()
+    const items = groups(catalog)
       .filter(({ name }) => (name === '') === (root === 'api'))
-      .map(describeGroup);
+      .map((group) => describeGroup(group, catalog));
     const body = { kind: KIND, apiVersion: `${GROUP}/${version}`, metadata: {}, items };
     document = { etag: `"${fingerprint(JSON.stringify(items))}"`, parameters: `g=${GROUP};v=${version};as=${KIND}`, body };
     documents.set(key, document);
@@ -43,12 +46,12 @@ export function fingerprint(text: string): string {
   return [...sha256(text)].map((byte) => byte.toString(16).padStart(2, '0').toUpperCase()).join('');
 }
 
-function describeGroup({ name, versions }: Group): object {
+function describeGroup({ name, versions }: Group, catalog: Catalog): object {
   return {
     metadata: name === '' ? {} : { name },
     versions: versions.map(({ version, kinds }) => ({
       version,
-      resources: kinds.map(resourceFacts).map(describeResource),
+      resources: kinds.map((kind) => describeResource(resourceFacts(kind, catalog))),
       freshness: 'Current',
     })),
   };
@@ -56,14 +59,16 @@ function describeGroup({ name, versions }: Group): object {
 
 function describeResource({ kind, verbs, subresources }: ResourceFacts): object {
   const { plural, singular, namespaced, shortNames, categories } = kind;
+  // Only custom resources name their own group and version.
+  const own = kind.custom === undefined ? { group: '', version: '' } : { group: kind.group, version: kind.version };
   const below = subresources.map(({ name, bodyKind, verbs: allowed }) => ({
     subresource: name,
-    responseKind: { group: '', version: '', ...bodyKind },
+    responseKind: { ...own, ...bodyKind },
     verbs: allowed,
   }));
   return {
     resource: plural,
-    responseKind: { group: '', version: '', kind: kind.kind },
+    responseKind: { ...own, kind: kind.kind },
     scope: namespaced ? 'Namespaced' : 'Cluster',
     singularResource: singular,
     verbs,

@@ -1,10 +1,10 @@
-// The API groups and versions, in the order in which discovery lists them. They come from the registry of kinds.
+// The API groups and versions, in the order in which discovery lists them. They come from the catalog of kinds.
 // Models kube-aggregator's priorities of API services and apimachinery/pkg/version.
+import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
 import type { Kind } from '../../api/kind.ts';
-import { kinds } from '../../api/registry.ts';
 import { byVersion } from '../../api/shared/names/version-order.ts';
 
-/** By falling priority. Clients that find a name in several groups use the first group. Groups missing here come last, by name. */
+/** By falling priority. Clients that find a name in several groups use the first group. Custom groups follow by name, then all others. */
 const GROUP_ORDER = [
   'apiregistration.k8s.io',
   'apps',
@@ -44,34 +44,39 @@ export interface GroupVersion {
   readonly kinds: readonly Kind[];
 }
 
-let known: readonly Group[] | undefined;
+const known = new WeakMap<Catalog, readonly Group[]>();
 
-/** Core first, then by priority. Read from the registry once. */
-export function groups(): readonly Group[] {
-  known ??= readGroups();
-  return known;
+/** Core first, then by priority. */
+export function groups(catalog: Catalog = builtInCatalog): readonly Group[] {
+  let found = known.get(catalog);
+  if (found === undefined) known.set(catalog, (found = readGroups(catalog.kinds)));
+  return found;
 }
 
-export function servedVersions(): readonly GroupVersion[] {
-  return groups().flatMap(({ versions }) => versions);
+export function servedVersions(catalog: Catalog = builtInCatalog): readonly GroupVersion[] {
+  return groups(catalog).flatMap(({ versions }) => versions);
 }
 
-export function groupNamed(name: string): Group | undefined {
-  return groups().find((group) => group.name === name);
+export function groupNamed(name: string, catalog: Catalog = builtInCatalog): Group | undefined {
+  return groups(catalog).find((group) => group.name === name);
 }
 
-function readGroups(): readonly Group[] {
-  const names = [...new Set(kinds.map((kind) => kind.group))];
-  return names.sort((left, right) => rank(left) - rank(right) || (left < right ? -1 : 1)).map(readGroup);
+function readGroups(kinds: readonly Kind[]): readonly Group[] {
+  const members = new Map<string, Kind[]>();
+  for (const kind of kinds) {
+    if (!members.has(kind.group)) members.set(kind.group, []);
+    members.get(kind.group)?.push(kind);
+  }
+  const sorted = [...members].sort(([left, [one]], [right, [other]]) => rank(left, one) - rank(right, other) || (left < right ? -1 : 1));
+  return sorted.map(([name, ofGroup]) => readGroup(name, ofGroup));
 }
 
-function rank(group: string): number {
+function rank(group: string, member: Kind | undefined): number {
   const at = GROUP_ORDER.indexOf(group);
-  return group === '' ? -1 : at === -1 ? GROUP_ORDER.length : at;
+  return group === '' ? -1 : at !== -1 ? at : GROUP_ORDER.length + (member?.custom === undefined ? 1 : 0);
 }
 
-function readGroup(name: string): Group {
-  const members = kinds.filter((kind) => kind.group === name);
+function readGroup(name: string, members: readonly Kind[]): Group {
   const versions = [...new Set(members.map((kind) => kind.version))].sort(byVersion);
   return { name, versions: versions.map((version) => readVersion(name, version, members)) };
 }

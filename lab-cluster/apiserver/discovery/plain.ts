@@ -1,5 +1,6 @@
 // Discovery one document at a time: versions, groups, and the resources of one group version.
 // Models apiserver/pkg/endpoints/discovery.
+import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
 import { type Group, type GroupVersion, groupNamed, groups } from './groups.ts';
 import { type ResourceFacts, resourceFacts } from './resources.ts';
 import { storageVersionHash } from './storage-version.ts';
@@ -8,15 +9,15 @@ import { storageVersionHash } from './storage-version.ts';
 export const SERVER_ADDRESS = 'kube-apiserver:6443';
 
 /** `path` has no slashes at its ends. Undefined if there is no such document. */
-export function plainDocument(path: string): object | undefined {
+export function plainDocument(path: string, catalog: Catalog = builtInCatalog): object | undefined {
   const [root, first, second, ...more] = path.split('/');
   if (more.length > 0) return undefined;
-  if (root === 'api') return first === undefined ? coreVersions() : second === undefined ? resourceList('', first) : undefined;
+  if (root === 'api') return first === undefined ? coreVersions() : second === undefined ? resourceList(catalog, '', first) : undefined;
   if (root !== 'apis') return undefined;
-  if (first === undefined) return groupList();
+  if (first === undefined) return groupList(catalog);
   if (first === '') return undefined;
-  if (second !== undefined) return resourceList(first, second);
-  const group = groupNamed(first);
+  if (second !== undefined) return resourceList(catalog, first, second);
+  const group = groupNamed(first, catalog);
   return group === undefined ? undefined : { kind: 'APIGroup', apiVersion: 'v1', ...describeGroup(group) };
 }
 
@@ -25,8 +26,8 @@ function coreVersions(): object {
   return { kind: 'APIVersions', versions, serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: SERVER_ADDRESS }] };
 }
 
-function groupList(): object {
-  const named = groups().filter(({ name }) => name !== '');
+function groupList(catalog: Catalog): object {
+  const named = groups(catalog).filter(({ name }) => name !== '');
   return { kind: 'APIGroupList', apiVersion: 'v1', groups: named.map(describeGroup) };
 }
 
@@ -35,13 +36,13 @@ function describeGroup({ name, versions }: Group): object {
   return { name, versions: described, preferredVersion: described[0] };
 }
 
-function resourceList(group: string, version: string): object | undefined {
-  const served = groupNamed(group)?.versions.find((one) => one.version === version);
-  return served === undefined ? undefined : describeResources(served);
+function resourceList(catalog: Catalog, group: string, version: string): object | undefined {
+  const served = groupNamed(group, catalog)?.versions.find((one) => one.version === version);
+  return served === undefined ? undefined : describeResources(served, catalog);
 }
 
-function describeResources({ group, apiVersion, kinds }: GroupVersion): object {
-  const resources = kinds.map(resourceFacts).flatMap(describeResource);
+function describeResources({ group, apiVersion, kinds }: GroupVersion, catalog: Catalog): object {
+  const resources = kinds.map((kind) => resourceFacts(kind, catalog)).flatMap(describeResource);
   return { kind: 'APIResourceList', ...(group === '' ? {} : { apiVersion: 'v1' }), groupVersion: apiVersion, resources };
 }
 

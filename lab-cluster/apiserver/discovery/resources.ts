@@ -1,5 +1,7 @@
 // What discovery and OpenAPI say about each resource.
 // Models apiserver/pkg/endpoints/installer.go.
+import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
+import { hasCondition } from '../../api/custom/conditions.ts';
 import type { Kind } from '../../api/kind.ts';
 import { subresourceOf } from '../subresources/registry.ts';
 import type { ReadParameter, Subresource } from '../subresources/subresource.ts';
@@ -7,7 +9,6 @@ import type { ReadParameter, Subresource } from '../subresources/subresource.ts'
 export interface ResourceFacts {
   readonly kind: Kind;
   readonly verbs: readonly string[];
-  /** By name. */
   readonly subresources: readonly SubresourceFacts[];
 }
 
@@ -25,11 +26,22 @@ export interface SubresourceFacts {
 const ALL_VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 const SUBRESOURCE_VERBS = ['create', 'delete', 'get', 'patch', 'update'] as const;
 
-export function resourceFacts(kind: Kind): ResourceFacts {
-  const subresources = [...kind.subresources].sort().flatMap((name) => {
+const CUSTOM_VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
+const TERMINATING_VERBS = ['delete', 'deletecollection', 'get', 'list', 'watch'];
+
+export function resourceFacts(kind: Kind, catalog: Catalog = builtInCatalog): ResourceFacts {
+  const subresources = (kind.custom === undefined ? kind.subresources.toSorted() : kind.subresources).flatMap((name) => {
     const definition = subresourceOf(name);
     return definition === undefined ? [] : [subresourceFacts(kind, definition)];
   });
+  if (kind.custom !== undefined) {
+    const definition = catalog.definitionOf(kind);
+    return {
+      kind,
+      verbs: definition !== undefined && hasCondition(definition, 'Terminating') ? TERMINATING_VERBS : CUSTOM_VERBS,
+      subresources,
+    };
+  }
   return { kind, verbs: kind.verbs === undefined ? ALL_VERBS : [...kind.verbs].sort(), subresources };
 }
 

@@ -1,4 +1,5 @@
 // The list of all paths, which `/` returns. Models apiserver/pkg/server/routes/index.go.
+import type { Catalog } from '../../api/catalog.ts';
 import { groups } from './groups.ts';
 
 /** Paths that do not depend on the served kinds. */
@@ -15,9 +16,9 @@ const FIXED = [
   '/version',
 ];
 
-export function rootPaths(): readonly string[] {
+export function rootPaths(catalog: Catalog): readonly string[] {
   const paths = [...FIXED, '/api', '/apis', '/apis/'];
-  for (const { name, versions } of groups()) {
+  for (const { name, versions } of groups(catalog)) {
     if (name !== '') paths.push(`/apis/${name}`);
     for (const { apiVersion } of versions) paths.push(name === '' ? `/api/${apiVersion}` : `/apis/${apiVersion}`);
   }

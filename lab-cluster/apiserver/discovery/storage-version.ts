@@ -13,10 +13,12 @@ const STORED_AS: Readonly<Record<string, string>> = {
 
 const HASHED_BYTES = 8;
 
-/** Undefined for kinds that are never stored. */
+/** Undefined for kinds that are never stored, and for custom kinds whose storage version is not served. */
 export function storageVersionHash(served: Kind): string | undefined {
   if (served.computed === true) return undefined;
-  const { group, version, kind } = storedKindOf(served);
+  const { group, version: own, kind, custom } = storedKindOf(served);
+  const version = custom === undefined ? own : custom.spec.versions.find((one) => one.storage && one.served)?.name;
+  if (version === undefined) return undefined;
   const name = `${group}/${version}/${kind}`;
   return base64Of(sha256(STORED_AS[name] ?? name).subarray(0, HASHED_BYTES));
 }

@@ -85,6 +85,10 @@ export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValida
     const why = `couldn't get version/kind; json parse error: ${problem}`;
     return { ok: false, status: unrecognised(kind, why, shownValue(request.body)) };
   }
+  if (kind.custom !== undefined && !value?.['kind']) {
+    const text = typeof request.body === 'string' ? request.body : JSON.stringify(value);
+    return { ok: false, status: unrecognised(kind, `Object 'Kind' is missing in '${text}'`, shownValue(request.body)) };
+  }
   const decoded = conform(kind, value ?? {}, level, body.value);
   if (!decoded.ok || kind.storedAs === undefined) return decoded;
   return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object) } };
@@ -107,9 +111,14 @@ export function conform(
   body: Pick<ParsedText, 'duplicates' | 'isYaml' | 'repeating'> & { readonly reader?: ShapeReader },
   known?: KubeObject,
 ): { readonly ok: true; readonly value: Decoded } | FailedDecode {
-  const mismatch = checkType(kind, value);
+  const mismatch = kind.custom === undefined ? checkType(kind, value) : checkCustomType(kind, value);
   if (mismatch !== undefined) return mismatch;
-  const shape = conformObject(kind, isTyped(kind, value) ? value : typedDraft(kind, value), known, body.reader);
+  const shape = conformObject(
+    kind,
+    kind.custom !== undefined || isTyped(kind, value) ? value : typedDraft(kind, value),
+    known,
+    body.reader,
+  );
   if (!shape.ok) return failed(kind, 'types', shape.problem);
   const unconvertible = conversionProblem(kind, shape.value.object);
   if (unconvertible !== undefined) return failed(kind, 'conversion', unconvertible);
@@ -136,8 +145,8 @@ function strictErrors(
   { duplicates, isYaml, repeating }: Pick<ParsedText, 'duplicates' | 'isYaml' | 'repeating'>,
 ): readonly string[] {
   if (duplicates.length + unknown.length === 0) return unknown;
-  if (repeating !== undefined) return strictProblems(kind, repeating).slice(0, MAX_PROBLEMS);
-  return [...new Set([...duplicates, ...(isYaml ? unknown.toSorted() : unknown)])].slice(0, MAX_PROBLEMS);
+  if (repeating !== undefined && kind.custom === undefined) return strictProblems(kind, repeating).slice(0, MAX_PROBLEMS);
+  return [...new Set([...duplicates, ...(isYaml && kind.custom === undefined ? unknown.toSorted() : unknown)])].slice(0, MAX_PROBLEMS);
 }
 
 /** A YAML error with several lines becomes a warning for each line. Models parseYAMLWarnings. */
@@ -184,6 +193,17 @@ function checkType(kind: Kind, value: Readonly<Record<string, unknown>>): Failed
   const { version } = written;
   const why = `converting (${version}.${name}) to (${internalTypeName(kind)}): unknown conversion`;
   return failed({ kind: kind.kind, version }, 'types', why, name);
+}
+
+/** A custom object gets no type from the URL. Validation reports another kind. */
+function checkCustomType(kind: Kind, value: Readonly<Record<string, unknown>>): FailedDecode | undefined {
+  const problem = typeMetaProblem(value);
+  if (problem !== undefined) return failed(kind, 'types', `couldn't get version/kind; json parse error: ${problem}`);
+  if (!value['kind']) return failed(kind, 'types', `Object 'Kind' is missing in '${JSON.stringify(value)}'`);
+  const apiVersion = (value['apiVersion'] ?? '') as string;
+  if (apiVersion === kind.apiVersion) return undefined;
+  const why = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
+  return { ok: false, status: badRequest(why) };
 }
 
 /** The error for a value whose apiVersion or kind is not a string. */

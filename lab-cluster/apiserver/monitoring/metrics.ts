@@ -2,7 +2,6 @@
 import type { ApiResponse } from '../../api/shared/requests/request.ts';
 import { featureMetric } from '../../api/shared/requests/feature-gates.ts';
 import type { Kind } from '../../api/kind.ts';
-import { kinds } from '../../api/registry.ts';
 import type { Micros } from '../../sim/sim.ts';
 import type { Route } from '../request/route.ts';
 
@@ -33,7 +32,7 @@ interface KnownSeries {
 export class Metrics {
   readonly #startSeconds: number;
   readonly #requests = new Map<string, RequestSeries>();
-  readonly #ofKind = new Map<Kind, KnownSeries[]>();
+  readonly #ofKind = new WeakMap<Kind, KnownSeries[]>();
   readonly #etcd = new Map<string, Histogram>();
   #watches = 0;
 
@@ -88,14 +87,14 @@ export class Metrics {
   }
 
   /** `countOf`: how many objects of a kind are stored. */
-  text(countOf: (kind: Kind) => number): string {
+  text(kinds: readonly Kind[], countOf: (kind: Kind) => number): string {
     const page = new Page();
     this.#printRequests(page);
     page.family('apiserver_longrunning_requests', 'gauge', 'Watches that are open now.');
     page.sample('apiserver_longrunning_requests', 'verb="WATCH"', this.#watches);
     page.family('apiserver_resource_objects', 'gauge', 'Stored objects of each resource.');
     for (const kind of kinds) {
-      if (kind.computed === true) continue;
+      if (kind.computed === true || kind.custom?.isPreferred === false) continue;
       page.sample('apiserver_resource_objects', `group="${kind.group}",resource="${kind.plural}"`, countOf(kind));
     }
     page.family('etcd_request_duration_seconds', 'histogram', 'Time from asking etcd to its answer, in seconds, by operation.');
@@ -124,8 +123,8 @@ export class Metrics {
   }
 }
 
-export function metricsAnswer(metrics: Metrics, countOf: (kind: Kind) => number): ApiResponse {
-  return { code: 200, body: undefined, raw: { contentType: CONTENT_TYPE, text: metrics.text(countOf) } };
+export function metricsAnswer(metrics: Metrics, kinds: readonly Kind[], countOf: (kind: Kind) => number): ApiResponse {
+  return { code: 200, body: undefined, raw: { contentType: CONTENT_TYPE, text: metrics.text(kinds, countOf) } };
 }
 
 class Page {

@@ -1,8 +1,9 @@
 // Converts the path and method of a request to a verb on a resource. Pure; does not read objects.
 // Models apiserver/pkg/endpoints/request/requestinfo.go.
+import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
 import type { Kind, ResourceVerb } from '../../api/kind.ts';
-import { isServed, isServedGroup, kindOfResource } from '../../api/registry.ts';
-import { methodNotAllowed, noSuchResource } from '../../api/shared/errors/status-errors.ts';
+import { isServedGroup } from '../../api/registry.ts';
+import { badRequest, methodNotAllowed, noSuchResource, notFoundStatus } from '../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { isSet } from '../rest/options.ts';
@@ -63,8 +64,8 @@ type MethodVerb = (typeof METHOD_VERBS)[keyof typeof METHOD_VERBS];
 
 const NAMESPACE_SUBRESOURCES = new Set(['status', 'finalize']);
 
-export function route(request: ApiRequest): Route {
-  const found = typeof request.path === 'string' ? locate(resourcePath(request.path)) : plainNotFound();
+export function route(request: ApiRequest, catalog: Catalog = builtInCatalog): Route {
+  const found = typeof request.path === 'string' ? locate(resourcePath(request.path), catalog) : plainNotFound();
   if ('status' in found) return refused(request, found);
   if ('plain' in found) return { type: 'nonResource', verb: String(request.method).toLowerCase(), path: found.plain };
   const verb = verbOfMethod(request, found);
@@ -72,8 +73,20 @@ export function route(request: ApiRequest): Route {
   const { kind, namespace, name, subresource, object } = found;
   const exact = found.watched === true ? watchVerb(verb) : verbOf(verb, name, subresource, isSet(request.query, 'watch'));
   const everywhere = kind.namespaced && namespace === undefined;
+  const problem = kind.custom === undefined ? undefined : customProblem(found, exact ?? verb);
+  if (problem !== undefined) return refused(request, problem);
   if (exact === undefined || (everywhere && exact !== 'list' && exact !== 'watch')) return refused(request, methodNotAllowed(undefined));
   return { type: 'resource', verb: exact, kind, namespace, name, subresource, object };
+}
+
+/** Custom resources have a router of their own, with other errors. Models crdHandler.ServeHTTP of apiextensions-apiserver. */
+function customProblem({ kind, namespace, name, subresource }: Place, verb: Verb): Status | undefined {
+  if (kind.namespaced && namespace === undefined && verb !== 'list' && verb !== 'watch') return plainNotFound();
+  if (subresource === undefined)
+    return name === undefined && (verb === 'update' || verb === 'patch') ? badRequest('Name parameter required.') : undefined;
+  if (!kind.subresources.includes(subresource)) return notFoundStatus(kind, name ?? '');
+  if (verb !== 'create' && verb !== 'delete') return undefined;
+  return { ...methodNotAllowed(kind), message: `${verb} is not supported on resources of kind "${kind.resource}"` };
 }
 
 /** Undefined for unknown methods. Only a proxy accepts HEAD, because kube-apiserver's own resources do not. */
@@ -121,25 +134,27 @@ function readRequested(path: string): (RequestedResource & { readonly watched: b
 type Location = Place | Status | { readonly plain: string };
 
 /** Caches parsed paths, because the same few occur again and again. */
-const located = new Map<string, Location>();
+const locatedIn = new WeakMap<Catalog, Map<string, Location>>();
 const LOCATED_LIMIT = 4096;
 
-function locate(path: string): Location {
+function locate(path: string, catalog: Catalog): Location {
+  let located = locatedIn.get(catalog);
+  if (located === undefined) locatedIn.set(catalog, (located = new Map()));
   let location = located.get(path);
   if (location === undefined) {
-    location = readPath(path);
+    location = readPath(path, catalog);
     if (located.size >= LOCATED_LIMIT) located.clear();
     if (path.length < 1000) located.set(path, location);
   }
   return location;
 }
 
-function readPath(path: string): Location {
+function readPath(path: string, catalog: Catalog): Location {
   const segments = splitPath(path);
   if (segments === undefined) return plainNotFound();
   const [root, first = '', second = ''] = segments;
-  if (root === 'api' && segments.length > 2) return readPlace('', first, segments.slice(2));
-  if (root === 'apis' && segments.length > 3) return readPlace(first, second, segments.slice(3));
+  if (root === 'api' && segments.length > 2) return readPlace(catalog, '', first, segments.slice(2));
+  if (root === 'apis' && segments.length > 3) return readPlace(catalog, first, second, segments.slice(3));
   return { plain: segments.join('/') };
 }
 
@@ -163,27 +178,26 @@ function decoded(path: string): string | undefined {
   }
 }
 
-function readPlace(group: string, version: string, all: readonly string[]): Location {
+function readPlace(catalog: Catalog, group: string, version: string, all: readonly string[]): Location {
   const watched = all[0] === 'watch' && all.length > 1;
-  const place = placeOf(group, version, watched ? all.slice(1) : all);
+  const place = placeOf(catalog, group, version, watched ? all.slice(1) : all);
   if (!watched || 'status' in place || 'plain' in place) return place;
   return place.subresource === undefined ? { ...place, watched } : noSuchResource();
 }
 
-function placeOf(group: string, version: string, parts: readonly string[]): Location {
-  // Upstream's router answers for unknown groups. A known group answers for the versions that it does not have.
-  if (!isServed(group === '' ? version : `${group}/${version}`)) return isServedGroup(group) ? noSuchResource() : plainNotFound();
+function placeOf(catalog: Catalog, group: string, version: string, parts: readonly string[]): Location {
   const scoped = parts[0] === 'namespaces' && parts.length > 2 && !(parts.length === 3 && NAMESPACE_SUBRESOURCES.has(parts[2] as string));
   const at = scoped ? 2 : 0;
   const namespace = scoped ? parts[1] : undefined;
   const plural = parts[at] as string;
   const name = parts[at + 1];
   const subresource = parts[at + 2];
-  const kind = kindOfResource(group, version, plural);
-  const elsewhere = kind === undefined || (scoped && !kind.namespaced) || (!scoped && kind.namespaced && name !== undefined);
-  if (elsewhere || parts.length > at + 3 || (subresource !== undefined && !kind.subresources.includes(subresource)))
-    return noSuchResource();
-  let object = plural;
+  const kind = catalog.kindOfResource(group, version, plural);
+  // Upstream's router answers for unknown groups. A built-in group answers for the versions that it does not have.
+  if (kind === undefined || (scoped && !kind.namespaced)) return isServedGroup(group) ? noSuchResource() : plainNotFound();
+  const isUnknown = parts.length > at + 3 || (subresource !== undefined && !kind.subresources.includes(subresource));
+  if (kind.custom === undefined && (isUnknown || (!scoped && kind.namespaced && name !== undefined))) return noSuchResource();
+  let object = kind.collection;
   if (namespace !== undefined) object += `/${namespace}`;
   if (name !== undefined) object += `/${name}`;
   if (subresource !== undefined) object += `/${subresource}`;

@@ -104,13 +104,24 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
   return !removed.ok && removed.status.reason === 'NotFound' ? { ok: true, value: { ...marked.value, deleted: true } } : removed;
 }
 
+/** What a delete without options makes of an object whose kind has no grace period. */
+export function plainDeletion(kind: Kind, existing: KubeObject, now: Now): Attempt {
+  const step = nextStep(kind, existing, {}, now);
+  return step.type === 'delete' ? { type: 'delete', object: existing } : { type: 'write', object: step.object };
+}
+
+/** The options that decide the next step. */
+type StepOptions = Partial<Pick<DeleteQuery, 'gracePeriodSeconds' | 'propagationPolicy'>>;
+
 /** write: the object is marked and stays. finish: it is marked and then deleted. delete: it is deleted immediately. */
 type Step = { readonly type: 'write' | 'finish'; readonly object: KubeObject } | { readonly type: 'delete' };
 
-function nextStep(kind: Kind, existing: KubeObject, options: DeleteQuery, now: Now): Step {
+function nextStep(kind: Kind, existing: KubeObject, options: StepOptions, now: Now): Step {
   const { metadata } = existing;
   if (kind.emptiedFirst !== undefined) return emptyingStep(kind.emptiedFirst, existing, options, now);
   const terminating = metadata.deletionTimestamp !== undefined;
+  if (kind.markedFirst !== undefined && !terminating)
+    return { type: 'write', object: kind.markedFirst(existing, now.calendar.timestamp(now.nowUs)) };
   const pending = metadata.deletionGracePeriodSeconds ?? 0;
   const graceful = kind.deletionGraceSeconds !== undefined && !(terminating && pending === 0);
   const finalizers = finalizersFor(kind, metadata.finalizers ?? [], options);
@@ -131,7 +142,7 @@ function nextStep(kind: Kind, existing: KubeObject, options: DeleteQuery, now: N
 
 type Emptied = NonNullable<Kind['emptiedFirst']>;
 
-function emptyingStep({ mark, isHeld }: Emptied, existing: KubeObject, options: DeleteQuery, now: Now): Step {
+function emptyingStep({ mark, isHeld }: Emptied, existing: KubeObject, options: StepOptions, now: Now): Step {
   const { metadata } = existing;
   const finalizers = finalizersFor(undefined, metadata.finalizers ?? [], options);
   if (metadata.deletionTimestamp === undefined) {
@@ -163,7 +174,7 @@ function overdue(metadata: ObjectMeta, finalizers: readonly string[], now: Now):
 }
 
 /** Finalizers tell the garbage collector what to do with dependants. Models deletionFinalizersForGarbageCollection. */
-function finalizersFor(kind: Kind | undefined, present: readonly string[], options: DeleteQuery): readonly string[] {
+function finalizersFor(kind: Kind | undefined, present: readonly string[], options: StepOptions): readonly string[] {
   // Objects of this kind cannot be owners, so they have no dependants.
   const policy = kind?.defaultPropagation === 'Unsupported' ? 'Background' : options.propagationPolicy;
   const orphan = policy === undefined ? present.includes(ORPHAN) || kind?.defaultPropagation === 'Orphan' : policy === 'Orphan';
@@ -177,7 +188,7 @@ function checkPreconditions(kind: Kind, existing: KubeObject, { preconditions }:
   const { uid, resourceVersion } = preconditions ?? {};
   const { metadata } = existing;
   // Upstream deletes such kinds with separate code, which has its own messages.
-  if (kind.emptiedFirst !== undefined) {
+  if (kind.emptiedFirst !== undefined || kind.markedFirst !== undefined) {
     const differs = (what: string, requested: string, actual: string): Status =>
       conflict(kind, metadata.name, `Precondition failed: ${what} in precondition: ${requested}, ${what} in object meta: ${actual}`);
     if (uid !== undefined && uid !== metadata.uid) return differs('UID', uid, metadata.uid);

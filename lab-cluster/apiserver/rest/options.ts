@@ -195,7 +195,7 @@ function isMetadataField(kind: Kind, field: string): boolean {
   return field === 'metadata.namespace' && (kind.namespaced || kind.selectableFields === undefined);
 }
 
-const selectable = new Map<Kind, ReadonlySet<string>>();
+const selectable = new WeakMap<Kind, ReadonlySet<string>>();
 
 /** A kind defines its fields by a function of an object, which also works for an empty one. */
 function selectableNames(kind: Kind): ReadonlySet<string> {
@@ -210,7 +210,7 @@ function selectableNames(kind: Kind): ReadonlySet<string> {
 
 /** Kinds that register a conversion of field labels have another message than all others. */
 function unknownField(kind: Kind, field: string): string {
-  if (kind.kind === 'Job') return `field label ${goQuote(field)} not supported for Job`;
+  if (kind.collection === 'jobs') return `field label ${goQuote(field)} not supported for Job`;
   if (kind.selectableFields === undefined)
     return `${JSON.stringify(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`;
   return `field label not supported: ${field}`;

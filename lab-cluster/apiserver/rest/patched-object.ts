@@ -12,7 +12,9 @@ export function patchedObject(call: ResourceCall, existing: KubeObject, object: 
   const renamed = matchNamespace(kind, object, existing.metadata.namespace) ?? matchName(object, existing.metadata.name);
   if (renamed !== undefined) return { ok: false, status: renamed };
   const isPart = subresource !== undefined && kind.subresourceRules?.[subresource] === undefined;
-  if (object === existing || isPart) return { ok: true, value: { object } };
+  // A converted custom object lacks the defaults of its new version, and setting them would change the shared parts.
+  const mayLackDefaults = kind.custom !== undefined && kind.custom.spec.versions.length > 1;
+  if ((object === existing || isPart) && !mayLackDefaults) return { ok: true, value: { object } };
   const copy = cloneValue(object);
   dropRepeatedOwners(call, copy, 'after admission');
   return { ok: true, value: { object: copy } };

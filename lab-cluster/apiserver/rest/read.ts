@@ -2,14 +2,14 @@
 import { badRequest, notFoundStatus, expired } from '../../api/shared/errors/status-errors.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
+import type { ApiResponse } from '../../api/shared/requests/request.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import { storedKindOf } from '../../api/stored-version.ts';
 import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
 import type { Context, SpanEnd, Task } from '../../sim/sim.ts';
 import { type PagePlace, readContinueToken, restartedToken, writeContinueToken } from './continue-token.ts';
-import { bucketOf, createMatcher, exactValue, indexedValue, indexValueOf, type Selection } from '../storage/matcher.ts';
-import { isSet, type ListQuery, parseGetVersion, parseListQuery } from './options.ts';
+import { bucketOf, createMatcher, everything, exactValue, indexedValue, indexValueOf, type Selection } from '../storage/matcher.ts';
+import { isSet, type ListQuery, parseGetVersion, parseListQuery, queryText } from './options.ts';
 import type { Call, ResourceCall } from '../call.ts';
 import { registryKey, registryPrefix } from '../storage/registry-key.ts';
 import type { FrameSink } from '../storage/resource-cache.ts';
@@ -60,7 +60,18 @@ export function* caughtUp(call: ResourceCall, server: Server, version: number | 
 }
 
 /** Finds the object of a GET. */
-export function* find(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
+export function find(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
+  return call.route.kind.custom === undefined ? findStored(call, server) : findCustom(call, server);
+}
+
+function* findCustom(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
+  const found = yield* findStored(call, server);
+  if (!found.ok) return found;
+  if (queryText(call.request.query, 'resourceVersion') === '') server.versions.forget(call.route.kind, found.value);
+  return yield* server.versions.readOne(call.ctx, call.route.kind, found.value);
+}
+
+function* findStored(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
   const { kind, namespace, name = '' } = call.route;
   const version = parseGetVersion(call.request.query);
   if (!version.ok) return version;
@@ -120,9 +131,17 @@ export function* select(call: ResourceCall, server: Server): Task<Result<PageOfO
   const cache = server.cache.of(kind);
   const matches = createMatcher(kind, selection);
   const bucket = bucketOf(kind, selection);
-  const items = bucket.by === 'name' ? cache.named(bucket.value, matches) : cache.list(namespace, matches);
+  const { revision } = server.cache;
+  // Selectors see a custom object in the version of the request.
+  const early = kind.custom === undefined ? matches : everything;
+  let items: readonly KubeObject[] = bucket.by === 'name' ? cache.named(bucket.value, early) : cache.list(namespace, early);
+  if (kind.custom !== undefined) {
+    const read = yield* server.versions.read(call.ctx, kind, items);
+    if (!read.ok) return read;
+    items = read.value.filter(matches);
+  }
   call.detail.pass('watch cache', 'the whole collection');
-  return { ok: true, value: { form: form.value, items, revision: server.cache.revision, next: undefined } };
+  return { ok: true, value: { form: form.value, items, revision, next: undefined } };
 }
 
 const WHOLE = { limit: 0, continueToken: '' } as const;
@@ -162,9 +181,12 @@ function* page(call: ResourceCall, server: Server, { query, selection, form }: P
   const limit = filtered ? 0 : query.limit;
   const read = yield* server.storage.page(call.ctx, kind, { namespace, startKey: start.startKey, limit, revision });
   if (!read.ok) return fail(read.status.code === 410 && !isFirst ? outdatedPage(start) : read.status);
+  const { items: stored, remaining } = read.value;
+  const items = kind.custom === undefined ? ({ ok: true, value: stored } as const) : yield* server.versions.read(call.ctx, kind, stored);
+  if (!items.ok) return items;
   const cut = filtered
-    ? cutPage(kind, indexed(kind, selection, read.value.items, isFirst && revision === 0), selection, query.limit)
-    : read.value;
+    ? cutPage(kind, indexed(kind, selection, items.value, isFirst && revision === 0), selection, query.limit)
+    : { items: items.value, remaining };
   const last = cut.items.at(-1);
   call.detail.pass('storage', `${cut.items.length} objects at revision ${read.value.revision}, ${cut.remaining} more`);
   const next =
@@ -213,8 +235,7 @@ export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjec
     ...(next === undefined ? {} : { continue: next.token }),
     ...(next === undefined || next.remaining === 0 ? {} : { remainingItemCount: next.remaining }),
   };
-  const plain: ObjectList = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata, items };
-  const body = representList(kind, plain, form, server.sim.clock);
+  const body = representList(kind, { metadata, items }, form, server.sim.clock);
   const { detail } = call;
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, ...end, code: 200, revision, detail } };
 }

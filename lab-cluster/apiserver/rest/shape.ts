@@ -18,7 +18,7 @@ export function conformObject(
 ): ConformResult {
   if (known === undefined) return withParts(kind, conformToKind(kind, value, reader));
   const before = known as unknown as Readonly<Record<string, unknown>>;
-  const changed: Record<string, unknown> = { apiVersion: kind.apiVersion, kind: kind.kind };
+  const changed: Record<string, unknown> = { apiVersion: value['apiVersion'], kind: value['kind'] };
   for (const key of Object.keys(value)) if (value[key] !== before[key]) changed[key] = cloneValue(value[key]);
   const shaped = conformToKind(kind, changed, reader);
   if (!shaped.ok) return shaped;

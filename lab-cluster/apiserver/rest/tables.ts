@@ -63,7 +63,7 @@ export function negotiateWithoutTable(request: ApiRequest): Result<Representatio
 
 /** YAML cannot be streamed. */
 function isStreamable(mediaType: MediaType, kind: Kind): boolean {
-  return mediaType === 'application/json' || (mediaType === PROTOBUF && isInProtobuf(kind));
+  return mediaType === 'application/json' || (mediaType === PROTOBUF && (kind.custom !== undefined || isInProtobuf(kind)));
 }
 
 /** Whether the events of an accepted watch are sent as protobuf. */
@@ -111,7 +111,7 @@ export function representBookmark(kind: Kind, bookmark: KubeObject, form: Repres
   if (form.as !== 'table') return form.as === 'object' ? served : metadataOf(served, form.version);
   const { cells } = rowOf(
     kind,
-    { ...NOTHING, ...bookmark, metadata: { ...bookmark.metadata, name: '' } },
+    { ...(kind.custom === undefined ? NOTHING : {}), ...bookmark, metadata: { ...bookmark.metadata, name: '' } },
     form,
     now.calendar.dateUs(now.nowUs),
   );
@@ -134,12 +134,19 @@ const NOTHING = {
   ...{ template: POD_TEMPLATE, roleRef: NAMED, involvedObject: {}, revision: 0, addressType: '' },
 };
 
-export function representList(kind: Kind, list: ObjectList, form: Representation, now: Now): ObjectList {
-  if (form.as === 'object')
-    return kind.storedAs === undefined ? list : { ...list, items: list.items.map((object) => asServed(kind, object)) };
+export function representList(kind: Kind, list: Pick<ObjectList, 'metadata' | 'items'>, form: Representation, now: Now): ObjectList {
+  if (form.as === 'object') return listOf(kind, list);
   if (form.as === 'table') return tableOf(kind, list.items, list.metadata, form, now) as unknown as ObjectList;
   const items = list.items.map((object) => metadataOf(object, form.version));
   return { kind: 'PartialObjectMetadataList', apiVersion: `meta.k8s.io/${form.version}`, metadata: list.metadata, items };
+}
+
+function listOf(kind: Kind, { metadata, items }: Pick<ObjectList, 'metadata' | 'items'>): ObjectList {
+  const { apiVersion, custom } = kind;
+  // A list of custom objects has no Go type that would omit an empty token.
+  if (custom !== undefined) return { apiVersion, items, kind: custom.listKind, metadata: { continue: '', ...metadata } };
+  const served = kind.storedAs === undefined ? items : items.map((object) => asServed(kind, object));
+  return { kind: `${kind.kind}List`, apiVersion, metadata, items: served };
 }
 
 function metadataOf(object: KubeObject, version: string): KubeObject {
@@ -162,7 +169,7 @@ function tableWith(kind: Kind, rows: readonly Row[], metadata: object, form: AsT
 }
 
 interface Row {
-  readonly cells: readonly (string | number | boolean)[];
+  readonly cells: readonly (string | number | boolean | null)[];
   readonly conditions?: readonly RowCondition[];
   readonly object: KubeObject | null;
 }
@@ -178,7 +185,7 @@ function includedObject(kind: Kind, object: KubeObject, form: AsTable): KubeObje
   return form.includeObject === 'Object' ? asServed(kind, object) : metadataOf(object, form.version);
 }
 
-const definitions = new Map<Kind, readonly object[]>();
+const definitions = new WeakMap<Kind, readonly object[]>();
 
 /** Uses upstream's description if the column shows a field. The definitions are cached, because they never change. */
 function definitionsOf(kind: Kind): readonly object[] {
@@ -186,7 +193,7 @@ function definitionsOf(kind: Kind): readonly object[] {
   if (known === undefined) {
     const headed = kind.columns.filter(({ name }) => name !== '');
     known = headed.map(({ name, type, format, description, priority }) => {
-      const field = fieldOfColumn(kind.resource, name);
+      const field = kind.custom === undefined || description === '' ? fieldOfColumn(kind.resource, name) : undefined;
       const words = field === undefined ? '' : prose(field);
       return { name, type, format: format ?? '', description: words === '' ? description : words, priority };
     });

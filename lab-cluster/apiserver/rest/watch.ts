@@ -7,6 +7,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiResponse, WatchEvent } from '../../api/shared/requests/request.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { Context, Task } from '../../sim/sim.ts';
+import { inRequestVersion } from '../custom/watch.ts';
 import { PROTOBUF } from '../encoding/negotiation.ts';
 import { encodeFrame } from '../protobuf/encode-frame.ts';
 import { bucketOf, createMatcher, exactValue, type Selection } from '../storage/matcher.ts';
@@ -37,9 +38,11 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
   const selection: Selection = { namespace, labels, fields: [...fields, ...named] };
   // If the present objects are not requested, version 0 means the newest version.
   const after = initial ? undefined : resourceVersion || server.cache.revision;
+  const matches = createMatcher(kind, selection);
   const options = {
     bucket: bucketOf(kind, selection),
-    matches: createMatcher(kind, selection),
+    // Selectors see a custom object after its conversion.
+    matches: kind.custom === undefined ? matches : createMatcher(kind, storedSelection(selection)),
     after,
     bookmarks,
     onlyResumes: call.request.onlyResumes === true,
@@ -50,10 +53,18 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
   const stream = (sink: FrameSink): (() => void) => {
     const encoded = isProtobuf ? inProtobuf(sink) : sink;
     const shaped = form.value.as === 'object' && kind.storedAs === undefined ? encoded : converted(kind, encoded, form.value, server);
-    return openWatch(call.ctx, server, kind, options, shaped, timeoutSeconds);
+    if (kind.custom === undefined) return openWatch(call.ctx, server, kind, options, shaped, timeoutSeconds);
+    const custom = inRequestVersion(server, kind, labels.length + fields.length === 0 ? undefined : matches, shaped, () => close());
+    const close = openWatch(call.ctx, server, kind, options, custom, timeoutSeconds);
+    return close;
   };
   const end = { decided: 'A watch: changes will follow.', code: 200, revision: after ?? server.cache.revision, detail: call.detail };
   return { response: opened(isProtobuf), stream, end };
+}
+
+/** The part of a selection that no conversion changes. */
+function storedSelection({ namespace, fields }: Selection): Selection {
+  return { namespace, labels: [], fields: fields.filter(({ field }) => field === 'metadata.name') };
 }
 
 const PROTOBUF_STREAM = { 'content-type': `${PROTOBUF};stream=watch` };
@@ -106,7 +117,7 @@ function openWatch(
     stop();
   };
   const ended: FrameSink = {
-    send: (event, cause) => sink.send(event, cause),
+    send: (event, cause, previous) => sink.send(event, cause, previous),
     end: (cause) => {
       closed = true;
       timer.cancel();

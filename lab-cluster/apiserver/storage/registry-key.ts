@@ -47,14 +47,14 @@ interface KindKeys {
   key: string;
 }
 
-type Keyed = Pick<Kind, 'group' | 'plural' | 'custom'>;
+type Keyed = Pick<Kind, 'group' | 'plural' | 'custom' | 'isCustom'>;
 
 const keysOfKinds = new WeakMap<Keyed, KindKeys>();
 
 function keysOf(kind: Keyed): KindKeys {
   let keys = keysOfKinds.get(kind);
   if (keys === undefined) {
-    const isOwn = kind.custom === undefined && OWN_GROUPS.has(kind.group);
+    const isOwn = kind.custom === undefined && kind.isCustom !== true && OWN_GROUPS.has(kind.group);
     const resource = isOwn ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
     keysOfKinds.set(kind, (keys = { prefix: `${REGISTRY}${resource}/`, namespace: undefined, name: undefined, key: '' }));
   }

@@ -12,7 +12,8 @@ import { registryPrefix } from './registry-key.ts';
 import { type Change, WatchWindow } from './watch-window.ts';
 
 export interface FrameSink {
-  send(event: StreamFrame, ctx: Context): void;
+  /** `previous` is the stored object that the change replaced or deleted. */
+  send(event: StreamFrame, ctx: Context, previous?: KubeObject): void;
   end(ctx: Context): void;
 }
 
@@ -135,16 +136,28 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
       }
       for (const change of missed) deliver(watcher, change);
     }
-    const set = this.#bucket(watcher.bucket);
-    set.add(watcher);
+    this.#bucket(watcher.bucket).add(watcher);
     if (watcher.bookmarks) this.#withBookmarks.add(watcher);
-    return () => {
-      this.#withBookmarks.delete(watcher);
-      set.delete(watcher);
-      if (set.size > 0 || watcher.bucket.by === 'all') return;
-      const buckets = this.#byBucket[watcher.bucket.by];
-      if (buckets.get(watcher.bucket.value) === set) buckets.delete(watcher.bucket.value);
+    return () => void this.#remove(watcher);
+  }
+
+  /** Returns a function that ends the watches that are open now. Undefined if there are none. */
+  retireWatchers(): ((ctx: Context) => void) | undefined {
+    const watchers = [...this.#all()];
+    if (watchers.length === 0) return undefined;
+    return (ctx) => {
+      for (const watcher of watchers) if (this.#remove(watcher)) watcher.sink.end(ctx);
     };
+  }
+
+  /** Returns false if the watch was closed before. */
+  #remove(watcher: Watcher): boolean {
+    const { bucket } = watcher;
+    const set = this.#bucket(bucket);
+    const wasOpen = set.delete(watcher);
+    this.#withBookmarks.delete(watcher);
+    if (set.size === 0 && bucket.by !== 'all') this.#byBucket[bucket.by].delete(bucket.value);
+    return wasOpen;
   }
 
   /** Sends the revision of the cache to all watchers that want bookmarks. */
@@ -232,7 +245,7 @@ function deliver(watcher: Watcher, change: Change): void {
     if (change.event?.type !== type) change.event = { type, object };
   } else if (!was) return;
   else if (change.event?.type !== 'DELETED') change.event = { type: 'DELETED', object: lastState(previous, change.revision) };
-  watcher.sink.send(change.event, change.ctx);
+  watcher.sink.send(change.event, change.ctx, previous);
 }
 
 /** The content of a deleted object in events: its last state, with the revision of the deletion. */

@@ -12,6 +12,7 @@ import { type KeyValue, type TxnRequest, type TxnResult, COMPACTED, FUTURE_REVIS
 import { invariant } from '../../sim/invariant.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
+import type { CustomVersions } from '../custom/versions.ts';
 import type { EtcdAnswer, EtcdClient } from './etcd-client.ts';
 import { NO_LEASE, ObjectLeases } from './object-leases.ts';
 import { registryKey, registryPrefix } from './registry-key.ts';
@@ -82,15 +83,35 @@ export class Storage {
   readonly #etcd: EtcdClient;
   readonly #cache: WatchCache;
   readonly #leases: ObjectLeases;
+  readonly #versions: CustomVersions;
+  /** The stored form of custom objects that an update began with, if it is another. */
+  readonly #storedForms = new WeakMap<KubeObject, KubeObject>();
 
-  constructor(sim: Sim, etcd: EtcdClient, cache: WatchCache) {
+  constructor(sim: Sim, etcd: EtcdClient, cache: WatchCache, versions: CustomVersions) {
+    this.#versions = versions;
     this.#etcd = etcd;
     this.#cache = cache;
     this.#leases = new ObjectLeases(sim, etcd);
   }
 
   /** Stores `draft` itself, so the caller must not change it afterwards. */
-  *create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
+  create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
+    return kind.custom === undefined ? this.#create(ctx, kind, draft, options) : this.#createCustom(ctx, kind, draft, options);
+  }
+
+  *#createCustom(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
+    const stored = yield* this.#versions.toStore(ctx, kind, draft);
+    return stored.ok ? yield* this.#readBack(ctx, kind, yield* this.#create(ctx, kind, stored.value, options)) : stored;
+  }
+
+  *#readBack(ctx: Context, kind: Kind, written: Result<Written>): Task<Result<Written>> {
+    if (!written.ok) return written;
+    const read = yield* this.#versions.readOne(ctx, kind, written.value.object);
+    if (!read.ok) return read;
+    return read.value === written.value.object ? written : { ok: true, value: { ...written.value, object: read.value } };
+  }
+
+  *#create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
     const { namespace, name } = draft.metadata;
     const key = registryKey(kind, namespace, name);
     if (options.dryRun) {
@@ -145,7 +166,10 @@ export class Storage {
     let existing = from ?? this.#cache.get(kind, key);
     let isFresh = false;
     for (let count = 0; count < ATTEMPT_LIMIT; count++) {
-      const stored: Stored = existing === undefined ? { type: 'refused', status: notFoundStatus(kind, name) } : yield* attempt(existing);
+      const stored: Stored =
+        existing === undefined
+          ? { type: 'refused', status: notFoundStatus(kind, name) }
+          : yield* kind.custom === undefined ? attempt(existing) : this.#attemptCustom(ctx, kind, existing, attempt);
       if (stored.type === 'settled') return stored.result;
       if (stored.type === 'overtaken') {
         existing = stored.by;
@@ -161,8 +185,34 @@ export class Storage {
     invariant(false, () => `${ATTEMPT_LIMIT} attempts to update ${key}`);
   }
 
+  *#attemptCustom(ctx: Context, kind: Kind, stored: KubeObject, attempt: (existing: KubeObject) => Task<Stored>): Task<Stored> {
+    const read = yield* this.#versions.readOne(ctx, kind, stored);
+    if (!read.ok) return { type: 'settled', result: read };
+    if (read.value !== stored) this.#storedForms.set(read.value, stored);
+    return yield* attempt(read.value);
+  }
+
   /** Stores the next state of an object unless another request has written it since `existing`. */
-  *replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, { dryRun, guard }: WriteOptions): Task<Stored> {
+  replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, options: WriteOptions): Task<Stored> {
+    const isConverted = kind.custom !== undefined && next.type === 'write';
+    return isConverted ? this.#replaceCustom(ctx, kind, existing, next.object, options) : this.#replace(ctx, kind, existing, next, options);
+  }
+
+  /** Compares stored forms. So an update without changes moves an object to the present storage version. */
+  *#replaceCustom(ctx: Context, kind: Kind, existing: KubeObject, object: KubeObject, options: WriteOptions): Task<Stored> {
+    const next = yield* this.#versions.toStore(ctx, kind, object);
+    if (!next.ok) return { type: 'settled', result: next };
+    const stored = yield* this.#replace(
+      ctx,
+      kind,
+      this.#storedForms.get(existing) ?? existing,
+      { type: 'write', object: next.value },
+      options,
+    );
+    return stored.type === 'settled' ? { type: 'settled', result: yield* this.#readBack(ctx, kind, stored.result) } : stored;
+  }
+
+  *#replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, { dryRun, guard }: WriteOptions): Task<Stored> {
     const { object } = next;
     const isDeleted = next.type === 'delete';
     const isUnchanged = !isDeleted && sameButVersion(object, existing);

@@ -1,15 +1,14 @@
 // The caches of all resources, updated by one watch on etcd. After a restart they are filled only from etcd.
 import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
-import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import { type Catalog, catalogOf } from '../../api/catalog.ts';
-import type { Kind } from '../../api/kind.ts';
+import { defineKind, type Kind } from '../../api/kind.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type KeyValue, prefixEnd } from '../../etcd/api.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { Signal, sleep } from '../../sim/task.ts';
 import { type EtcdClient, etcdFailure } from './etcd-client.ts';
-import { REGISTRY, registryPrefix } from './registry-key.ts';
+import { customPrefix, customResourceOfKey, REGISTRY, registryPrefix } from './registry-key.ts';
 import { ResourceCache } from './resource-cache.ts';
 
 const RECONNECT_MS = 250;
@@ -37,6 +36,8 @@ export class WatchCache {
   readonly #changed = new Signal();
   #catalog: Catalog | undefined;
   #revision = 0;
+  /** The cache has seen every change after this revision. */
+  #listedAt = 0;
   /** The newest revision that a write of this server has returned. */
   #written = 0;
   #connected = false;
@@ -47,16 +48,12 @@ export class WatchCache {
     this.#sim = sim;
     this.#etcd = etcd;
     for (const kind of kinds) this.#byPrefix.set(registryPrefix(kind), new ResourceCache(kind, 0));
-    this.#definitions?.observe(() => (this.#catalog = undefined));
+    this.of(customResourceDefinitions).observe(() => (this.#catalog = undefined));
   }
 
   /** The kinds that the server serves now. */
   get catalog(): Catalog {
-    return (this.#catalog ??= catalogOf(this.#definitions?.list(undefined, () => true) ?? []));
-  }
-
-  get #definitions(): ResourceCache<CustomResourceDefinition> | undefined {
-    return this.#byPrefix.get(registryPrefix(customResourceDefinitions)) as ResourceCache<CustomResourceDefinition> | undefined;
+    return (this.#catalog ??= catalogOf(this.of(customResourceDefinitions).list(undefined, () => true)));
   }
 
   /** The newest revision the cache has seen. */
@@ -76,8 +73,15 @@ export class WatchCache {
 
   of<T extends KubeObject>(kind: Kind<T>): ResourceCache<T> {
     let cache = this.#byKind.get(kind);
+    if (cache === undefined && kind.custom !== undefined)
+      cache = this.#byPrefix.get(registryPrefix(kind)) ?? this.#addCustom(kind.resource);
     if (cache === undefined) this.#byKind.set(kind, (cache = this.#byPrefix.get(registryPrefix(kind)) as ResourceCache));
     return cache as unknown as ResourceCache<T>;
+  }
+
+  /** Undefined until the resource has an object or a reader. */
+  ofCustom(resource: string): ResourceCache | undefined {
+    return this.#byPrefix.get(customPrefix(resource) ?? '');
   }
 
   get<T extends KubeObject>(kind: Kind<T>, key: string): T | undefined {
@@ -146,13 +150,16 @@ export class WatchCache {
     const answer = yield* this.#etcd.range(ctx, { op: 'range', key: REGISTRY, end: prefixEnd(REGISTRY) });
     if (!answer.ok) return false;
     const { items, revision } = answer.value;
-    const perCache = new Map<ResourceCache, KeyValue[]>([...this.#byPrefix.values()].map((cache) => [cache, []]));
+    const perCache = new Map<ResourceCache, KeyValue[]>();
     for (const version of items) {
       const cache = this.#cacheOf(version.key);
-      if (cache !== undefined) perCache.get(cache)?.push(version);
+      if (cache === undefined) continue;
+      if (!perCache.has(cache)) perCache.set(cache, []);
+      perCache.get(cache)?.push(version);
     }
-    for (const [cache, versions] of perCache) cache.replace(versions, revision, ctx);
+    for (const cache of this.#byPrefix.values()) cache.replace(perCache.get(cache) ?? [], revision, ctx);
     this.#revision = revision;
+    this.#listedAt = revision;
     this.#written = Math.min(this.#written, revision);
     this.#isAhead = false;
     return true;
@@ -206,6 +213,18 @@ export class WatchCache {
     const first = key.indexOf('/', REGISTRY.length);
     const cache = this.#byPrefix.get(key.slice(0, first + 1));
     if (cache !== undefined) return cache;
-    return this.#byPrefix.get(key.slice(0, key.indexOf('/', first + 1) + 1));
+    const below = this.#byPrefix.get(key.slice(0, key.indexOf('/', first + 1) + 1));
+    const resource = below === undefined ? customResourceOfKey(key) : undefined;
+    return resource === undefined ? below : this.#addCustom(resource);
+  }
+
+  /** The cache of a custom resource holds objects as they are stored. So it needs no definition, and outlives its changes. */
+  #addCustom(resource: string): ResourceCache {
+    const dot = resource.indexOf('.');
+    const names = { group: resource.slice(dot + 1), plural: resource.slice(0, dot), version: '', kind: '', singular: '' };
+    const kind = defineKind({ ...names, isCustom: true, namespaced: true, shortNames: [], categories: [], subresources: [], columns: [] });
+    const cache = new ResourceCache(kind, this.#listedAt);
+    this.#byPrefix.set(registryPrefix(kind), cache);
+    return cache;
   }
 }

@@ -1,6 +1,8 @@
 // Builds the Scale of a workload: the wanted and the present number of replicas, and the selector of their pods.
 // Models scaleFrom… of pkg/registry/apps/*/storage.
 import type { Scale } from '../../api/autoscaling/scale/types.ts';
+import { AGE } from '../../api/custom/columns.ts';
+import { replicasAt, type ScalePaths, selectorAt } from '../../api/custom/scale.ts';
 import { defineKind, type Kind } from '../../api/kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../../api/shared/columns.ts';
 import { invalid } from '../../api/shared/errors/field-errors.ts';
@@ -37,13 +39,40 @@ export const scaleKind: Kind<Scale> = defineKind<Scale>({
   ],
 });
 
+/** The Scale of a custom resource has other columns. */
+export const customScaleKind: Kind<Scale> = defineKind<Scale>({
+  ...scaleKind,
+  columns: [
+    nameColumn,
+    { name: 'Desired', type: 'integer', description: 'Number of desired replicas', priority: 0, cell: ({ spec }) => spec.replicas ?? null },
+    integerColumn('Available', 'Number of actual replicas', ({ status }) => status.replicas),
+    AGE,
+  ],
+});
+
+/** An absent number counts as 0. */
+export function customScaleOf(object: KubeObject, paths: ScalePaths, managedFields?: readonly ManagedFieldsEntry[]): KubeObject {
+  const replicas = replicasAt(object, paths.specReplicasPath).value ?? 0;
+  const status = { replicas: replicasAt(object, paths.statusReplicasPath).value ?? 0 };
+  return scaleWith({ ...object, spec: { replicas }, status }, selectorAt(object, paths.labelSelectorPath).value ?? '', managedFields);
+}
+
 /** `managedFields` is only set for writes, because clients do not see these owners. */
-export function scaleOf({ kind, metadata, spec, status }: Scalable, managedFields?: readonly ManagedFieldsEntry[]): KubeObject {
-  const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
-  const owners = managedFields === undefined ? {} : { managedFields };
+export function scaleOf(workload: Scalable, managedFields?: readonly ManagedFieldsEntry[]): KubeObject {
+  const { kind, spec } = workload;
   // A ReplicationController has a selector of plain labels.
   const isPlain = kind === 'ReplicationController';
   const selector = selectorText(isPlain ? { matchLabels: (spec.selector ?? {}) as Labels } : (spec.selector as LabelSelector | undefined));
+  return scaleWith(workload, selector, managedFields);
+}
+
+function scaleWith(
+  { metadata, spec, status }: Scalable,
+  selector: string,
+  managedFields: readonly ManagedFieldsEntry[] | undefined,
+): KubeObject {
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
+  const owners = managedFields === undefined ? {} : { managedFields };
   const scale = {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',

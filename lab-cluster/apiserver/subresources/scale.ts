@@ -1,5 +1,6 @@
 // …/scale of workloads with replicas: reads and changes only their number. Models pkg/registry/apps/*/storage ScaleREST.
-import { conflict, invalidStatus, type Named, notFoundStatus } from '../../api/shared/errors/status-errors.ts';
+import { badRequest, conflict, internalError, invalidStatus, type Named, notFoundStatus } from '../../api/shared/errors/status-errors.ts';
+import { fieldsOfPath, replicasAt, type ScalePaths, withReplicas } from '../../api/custom/scale.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../api/shared/object/object.ts';
@@ -23,11 +24,11 @@ import { parseWriteQuery, type WriteQuery } from '../rest/options.ts';
 import { APPLY } from '../rest/patch.ts';
 import { otherUid } from '../rest/preconditions.ts';
 import { type Answer, find, refusal } from '../rest/read.ts';
-import { negotiate, representObject } from '../rest/tables.ts';
+import { negotiate, type Representation, representObject } from '../rest/tables.ts';
 import type { Server } from '../server-state.ts';
 import { changeObject } from '../write/steps.ts';
 import type { Wanted } from '../write/write.ts';
-import { type Scalable, scaleKind, scaleOf } from './scale-object.ts';
+import { customScaleKind, customScaleOf, type Scalable, scaleKind, scaleOf } from './scale-object.ts';
 import { defineSubresource } from './subresource.ts';
 
 export const scale = defineSubresource({
@@ -37,6 +38,9 @@ export const scale = defineSubresource({
   update: writeScale,
   patch: writeScale,
 });
+
+/** Stands for absent replicas while a patch is applied, to find out whether it sets them. */
+const UNSET = -(2 ** 31);
 
 /** A changed scale, and the owners of its fields. */
 interface ChangedScale {
@@ -48,12 +52,39 @@ interface ChangedScale {
 /** Computes the changed scale that a request asks for. */
 type ChangeScale = (present: KubeObject, writer: Writer) => Result<ChangedScale>;
 
+/** Undefined for built-in kinds, which all have their replicas at the same place. */
+function pathsOf({ custom }: Kind): ScalePaths | undefined {
+  return custom?.version.subresources?.scale;
+}
+
+function scaleFor(kind: Kind, object: KubeObject, owners?: readonly ManagedFieldsEntry[]): KubeObject {
+  const paths = pathsOf(kind);
+  return paths === undefined ? scaleOf(object as Scalable, owners) : customScaleOf(object, paths, owners);
+}
+
+/** The path of a custom object's replicas, if it has none. */
+function missingReplicas(kind: Kind, object: KubeObject): string | undefined {
+  const path = pathsOf(kind)?.specReplicasPath;
+  return path !== undefined && replicasAt(object, path).value === undefined ? path : undefined;
+}
+
+function shownScale({ route }: ResourceCall, server: Server, object: KubeObject, form: Representation): KubeObject {
+  return representObject(
+    route.kind.custom === undefined ? scaleKind : customScaleKind,
+    scaleFor(route.kind, object),
+    form,
+    server.sim.clock,
+  );
+}
+
 function* readScale(call: ResourceCall, server: Server): Task<Answer> {
   const form = negotiate(call.request, { kind: scaleKind, shape: 'object' });
   if (!form.ok) return refusal(call, form.status);
   const found = yield* find(call, server);
   if (!found.ok) return refusal(call, found.status);
-  const body = representObject(scaleKind, scaleOf(found.value as Scalable), form.value, server.sim.clock);
+  const missing = missingReplicas(call.route.kind, found.value);
+  if (missing !== undefined) return refusal(call, internalError(`the spec replicas field "${missing}" does not exist`));
+  const body = shownScale(call, server, found.value, form.value);
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -67,27 +98,31 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
   const read = verb === 'update' ? replacing(call, query.value) : isApply ? applying(call, query.value) : patching(call, query.value);
   if (!read.ok) return refusal(call, read.status);
   const writer = { ...writerOf(call, query.value, server.sim.clock.timestamp), apiVersion: scaleKind.apiVersion };
+  const replicasPath = fieldsOfPath(pathsOf(kind)?.specReplicasPath ?? '.spec.replicas');
   const want = (existing: KubeObject): Result<Wanted> => {
     const { managedFields } = existing.metadata;
-    const present = scaleOf(existing as Scalable, ownersOfScale(managedFields, kind.apiVersion));
-    const changed = read.value(present, writer);
+    const present = scaleFor(kind, existing, ownersOfScale(managedFields, kind, replicasPath));
+    const missing = missingReplicas(kind, existing);
+    const changed = read.value(missing === undefined ? present : ({ ...present, spec: { replicas: UNSET } } as KubeObject), writer);
     if (!changed.ok) return changed;
+    if (missing !== undefined && (changed.value.scale as Scalable).spec.replicas === UNSET)
+      return { ok: false, status: badRequest(`the spec replicas field "${missing}" cannot be empty`) };
     const problem =
-      matchNamespace(scaleKind, changed.value.scale, namespace) ??
+      matchNamespace(kind, changed.value.scale, namespace) ??
       matchName(changed.value.scale, name) ??
-      checkScale(kind, changed.value.scale, existing);
+      (kind.custom === undefined ? checkScale(kind, changed.value.scale, existing) : undefined);
     if (problem !== undefined) return { ok: false, status: problem };
     for (const text of changed.value.warnings) warn(call, text);
-    const owners = ownersOfScaled(managedFields, changed.value.owners, kind.apiVersion) ?? [];
-    return { ok: true, value: { object: scaled(existing as Scalable, changed.value.scale as Scalable), owners } };
+    const owners = ownersOfScaled(managedFields, changed.value.owners, kind, replicasPath) ?? [];
+    return { ok: true, value: { object: scaled(kind, existing, changed.value.scale as Scalable, replicasPath), owners } };
   };
-  const shownAs = (object: KubeObject): KubeObject => scaleOf(object as Scalable);
+  const shownAs = (object: KubeObject): KubeObject => scaleFor(kind, object);
   const written = yield* changeObject(call, server, query.value, want, shownAs);
   if (!written.ok) return refusal(call, withoutParent(kind, name, written.status));
   const { object, revision } = written.value;
-  const { replicas } = (object as Scalable).spec;
-  const wrote = `spec.replicas ${replicas} into ${object.kind} ${object.metadata.name}, revision ${revision}.`;
-  const body = representObject(scaleKind, scaleOf(object as Scalable), form.value, server.sim.clock);
+  const { replicas = 0 } = (scaleFor(kind, object) as Scalable).spec;
+  const wrote = `${replicasPath.join('.')} ${replicas} into ${object.kind} ${object.metadata.name}, revision ${revision}.`;
+  const body = shownScale(call, server, object, form.value);
   return { response: { code: 200, body }, end: { wrote, code: 200, revision } };
 }
 
@@ -97,7 +132,7 @@ function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
   if (!decoded.ok) return decoded;
   const { object, warnings } = decoded.value;
   noteRequestObject(call, scaleKind, object);
-  const elsewhere = matchNamespace(scaleKind, object, namespace) ?? matchName(object, name);
+  const elsewhere = matchNamespace(kind, object, namespace) ?? matchName(object, name);
   if (elsewhere !== undefined) return { ok: false, status: elsewhere };
   const { uid = '' }: { uid?: string } = object.metadata;
   return {
@@ -154,20 +189,16 @@ function checkScale(kind: Kind, changed: KubeObject, { metadata }: KubeObject): 
   return conflict(ofScale(kind), metadata.name, why);
 }
 
-/** Copies only the number of replicas and the version. */
-function scaled(existing: Scalable, { spec, metadata }: Scalable): KubeObject {
-  const { resourceVersion = '' }: { resourceVersion?: string } = metadata;
-  const next = {
-    ...existing,
-    metadata: { ...existing.metadata, resourceVersion },
-    spec: { ...existing.spec, replicas: spec.replicas ?? 0 },
-  };
-  return next as KubeObject;
+/** Copies only the number of replicas and the version. A custom object needs a version, but its Scale does not. */
+function scaled(kind: Kind, existing: KubeObject, { spec, metadata }: Scalable, replicasPath: readonly string[]): KubeObject {
+  const resourceVersion = metadata.resourceVersion || (kind.custom === undefined ? '' : existing.metadata.resourceVersion);
+  return withReplicas({ ...existing, metadata: { ...existing.metadata, resourceVersion } }, replicasPath, spec.replicas ?? 0) as KubeObject;
 }
 
 /** If the workload is missing, the error names its scale. */
 function withoutParent(kind: Kind, name: string, status: Status): Status {
-  const isMissing = status.reason === 'NotFound' && status.details?.kind === kind.plural && status.details.name === name;
+  const isMissing =
+    kind.custom === undefined && status.reason === 'NotFound' && status.details?.kind === kind.plural && status.details.name === name;
   return isMissing ? notFoundStatus(ofScale(kind), name) : status;
 }
 

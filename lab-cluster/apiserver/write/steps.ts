@@ -15,6 +15,7 @@ import { registryKey } from '../storage/registry-key.ts';
 import type { Stored, Written } from '../storage/storage.ts';
 import { admit, awaitPlugins, mutate, reserve } from './admit.ts';
 import { allocate } from './allocate.ts';
+import { checkDefinition } from './definition.ts';
 import { identify, keepIdentity, nameObject } from './identify.ts';
 import { ownChangedFields, ownSentFields } from './field-owners.ts';
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
@@ -38,6 +39,7 @@ interface Row {
 const steps: readonly Row[] = [
   { create: once(setDefaults), change: setDefaults }, // fields that the client left out
   { create: nameObject }, // if the client sent only a prefix
+  { create: checkDefinition }, // of a custom kind, which may be terminating
   { create: once(ownSentFields) }, // metadata.managedFields
   { create: awaitPlugins }, // objects that plugins need and a controller creates
   { create: once(identify), change: keepIdentity }, // uid, creation time, version

@@ -2,6 +2,7 @@
 // Models kubectl/pkg/cmd/util/helpers.go.
 import type { Status } from '../../api/shared/errors/status.ts';
 import { refusal } from '../kubectl-words.ts';
+import { JsonPathError } from '../../api/shared/jsonpath/jsonpath-error.ts';
 
 interface Details {
   /** The API server's answer, if the error is one. */
@@ -53,6 +54,7 @@ export function failWithEach(errors: readonly KubectlError[]): void {
 /** Returns what a `catch` caught if it is kubectl's error. Anything else is a defect, and is thrown again. */
 export function caught(error: unknown): KubectlError {
   if (error instanceof KubectlError) return error;
+  if (error instanceof JsonPathError) return new KubectlError(error.message);
   throw error;
 }
 

@@ -2,7 +2,7 @@
 import { defineCommand } from '../cli/command.ts';
 import { type ApiResource, discoverAgain, preferredResources } from '../cli/discovery.ts';
 import { fail } from '../cli/errors.ts';
-import { structJsonText } from '../print/go-values.ts';
+import { structJsonText } from '../../api/shared/go/go-values.ts';
 import { tableText } from '../print/tab-writer.ts';
 import { apiVersionOf, qualified } from '../resources.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';

@@ -7,7 +7,7 @@ import { fileFlags, pathOf, selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { FlagValues } from '../cli/flags.ts';
-import { jsonText } from '../print/go-values.ts';
+import { jsonText } from '../../api/shared/go/go-values.ts';
 import { listOf, printFlags } from '../print/printer.ts';
 import { valueAt } from '../values.ts';
 import { applyManager, applyOnClient, applyOnServer, serverSideFlags } from '../write/apply-manifest.ts';

@@ -4,7 +4,7 @@ import { type Command, defineCommand } from '../cli/command.ts';
 import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { type Kubeconfig, kubeconfigObject, loadKubeconfig, type Section } from '../config/kubeconfig.ts';
 import { KubeconfigEditor } from '../config/kubeconfig-editor.ts';
-import { structJsonText } from '../print/go-values.ts';
+import { structJsonText } from '../../api/shared/go/go-values.ts';
 import { createPrinter, printFlags } from '../print/printer.ts';
 import { tableText } from '../print/tab-writer.ts';
 import { type JsonMap, stringAt } from '../values.ts';

@@ -10,7 +10,7 @@ import { caught, fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { readText, writeText } from '../cli/files.ts';
 import type { CommandLine } from '../cli/flags.ts';
 import { objectsOfFile } from '../cli/manifest-files.ts';
-import { jsonText } from '../print/go-values.ts';
+import { jsonText } from '../../api/shared/go/go-values.ts';
 import { qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson, valueAt } from '../values.ts';

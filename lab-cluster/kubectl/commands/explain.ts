@@ -4,7 +4,7 @@ import { defineCommand } from '../cli/command.ts';
 import { accepted } from '../cli/context.ts';
 import { discover, findResource } from '../cli/discovery.ts';
 import { fail, KubectlError } from '../cli/errors.ts';
-import { sortedEntries } from '../print/go-values.ts';
+import { sortedEntries } from '../../api/shared/go/go-values.ts';
 import { wrapped } from '../print/word-wrap.ts';
 import { apiVersionOf, qualified } from '../resources.ts';
 

@@ -22,7 +22,7 @@ import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { printRaw } from '../cli/raw-request.ts';
 import { watchQuery } from '../cli/watch.ts';
-import { relaxedJsonPath } from '../print/jsonpath-parse.ts';
+import { relaxedJsonPath } from '../../api/shared/jsonpath/jsonpath-parse.ts';
 import { createPrinter, listOf, type Printer, printFlags } from '../print/printer.ts';
 import { type Table, TABLE_ACCEPT, tableCells } from '../print/server-table.ts';
 import { sortedBy } from '../print/sort-objects.ts';

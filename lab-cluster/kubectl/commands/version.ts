@@ -4,7 +4,7 @@ import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import { defineCommand } from '../cli/command.ts';
 import { accepted } from '../cli/context.ts';
 import { caught, fail, failIfAny, type KubectlError } from '../cli/errors.ts';
-import { structJsonText } from '../print/go-values.ts';
+import { structJsonText } from '../../api/shared/go/go-values.ts';
 import { stringAt } from '../values.ts';
 
 /** The version of Kustomize in kubectl 1.34. */

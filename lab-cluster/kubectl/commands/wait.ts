@@ -18,9 +18,9 @@ import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { watchQuery } from '../cli/watch.ts';
 import { Fields } from '../describe/fields.ts';
-import { plainText } from '../print/go-values.ts';
-import { findResults } from '../print/jsonpath.ts';
-import { parseJsonPath, relaxedJsonPath } from '../print/jsonpath-parse.ts';
+import { plainText } from '../../api/shared/go/go-values.ts';
+import { findResults } from '../../api/shared/jsonpath/jsonpath.ts';
+import { parseJsonPath, relaxedJsonPath } from '../../api/shared/jsonpath/jsonpath-parse.ts';
 import { createPrinter, printFlags } from '../print/printer.ts';
 
 /** `object` is undefined while it does not exist. */

@@ -1,4 +1,5 @@
 // `kubectl create configmap` and `secret`.
+import { escapedForHtml } from '../../api/shared/go/go-values.ts';
 import { encodeBase64 } from '../../api/shared/text/base64.ts';
 import type { Bytes } from '../../unix/program.ts';
 import { pemBlocks } from '../../x509/pem.ts';
@@ -6,7 +7,7 @@ import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { readBytes } from '../cli/files.ts';
-import { escapedForHtml, type JsonMap } from '../values.ts';
+import type { JsonMap } from '../values.ts';
 import { base64, contentHash, dataFields, type DataSources } from './data-sources.ts';
 import { defineGenerator } from './generator.ts';
 

@@ -1,4 +1,5 @@
 // Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create` and kustomize.
+import { escapedForHtml } from '../../api/shared/go/go-values.ts';
 import { configMapKey, environmentVariableName } from '../../api/shared/names/names.ts';
 import { base64Of } from '../../api/shared/text/base64.ts';
 import { toByteArray, toBytes, toText } from '../../unix/bytes.ts';
@@ -8,7 +9,7 @@ import { errorText } from '../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import { fail } from '../cli/errors.ts';
 import { readBytes, readText } from '../cli/files.ts';
-import { escapedForHtml, type JsonMap, sortedJson } from '../values.ts';
+import { type JsonMap, sortedJson } from '../values.ts';
 import { cut } from '../write/flag-values.ts';
 
 export interface DataSources {

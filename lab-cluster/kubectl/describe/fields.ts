@@ -1,5 +1,5 @@
 // Reads the fields of an object of any kind by path. An absent field has Go's zero value, as kubectl prints it.
-import { plainText, sortedEntries } from '../print/go-values.ts';
+import { plainText, sortedEntries } from '../../api/shared/go/go-values.ts';
 import { isMap, valueAt } from '../values.ts';
 
 export class Fields {

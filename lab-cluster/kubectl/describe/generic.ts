@@ -1,5 +1,5 @@
 // Describes an object of a kind that has no describer of its own, field by field.
-import { plainText, sortedEntries } from '../print/go-values.ts';
+import { plainText, sortedEntries } from '../../api/shared/go/go-values.ts';
 import { isMap, type JsonMap } from '../values.ts';
 import type { Lines } from './describer.ts';
 import type { Fields } from './fields.ts';

@@ -1,7 +1,7 @@
 // Parses the Go templates of `-o go-template`.
 // Models text/template/parse. Simplified: `define`, `template` and `block` are not implemented.
 import { fail } from '../cli/errors.ts';
-import { unescaped } from './go-values.ts';
+import { unescaped } from '../../api/shared/go/go-values.ts';
 
 export type Operand =
   | { readonly is: 'constant'; readonly value: unknown }

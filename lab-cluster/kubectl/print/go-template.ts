@@ -6,8 +6,8 @@ import { utf8Length, utf8Text } from '../../api/shared/text/utf8.ts';
 import { fail } from '../cli/errors.ts';
 import { isMap, valueAt } from '../values.ts';
 import { type Operand, parseTemplate, type Pipeline, type Template, type TemplateNode } from './go-template-parse.ts';
-import { plainText, sortedEntries, syntaxText, typeName } from './go-values.ts';
-import { compareValues, type Missing } from './jsonpath.ts';
+import { plainText, sortedEntries, syntaxText, typeName } from '../../api/shared/go/go-values.ts';
+import { compareValues, type Missing } from '../../api/shared/jsonpath/jsonpath.ts';
 
 interface Scope {
   readonly dot: unknown;

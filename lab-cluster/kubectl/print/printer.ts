@@ -6,7 +6,7 @@ import { fail } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
-import { jsonText } from './go-values.ts';
+import { jsonText } from '../../api/shared/go/go-values.ts';
 import { goTemplatePrinter, jsonPathPrinter } from './template-printers.ts';
 
 const FORMATS = [

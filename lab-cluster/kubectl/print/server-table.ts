@@ -2,7 +2,7 @@
 // Models cli-runtime/pkg/printers/tableprinter.go.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { qualified, type Resource } from '../resources.ts';
-import { plainText, sortedEntries } from './go-values.ts';
+import { plainText, sortedEntries } from '../../api/shared/go/go-values.ts';
 import { escapeTerminal } from './tab-writer.ts';
 
 export const TABLE_ACCEPT = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';

@@ -4,9 +4,9 @@ import { compareQuantities, isQuantity } from '../../api/shared/quantities/quant
 import { fail } from '../cli/errors.ts';
 import { isMap } from '../values.ts';
 import { goSorted } from './go-sort.ts';
-import { typeName } from './go-values.ts';
-import { findResults } from './jsonpath.ts';
-import { parseJsonPath, relaxedJsonPath } from './jsonpath-parse.ts';
+import { typeName } from '../../api/shared/go/go-values.ts';
+import { findResults } from '../../api/shared/jsonpath/jsonpath.ts';
+import { parseJsonPath, relaxedJsonPath } from '../../api/shared/jsonpath/jsonpath-parse.ts';
 
 /** Returns undefined if no object has the field. */
 export function sortedBy<T>(items: readonly T[], field: string, objectOf: (item: T) => unknown): readonly T[] | undefined {

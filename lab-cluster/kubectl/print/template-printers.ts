@@ -4,9 +4,9 @@ import { goQuote } from '../../api/shared/errors/field-errors.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { valueAt } from '../values.ts';
 import { compileTemplate } from './go-template.ts';
-import { jsonText, plainText, syntaxText } from './go-values.ts';
-import { findResults, type Missing, resultText } from './jsonpath.ts';
-import { parseJsonPath, relaxedJsonPath } from './jsonpath-parse.ts';
+import { jsonText, plainText, syntaxText } from '../../api/shared/go/go-values.ts';
+import { findResults, type Missing, resultText } from '../../api/shared/jsonpath/jsonpath.ts';
+import { parseJsonPath, relaxedJsonPath } from '../../api/shared/jsonpath/jsonpath-parse.ts';
 import { escapeTerminal, tableText } from './tab-writer.ts';
 
 type Print = (object: object) => string;

@@ -1,10 +1,11 @@
 // Applies one manifest from the command line, on the client's or the server's side. apply and diff use it.
+import { escapedForHtml } from '../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { type Applied, applyObject, withLastApplied } from '../apply-object.ts';
 import { caught, fail, type KubectlError, statusError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
-import { escapedForHtml, type JsonMap, sortedJson, stringAt } from '../values.ts';
+import { type JsonMap, sortedJson, stringAt } from '../values.ts';
 import type { Manifest } from './targets.ts';
 import type { Writer } from './writer.ts';
 

@@ -1,4 +1,5 @@
 // What all writing commands share: the flags for dry runs and validation, the requests that carry them, and the printed result.
+import { escapedForHtml } from '../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { withLastApplied } from '../apply-object.ts';
@@ -8,7 +9,7 @@ import { fail } from '../cli/errors.ts';
 import type { CommandLine, Flags } from '../cli/flags.ts';
 import { createPrinter, type Printer, printFlags } from '../print/printer.ts';
 import { collectionPath, objectPath, type Resource } from '../resources.ts';
-import { escapedForHtml, isMap, type JsonMap } from '../values.ts';
+import { isMap, type JsonMap } from '../values.ts';
 import type { PatchType } from './local-patch.ts';
 import { typed } from './typed-object.ts';
 

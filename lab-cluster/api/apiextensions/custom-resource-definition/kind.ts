@@ -1,4 +1,5 @@
 // CustomResourceDefinition: adds a kind to the API. Models apiextensions-apiserver/pkg/registry/customresourcedefinition.
+import { markedForDeletion } from '../../custom/conditions.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
@@ -39,5 +40,6 @@ export const customResourceDefinitions: Kind<CustomResourceDefinition> = defineK
   validateUpdate: validateDefinitionUpdate,
   validateStatusUpdate: validateDefinitionStatus,
   warnings: formatWarnings,
+  markedFirst: markedForDeletion,
   columns: [nameColumn, createdAtColumn],
 });

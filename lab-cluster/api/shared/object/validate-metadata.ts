@@ -16,10 +16,10 @@ const NAME_RULES = {
   'ip-address': strictIp,
 };
 
-const STANDARD_FINALIZERS = ['kubernetes', 'orphan', 'foregroundDeletion'];
+export const STANDARD_FINALIZERS = ['kubernetes', 'orphan', 'foregroundDeletion'];
 
 export function validateObjectMeta(
-  kind: Pick<Kind, 'nameRule' | 'namespaced' | 'plural'>,
+  kind: Pick<Kind, 'nameRule' | 'namespaced' | 'plural' | 'custom'>,
   metadata: Partial<ObjectMeta>,
 ): readonly FieldError[] {
   const errors: Errors = [];
@@ -40,7 +40,7 @@ export function validateObjectMeta(
     errors.push(invalid('metadata.generation', generation, 'must be greater than or equal to 0'));
   validateParts(errors, metadata);
   validateFinalizers(errors, metadata);
-  if (namesFinalizers(kind)) append(errors, validateFinalizerNames(metadata));
+  if (kind.custom === undefined && namesFinalizers(kind)) append(errors, validateFinalizerNames(metadata));
   return errors;
 }
 

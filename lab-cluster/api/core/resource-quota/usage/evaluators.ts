@@ -22,7 +22,7 @@ const counters = new Map<string, QuotaEvaluator>();
 
 /** All namespaced kinds except events have at least a count. */
 export function evaluatorOf(kind: Kind): QuotaEvaluator | undefined {
-  if (!kind.namespaced || kind.computed === true || kind.plural === 'events') return undefined;
+  if (!kind.namespaced || kind.computed === true || kind.collection === 'events') return undefined;
   const { resource } = kind;
   const special = Object.hasOwn(SPECIAL, resource) ? SPECIAL[resource] : undefined;
   if (special !== undefined) return special;

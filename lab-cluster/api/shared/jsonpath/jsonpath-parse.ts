@@ -1,7 +1,7 @@
-// Parses kubectl's JSONPath templates, such as `{range .items[*]}{.metadata.name}{"\n"}{end}`.
+// Parses JSONPath templates, such as `{range .items[*]}{.metadata.name}{"\n"}{end}`.
 // Models client-go/util/jsonpath/parser.go.
-import { fail } from '../cli/errors.ts';
-import { unescaped } from './go-values.ts';
+import { fail } from './jsonpath-error.ts';
+import { unescaped } from '../go/go-values.ts';
 
 export type Step =
   | { readonly is: 'constant'; readonly value: string | number | boolean }

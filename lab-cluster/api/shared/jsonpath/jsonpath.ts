@@ -1,8 +1,8 @@
-// Evaluates kubectl's JSONPath templates on JSON values.
+// Evaluates JSONPath templates on JSON values.
 // Models client-go/util/jsonpath/jsonpath.go.
-import { fail } from '../cli/errors.ts';
-import { isMap } from '../values.ts';
-import { jsonText, plainText, sortedEntries, typeName } from './go-values.ts';
+import { fail } from './jsonpath-error.ts';
+import { isPlainObject } from '../object/plain-object.ts';
+import { jsonText, plainText, sortedEntries, typeName } from '../go/go-values.ts';
 import type { JsonPath, Path, Step } from './jsonpath-parse.ts';
 
 /** What happens if a template names a field that no value has. */
@@ -66,7 +66,7 @@ function apply(step: Step, values: readonly unknown[], missing: Missing): readon
     case 'word':
       return fail(`unrecognized identifier ${step.name}`);
     case 'field': {
-      const found = values.flatMap((value) => (isMap(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : []));
+      const found = values.flatMap((value) => (isPlainObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : []));
       return found.length === 0 && values.length > 0 && missing === 'fail' ? fail(`${step.name} is not found`) : found;
     }
     case 'wildcard':
@@ -88,7 +88,7 @@ function apply(step: Step, values: readonly unknown[], missing: Missing): readon
 
 function childrenOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  return isMap(value) ? sortedEntries(value).map(([, part]) => part) : [];
+  return isPlainObject(value) ? sortedEntries(value).map(([, part]) => part) : [];
 }
 
 function sliceOf({ start, end, step }: Step & { is: 'slice' }, list: unknown): readonly unknown[] {

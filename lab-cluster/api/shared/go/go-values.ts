@@ -1,11 +1,11 @@
 // Prints JSON values as Go's `fmt` and `encoding/json` print maps and slices.
-import { goQuote } from '../../api/shared/errors/field-errors.ts';
-import { escapedForHtml, isMap, type JsonMap } from '../values.ts';
+import { goQuote } from '../errors/field-errors.ts';
+import { isPlainObject } from '../object/plain-object.ts';
 
 /** `%v`: `map[app:web]`, `[a b]`. */
 export function plainText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(plainText).join(' ')}]`;
-  if (isMap(value))
+  if (isPlainObject(value))
     return `map[${sortedEntries(value)
       .map(([key, part]) => `${key}:${plainText(part)}`)
       .join(' ')}]`;
@@ -15,7 +15,7 @@ export function plainText(value: unknown): string {
 /** `%#v`. */
 export function syntaxText(value: unknown): string {
   if (Array.isArray(value)) return `[]interface {}{${value.map(syntaxText).join(', ')}}`;
-  if (isMap(value))
+  if (isPlainObject(value))
     return `map[string]interface {}{${sortedEntries(value)
       .map(([key, part]) => `${goQuote(key)}:${syntaxText(part)}`)
       .join(', ')}}`;
@@ -26,7 +26,7 @@ export function syntaxText(value: unknown): string {
 /** `%T`. */
 export function typeName(value: unknown): string {
   if (Array.isArray(value)) return '[]interface {}';
-  if (isMap(value)) return 'map[string]interface {}';
+  if (isPlainObject(value)) return 'map[string]interface {}';
   if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : typeof value === 'string' ? 'string' : '<nil>';
 }
@@ -39,6 +39,11 @@ export function jsonText(value: unknown, indent = 4): string {
 /** Indented JSON with the keys in their given order, as Go writes a struct. */
 export function structJsonText(value: unknown, indent = 4): string {
   return escapedForHtml(JSON.stringify(value, undefined, indent));
+}
+
+/** Go's encoder escapes these characters. */
+export function escapedForHtml(json: string): string {
+  return json.replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 export function sortedEntries<T>(map: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] {
@@ -54,7 +59,7 @@ function jsonLines(value: unknown, step: string, margin: string): string {
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const parts = Array.isArray(value)
     ? value.map((item) => jsonLines(item, step, inner))
-    : sortedEntries(value as JsonMap).map(
+    : sortedEntries(value as Readonly<Record<string, unknown>>).map(
         ([key, part]) => `${JSON.stringify(key)}:${step === '' ? '' : ' '}${jsonLines(part, step, inner)}`,
       );
   return parts.length === 0 ? `${open}${close}` : `${open}${inner}${parts.join(`,${inner}`)}${margin}${close}`;
