@@ -33,7 +33,7 @@ export class Catalog {
   kindOfResource(group: string, version: string, plural: string): Kind | undefined {
     return (
       registry.kindOfResource(group, version, plural) ??
-      this.#versionsOf(`${plural}.${group}`).find((kind) => kind.version === version && kind.group === group)
+      this.versionsOf(`${plural}.${group}`).find((kind) => kind.version === version && kind.group === group)
     );
   }
 
@@ -47,7 +47,7 @@ export class Catalog {
 
   /** Finds a kind by the first part of an object's name in traces. A custom kind is returned in its preferred version. */
   kindOfCollection(collection: string): Kind | undefined {
-    return this.#versionsOf(collection)[0] ?? registry.kinds.find((kind) => kind.collection === collection);
+    return this.versionsOf(collection)[0] ?? registry.kinds.find((kind) => kind.collection === collection);
   }
 
   /** Finds a kind by the names that kubectl accepts. Built-in kinds win. */
@@ -81,7 +81,8 @@ export class Catalog {
     return this.#byName;
   }
 
-  #versionsOf(resource: string): readonly Kind[] {
+  /** The served versions of a custom resource, such as `boats.harbor.example`. */
+  versionsOf(resource: string): readonly Kind[] {
     const definition = this.#definitions.get(resource);
     return definition === undefined ? [] : servedKinds(definition);
   }

@@ -20,8 +20,14 @@ export interface InformerOptions {
 
 /** An informer for the code that starts it. All others get the interface Informer. */
 export interface StartableInformer<T extends KubeObject = KubeObject> extends Informer<T> {
-  /** Starts to list and watch. A second call does nothing. */
-  start(): void;
+  /** Starts to list and watch. A second call does nothing. The default cause is the start of the process. */
+  start(cause?: Context): void;
+  /** Ends the watch for good. */
+  stop(): void;
+  /** Removes all objects, as if they were deleted. */
+  clear(ctx: Context): void;
+  /** Uses another version of the same resource from the next request on. */
+  moveTo(kind: Kind<T>): void;
   waitForSync(): Task<void>;
 }
 
@@ -52,7 +58,7 @@ const tooSoonUs = 1_000_000;
 const routine: Context = { span: 0, background: true };
 
 class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
-  readonly kind: Kind<T>;
+  kind: Kind<T>;
   readonly #sim: Sim;
   readonly #client: Client;
   readonly #options: InformerOptions;
@@ -60,6 +66,8 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   readonly #handlers: InformerHandlers<T>[] = [];
   readonly #firstSync = new Promised<void>();
   #started = false;
+  #isStopped = false;
+  #watchEnd: Promised<WatchEnd> | undefined;
   /** Newest revision seen. Empty before the first list. */
   #revision = '';
   #lastListed: Context;
@@ -109,10 +117,24 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     for (const object of this.#store.list()) handlers.add?.(object, this.#lastListed);
   }
 
-  start(): void {
+  start(cause?: Context): void {
     if (this.#started) return;
     this.#started = true;
+    this.#why = cause ?? this.#why;
     this.#sim.spawn(this.#run());
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#watchEnd?.settle('unreachable');
+  }
+
+  clear(ctx: Context): void {
+    this.#replace([], ctx);
+  }
+
+  moveTo(kind: Kind<T>): void {
+    this.kind = kind;
   }
 
   waitForSync(): Task<void> {
@@ -122,17 +144,18 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#run(): Task<void> {
     const { clock, rng } = this.#sim;
     let failures = 0;
-    for (;;) {
+    while (!this.#isStopped) {
       if (yield* this.#listAll(failures)) {
         const beganUs = clock.nowUs;
         let end: WatchEnd = 'resume';
-        while (end === 'resume') {
+        while (end === 'resume' && !this.#isStopped) {
           const openedUs = clock.nowUs;
           end = yield* this.#watch();
           if (end === 'resume' && clock.nowUs - openedUs < tooSoonUs) end = 'unreachable';
         }
         if (clock.nowUs - beganUs > heldUs) failures = 0;
       }
+      if (this.#isStopped) return;
       const backoffMs = Math.min(backoffFirstMs * 2 ** failures, backoffMostMs);
       yield* sleep(this.#sim, backoffMs * (1 + rng.unit()), failures >= attemptsInForeground);
       failures += 1;
@@ -168,7 +191,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
 
   /** Watches from the last revision until the watch ends. */
   *#watch(): Task<WatchEnd> {
-    const ended = new Promised<WatchEnd>();
+    const ended = (this.#watchEnd = new Promised<WatchEnd>());
     const { kind } = this;
     const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', allowWatchBookmarks: 'true' };
     // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle cluster.

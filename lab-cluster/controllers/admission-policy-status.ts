@@ -2,7 +2,6 @@
 // Models pkg/controller/validatingadmissionpolicystatus.
 import { validatingAdmissionPolicies } from '../api/admissionregistration/validating-admission-policy/kind.ts';
 import { expressionWarnings } from '../api/admissionregistration/validating-admission-policy/type-check.ts';
-import { kindOf, kinds } from '../api/registry.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
 import { defineController, watch } from './define-controller.ts';
 
@@ -22,7 +21,11 @@ export const admissionPolicyStatusController = defineController({
     const { generation = 0 } = policy.metadata;
     if (generation <= (policy.status?.observedGeneration ?? 0))
       return done({ saw: `this generation of ${name} was checked before`, decided: 'nothing to do' });
-    const warnings = expressionWarnings(policy.spec, { all: () => kinds, of: kindOf });
+    const { catalog } = tools.custom;
+    const warnings = expressionWarnings(policy.spec, {
+      all: () => catalog.kinds,
+      of: (apiVersion, kind) => catalog.kindOf(apiVersion, kind),
+    });
     const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
     const body = {
       apiVersion: policy.apiVersion,

@@ -12,6 +12,7 @@ import type { Outcome } from '../client/reconcile-loop.ts';
 import type { WorkQueue } from '../client/work-queue.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import type { Authority } from '../x509/authority.ts';
+import type { CustomResources } from './custom-resources.ts';
 
 /** What a controller can use. It reads from informers and writes through the client. */
 export interface Tools<Memory = undefined> {
@@ -24,6 +25,8 @@ export interface Tools<Memory = undefined> {
   rootCertificate(): string;
   /** The certificate authority for approved requests. It is created at its first use. */
   authority(): Authority;
+  /** The custom kinds of the cluster, and their objects. */
+  readonly custom: CustomResources;
   /** The result of `memory`. */
   readonly memory: Memory;
   /** The process's local copy of one kind. Only kinds in `watches`, or requested in `memory`, are kept. */

@@ -17,7 +17,6 @@ import { replicationControllers } from '../api/core/replication-controller/kind.
 import { statefulSets } from '../api/apps/stateful-set/kind.ts';
 import { controllerIn, controllerOf, keyOf, type KubeObject, type OwnerReference } from '../api/shared/object/object.ts';
 import { isPodReady } from '../api/core/pod/readiness.ts';
-import { kindOf } from '../api/registry.ts';
 import { goSelector } from '../api/shared/go/printed-selector.ts';
 import { matchesSelector } from '../api/shared/selectors/selector.ts';
 import { done, requeueAfter, retry, type Outcome, type PassReport } from '../client/reconcile-loop.ts';
@@ -80,7 +79,7 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
           .byIndex(byNamespace, budget.metadata.namespace ?? '')
           .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
   if (members.length === 0) tools.recorder.event(ctx, budget, 'Normal', 'NoPods', 'No matching pods found');
-  const expected = expectation(tools, budget, members);
+  const expected = yield* expectation(tools, ctx, budget, members);
   if ('problem' in expected) return yield* fail(tools, ctx, budget, expected.problem);
   if (expected.unmanaged.length > 0) warnOfUnmanaged(tools, ctx, budget);
   const { nowUs } = tools.sim.clock;
@@ -142,12 +141,17 @@ interface Expectation {
 }
 
 /** Models getExpectedPodCount: a percentage refers to the replicas of the pods' controllers. */
-function expectation(tools: Tools, { spec }: PodDisruptionBudget, members: readonly Pod[]): Expectation | { readonly problem: string } {
+function* expectation(
+  tools: Tools,
+  ctx: Context,
+  { spec }: PodDisruptionBudget,
+  members: readonly Pod[],
+): Task<Expectation | { readonly problem: string }> {
   const { minAvailable, maxUnavailable } = spec;
   if (maxUnavailable === undefined && typeof minAvailable === 'number')
     return { count: members.length, desired: minAvailable, unmanaged: [] };
   if (maxUnavailable === undefined && minAvailable === undefined) return { count: 0, desired: 0, unmanaged: [] };
-  const scale = expectedScale(tools, members);
+  const scale = yield* expectedScale(tools, ctx, members);
   if ('problem' in scale) return scale;
   const { count, unmanaged } = scale;
   const desired = maxUnavailable === undefined ? shareOf(minAvailable, count) : Math.max(0, count - shareOf(maxUnavailable, count));
@@ -161,7 +165,7 @@ function shareOf(value: IntOrString | undefined, total: number): number {
 
 type Scale = { readonly count: number; readonly unmanaged: readonly Pod[] } | { readonly problem: string };
 
-function expectedScale(tools: Tools, members: readonly Pod[]): Scale {
+function* expectedScale(tools: Tools, ctx: Context, members: readonly Pod[]): Task<Scale> {
   const seen = new Set<string>();
   const unmanaged: Pod[] = [];
   let count = 0;
@@ -172,8 +176,9 @@ function expectedScale(tools: Tools, members: readonly Pod[]): Scale {
       continue;
     }
     if (seen.has(owner.uid)) continue;
-    const found = scaleOf(tools, pod);
-    if (found === undefined) return { problem: missingScale(pod, owner) };
+    const kind = tools.custom.catalog.kindOf(owner.apiVersion, owner.kind);
+    const found = kind?.custom === undefined ? scaleOf(tools, pod) : yield* customScale(tools, ctx, kind, pod, owner);
+    if (found === undefined) return { problem: missingScale(pod, kind) };
     seen.add(owner.uid);
     if (seen.has(found.uid) && found.uid !== owner.uid) continue;
     seen.add(found.uid);
@@ -182,15 +187,24 @@ function expectedScale(tools: Tools, members: readonly Pod[]): Scale {
   return { count, unmanaged };
 }
 
-function missingScale(pod: Pod, owner: OwnerReference): string {
-  const kind = kindOf(owner.apiVersion, owner.kind);
-  if (kind === undefined || scalable.some((one) => one.kind === kind.kind))
-    return `found no controllers for pod ${JSON.stringify(pod.metadata.name)}`;
+function missingScale(pod: Pod, kind: Kind | undefined): string {
+  if (kind === undefined || kind.subresources.includes('scale')) return `found no controllers for pod ${JSON.stringify(pod.metadata.name)}`;
   return `${kind.plural}${kind.group === '' ? '' : `.${kind.group}`} does not implement the scale subresource`;
 }
 
+interface Replicas {
+  readonly uid: string;
+  readonly replicas: number;
+}
+
+/** Models getScaleController. */
+function* customScale({ client }: Tools, ctx: Context, kind: Kind, pod: Pod, { name, uid }: OwnerReference): Task<Replicas | undefined> {
+  const scale = yield* client.getScale(ctx, kind, pod.metadata.namespace, name);
+  return scale.ok && scale.value.metadata.uid === uid ? { uid, replicas: scale.value.spec.replicas ?? 0 } : undefined;
+}
+
 /** The replicas of a pod's controller. For a ReplicaSet of a Deployment, they are the Deployment's replicas. */
-function scaleOf(tools: Tools, owned: KubeObject): { readonly uid: string; readonly replicas: number } | undefined {
+function scaleOf(tools: Tools, owned: KubeObject): Replicas | undefined {
   const kind = scalable.find((one) => one.kind === controllerOf(owned)?.kind);
   const object = kind && controllerIn(tools.informer(kind), kind, owned);
   if (object === undefined) return undefined;

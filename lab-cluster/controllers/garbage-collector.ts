@@ -7,10 +7,11 @@ import type { Result, Status } from '../api/shared/errors/status.ts';
 import type { KubeObject, OwnerReference } from '../api/shared/object/object.ts';
 import { isStored } from '../api/stored-version.ts';
 import type { DeleteOptions } from '../client/client.ts';
+import type { InformerHandlers } from '../client/informer-types.ts';
 import { done, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../sim/sim.ts';
 import { ownerRemoval } from './adoption.ts';
-import { defineController, watchWith, type Tools, type Watch } from './define-controller.ts';
+import { defineController, watchWith, type Tools } from './define-controller.ts';
 import { OwnerGraph, blockersOf, foregroundFinalizer, orphanFinalizer, type GraphNode, type Touched } from './owner-graph.ts';
 import { counted, listed } from './trace-texts.ts';
 
@@ -21,9 +22,22 @@ const conflictTries = 5;
 export const garbageCollector = defineController<OwnerGraph>({
   name: 'generic-garbage-collector',
   eventSource: 'garbage-collector-controller',
-  watches: watched.map(watchLinks),
+  watches: watched.map((kind) => watchWith(kind, linkHandlers)),
   workers: 20,
-  memory: () => new OwnerGraph(),
+  memory(tools) {
+    const memory = new OwnerGraph();
+    tools.custom.follow((informer, ctx) => {
+      informer.handle(linkHandlers({ ...tools, memory }));
+      const name = ({ metadata }: KubeObject): void =>
+        void Object.assign(memory.get(metadata.uid) ?? {}, { collection: informer.kind.collection });
+      informer.handle({ add: name });
+      for (const uid of memory.ofUnknownKinds) {
+        const isOfKind = (memory.get(uid)?.kind ?? informer.kind.kind) === informer.kind.kind;
+        if (isOfKind && memory.ofUnknownKinds.delete(uid)) tools.queue.add(uid, ctx);
+      }
+    });
+    return memory;
+  },
   nameOf(uid, { memory }) {
     const node = memory.get(uid);
     return node === undefined ? uid : label(node);
@@ -31,17 +45,20 @@ export const garbageCollector = defineController<OwnerGraph>({
   reconcile,
 });
 
-function watchLinks(kind: Kind): Watch<OwnerGraph> {
-  return watchWith(kind, ({ memory, queue }: Tools<OwnerGraph>) => {
-    const enqueue = (touched: Touched, ctx: Context): void => {
-      for (const node of touched) queue.add(node.uid, ctx);
-    };
-    return {
-      add: (object, ctx) => enqueue(memory.see(object), ctx),
-      update: (object, previous, ctx) => enqueue(memory.see(object, previous), ctx),
-      delete: (object, ctx) => enqueue(memory.forget(object.metadata.uid), ctx),
-    };
-  });
+function linkHandlers({ memory, queue }: Tools<OwnerGraph>): InformerHandlers<KubeObject> {
+  const enqueue = (touched: Touched, ctx: Context): void => {
+    for (const node of touched) queue.add(node.uid, ctx);
+  };
+  return {
+    add: (object, ctx) => enqueue(memory.see(object), ctx),
+    update: (object, previous, ctx) => enqueue(memory.see(object, previous), ctx),
+    delete: (object, ctx) => enqueue(memory.forget(object.metadata.uid), ctx),
+  };
+}
+
+/** A reference may name a version that its definition no longer serves. Another version then shows the same object. */
+function kindNamed({ custom }: Tools<OwnerGraph>, { apiVersion, kind }: Pick<OwnerReference, 'apiVersion' | 'kind'>): Kind | undefined {
+  return kindOf(apiVersion, kind) ?? custom.kinds.find((one) => one.kind === kind && apiVersion.startsWith(`${one.group}/`));
 }
 
 function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<Outcome> {
@@ -50,9 +67,12 @@ function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<O
   if (node.orphaning) return yield* orphanDependents(tools, ctx, node);
   if (node.beingDeleted && !node.deletingDependents)
     return done({ saw: `${label(node)} is being deleted already`, decided: 'nothing to do' });
-  const kind = kindOf(node.apiVersion, node.kind);
+  const kind = kindNamed(tools, node);
   // Simplified: an owner of an unknown kind counts as existing.
-  if (kind === undefined) return done({ saw: `the cluster has no kind ${node.kind}`, decided: 'keep the object' });
+  if (kind === undefined) {
+    tools.memory.ofUnknownKinds.add(uid);
+    return done({ saw: `the cluster has no kind ${node.kind}`, decided: 'keep the object' });
+  }
   const live = yield* tools.client.get(ctx, kind, node.namespace, node.name);
   if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status);
   if (!live.ok || live.value.metadata.uid !== node.uid) {
@@ -82,11 +102,13 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
   if (solid.length > 0) {
     const lost = [...gone, ...waiting];
     if (lost.length === 0) return done({ saw, decided: 'keep it' });
-    const patch = ownerRemoval(
-      node.uid,
+    const patched = yield* removeOwners(
+      tools,
+      ctx,
+      kind,
+      node,
       lost.map((owner) => owner.uid),
     );
-    const patched = yield* tools.client.patch(ctx, kind, node.namespace, node.name, patch, 'strategic');
     const report = { saw, decided: 'keep it, and remove its references to deleted owners' };
     return patched.ok || patched.status.reason === 'NotFound' ? done({ ...report, wrote: label(node) }) : retry(patched.status, report);
   }
@@ -108,7 +130,30 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
 function* breakCycle({ client }: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode, live: KubeObject): Task<Result<KubeObject>> {
   if (![...node.dependents].some(({ deletingDependents }) => deletingDependents)) return { ok: true, value: live };
   const ownerReferences = node.owners.map((owner) => (owner.blockOwnerDeletion === true ? { ...owner, blockOwnerDeletion: false } : owner));
-  return yield* client.patch(ctx, kind, node.namespace, node.name, { metadata: { uid: node.uid, ownerReferences } }, 'strategic');
+  return yield* client.patch(
+    ctx,
+    kind,
+    node.namespace,
+    node.name,
+    { metadata: { uid: node.uid, ownerReferences } },
+    kind.custom === undefined ? 'strategic' : 'merge',
+  );
+}
+
+/** Custom resources have no strategic merge patch, so their whole list is replaced. */
+function* removeOwners(
+  { client }: Tools<OwnerGraph>,
+  ctx: Context,
+  kind: Kind,
+  { namespace, name, uid }: GraphNode,
+  owners: readonly string[],
+): Task<Result<KubeObject>> {
+  if (kind.custom === undefined) return yield* client.patch(ctx, kind, namespace, name, ownerRemoval(uid, owners), 'strategic');
+  const live = yield* client.get(ctx, kind, namespace, name);
+  if (!live.ok) return live;
+  const { resourceVersion, ownerReferences = [] } = live.value.metadata;
+  const metadata = { resourceVersion, ownerReferences: ownerReferences.filter((owner) => !owners.includes(owner.uid)) };
+  return yield* client.patch(ctx, kind, namespace, name, { metadata }, 'merge');
 }
 
 function sawOwners(node: GraphNode, { solid, gone, waiting }: Owners): string {
@@ -160,7 +205,7 @@ function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, refe
       gone.push(reference);
       continue;
     }
-    const kind = kindOf(reference.apiVersion, reference.kind);
+    const kind = kindNamed(tools, reference);
     const isElsewhere = tools.memory.isElsewhere(reference, node);
     if (isElsewhere) reportNamespace(tools, ctx, node, reference);
     // An object without a namespace cannot name the namespace of its owner, so it is never collected.
@@ -217,13 +262,12 @@ function* orphanDependents(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNo
     decided: `remove the owner reference from ${counted(node.dependents.size, 'dependent')}`,
   };
   for (const dependent of [...node.dependents]) {
-    const kind = kindOf(dependent.apiVersion, dependent.kind);
+    const kind = kindNamed(tools, dependent);
     if (kind === undefined) continue;
-    const patch = ownerRemoval(dependent.uid, [node.uid]);
-    const patched = yield* tools.client.patch(ctx, kind, dependent.namespace, dependent.name, patch, 'strategic');
+    const patched = yield* removeOwners(tools, ctx, kind, dependent, [node.uid]);
     if (!patched.ok && patched.status.reason !== 'NotFound' && patched.status.reason !== 'Invalid') return retry(patched.status, report);
   }
-  const kind = kindOf(node.apiVersion, node.kind);
+  const kind = kindNamed(tools, node);
   const problem = kind === undefined ? undefined : yield* removeFinalizer(tools, ctx, kind, node, orphanFinalizer);
   return problem === undefined ? done({ ...report, wrote: `removed finalizer ${orphanFinalizer}` }) : retry(problem, report);
 }
@@ -251,8 +295,8 @@ function* removeFinalizer(
   return conflict;
 }
 
-function label({ apiVersion, kind, namespace, name }: GraphNode): string {
-  const plural = kindOf(apiVersion, kind)?.plural ?? kind;
+function label({ apiVersion, kind, collection, namespace, name }: GraphNode): string {
+  const plural = collection ?? kindOf(apiVersion, kind)?.plural ?? kind;
   return namespace === undefined ? `${plural}/${name}` : `${plural}/${namespace}/${name}`;
 }
 

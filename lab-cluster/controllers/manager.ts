@@ -16,6 +16,7 @@ import { type Contest, waitForLeadership } from '../client/leader-election.ts';
 import { createClient } from '../client/rest-client.ts';
 import { createWorkQueue } from '../client/work-queue.ts';
 import type { Sim, Task } from '../sim/sim.ts';
+import { CustomResources } from './custom-resources.ts';
 import type { Controller, Tools } from './define-controller.ts';
 import { controllers } from './registry.ts';
 
@@ -36,6 +37,7 @@ export interface ControllerManagerOptions {
 interface Shared {
   readonly transport: Transport;
   readonly informers: InformerFactory;
+  readonly custom: CustomResources;
   rootCertificate(): string;
   authority(): Authority;
 }
@@ -73,7 +75,7 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
   let made: Authority | undefined;
   const authority = (): Authority => (made ??= createAuthority(options.signerSeed ?? 0));
   const rootCertificate = (): string => options.rootCertificate ?? authority().certificate;
-  const shared: Shared = { transport, informers, rootCertificate, authority };
+  const shared: Shared = { transport, informers, custom: new CustomResources(sim, sharedClient, informers), rootCertificate, authority };
   const started = (options.controllers ?? controllers).map((controller) => prepare(sim, shared, controller));
   informers.startAll();
   sim.spawn(startWhenSynced(informers, started));
@@ -82,7 +84,7 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
 const managerUser: UserInfo = { name: 'system:kube-controller-manager', groups: ['system:authenticated'] };
 
 /** Connects a controller to the informers. Returns a function that starts its workers. */
-function prepare(sim: Sim, { transport, informers, rootCertificate, authority }: Shared, controller: Controller): () => void {
+function prepare(sim: Sim, { transport, informers, custom, rootCertificate, authority }: Shared, controller: Controller): () => void {
   const lane = sim.child(controller.name);
   const account = controller.serviceAccount ?? controller.name;
   // Each controller has its own identity and role, as with --use-service-account-credentials.
@@ -100,6 +102,7 @@ function prepare(sim: Sim, { transport, informers, rootCertificate, authority }:
     queue: createWorkQueue(lane),
     rootCertificate,
     authority,
+    custom,
     memory: undefined,
     informer: (kind) => informers.informer(kind),
   };

@@ -57,7 +57,7 @@ function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   // Pods are deleted first, because they may need their secrets, config maps and volumes for a clean shutdown.
   const first = yield* deleteContent(tools, ctx, name, podResource);
   if (first.remaining.length > 0 || first.failures.length > 0) return yield* wait(tools, ctx, namespace, first, emptyContent);
-  const rest = yield* deleteContent(tools, ctx, name, otherResources);
+  const rest = yield* deleteContent(tools, ctx, name, [...tools.custom.kinds.filter((kind) => kind.namespaced), ...otherResources]);
   if (rest.remaining.length > 0 || rest.failures.length > 0) return yield* wait(tools, ctx, namespace, rest, rest);
   return yield* finalize(tools, ctx, namespace);
 }
@@ -72,7 +72,8 @@ function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources
   for (const kind of resources) {
     const deleted = yield* tools.client.deleteCollection(ctx, kind, namespace, { propagationPolicy: 'Background' });
     if (!deleted.ok) {
-      if (deleted.status.code !== 405) failures.push(deleted.status);
+      // A definition may have been deleted in the meantime.
+      if (deleted.status.code !== 405 && deleted.status.code !== 404) failures.push(deleted.status);
       continue;
     }
     const left = yield* tools.client.list(ctx, kind, { namespace });

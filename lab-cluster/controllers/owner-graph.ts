@@ -10,6 +10,8 @@ export interface GraphNode {
   readonly uid: string;
   readonly apiVersion: string;
   readonly kind: string;
+  /** For a custom object that an informer has shown: the first part of its name in traces. */
+  collection?: string;
   readonly namespace: string | undefined;
   readonly name: string;
   owners: readonly OwnerReference[];
@@ -32,6 +34,9 @@ export class OwnerGraph {
   readonly #nodes = new Map<string, GraphNode>();
   /** The uids of owners that no longer exist, newest last. */
   readonly #absent = new Set<string>();
+
+  /** The uids of owners whose kind the cluster did not have. A definition may add it later. */
+  readonly ofUnknownKinds = new Set<string>();
 
   get(uid: string): GraphNode | undefined {
     return this.#nodes.get(uid);
@@ -74,6 +79,7 @@ export class OwnerGraph {
     const node = this.#nodes.get(uid);
     if (node === undefined) return [];
     this.#nodes.delete(uid);
+    this.ofUnknownKinds.delete(uid);
     this.markAbsent(uid);
     const touched = [...node.dependents];
     for (const { uid: ownerUid } of node.owners) {

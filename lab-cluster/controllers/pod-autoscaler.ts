@@ -6,7 +6,6 @@ import type { AutoscalerStatus, HorizontalPodAutoscaler, MetricStatus } from '..
 import { pods } from '../api/core/pod/kind.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { Kind } from '../api/kind.ts';
-import { kinds } from '../api/registry.ts';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import { type Condition, keyOf } from '../api/shared/object/object.ts';
 import { parseLabelSelector } from '../api/shared/selectors/label-selector-text.ts';
@@ -145,7 +144,7 @@ function* findScale({ tools, ctx, stored }: Pass): Task<FoundScale | string> {
   const { apiVersion = '', kind, name } = stored.spec.scaleTargetRef;
   const group = apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   let problem: string | undefined;
-  for (const candidate of kinds.filter((one) => one.group === group && one.kind === kind)) {
+  for (const candidate of tools.custom.catalog.kinds.filter((one) => one.group === group && one.kind === kind)) {
     const found = yield* tools.client.getScale(ctx, candidate, stored.metadata.namespace, name);
     if (found.ok) return { kind: candidate, scale: found.value };
     problem ??= found.status.message;

@@ -9,7 +9,9 @@ import { kinds } from '../api/registry.ts';
 import { keyOf, type KubeObject } from '../api/shared/object/object.ts';
 import type { ResourceList } from '../api/shared/quantities/resource-list.ts';
 import { addLists, equalLists, maskList } from '../api/shared/quantities/resource-sums.ts';
+import type { Informer, InformerHandlers } from '../client/informer-types.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
+import type { Context } from '../sim/sim.ts';
 import { defineController, type Tools, type Watch, watchWith } from './define-controller.ts';
 
 const BY_NAMESPACE = 'namespace';
@@ -37,11 +39,16 @@ function countedKinds(): readonly Counted[] {
 
 export const resourceQuotaController = defineController<QuotasByNamespace>({
   name: 'resourcequota-controller',
-  watches: [watchQuotas(), ...counted.map(watchReleases)],
+  watches: [
+    watchQuotas(),
+    ...counted.map(({ kind, evaluator }) => watchWith(kind, (tools: Tools<QuotasByNamespace>) => releaseHandlers(tools, evaluator))),
+  ],
   workers: 5,
   memory: (tools) => {
     tools.informer(pods).addIndex(BY_NAMESPACE, (pod) => [pod.metadata.namespace ?? '']);
-    return new Map();
+    const memory: QuotasByNamespace = new Map();
+    tools.custom.follow((informer, ctx) => countCustom({ ...tools, memory }, informer, ctx));
+    return memory;
   },
   started: (tools) => resync(tools),
   *reconcile(tools, ctx, key) {
@@ -81,24 +88,32 @@ function watchQuotas(): Watch<QuotasByNamespace> {
   }));
 }
 
-/** Watches objects that free quota. The API server itself charges new objects. */
-function watchReleases({ kind, evaluator }: Counted): Watch<QuotasByNamespace> {
-  return watchWith(kind, (tools: Tools<QuotasByNamespace>) => {
-    const enqueue = (object: KubeObject, ctx: Parameters<typeof tools.queue.add>[1]): void => {
-      for (const key of tools.memory.get(object.metadata.namespace ?? '') ?? []) {
-        const hard = tools.informer(resourceQuotas).get(key)?.spec.hard;
-        if (Object.keys(hard ?? {}).some((name) => evaluator.counts(name))) tools.queue.add(key, ctx);
-      }
-    };
-    const { releases } = evaluator;
-    if (releases === undefined) return { delete: enqueue };
-    return {
-      delete: enqueue,
-      update: (object, previous, ctx) => {
-        if (tools.memory.size > 0 && releases(object, previous, tools.sim.clock)) enqueue(object, ctx);
-      },
-    };
-  });
+/** A quota can name a custom resource before its definition exists. */
+function countCustom(tools: Tools<QuotasByNamespace>, informer: Informer, ctx: Context): void {
+  const evaluator = evaluatorOf(informer.kind);
+  if (evaluator === undefined) return;
+  informer.handle(releaseHandlers(tools, evaluator));
+  for (const quota of tools.informer(resourceQuotas).list()) {
+    if (Object.keys(quota.spec.hard ?? {}).some((name) => evaluator.counts(name))) tools.queue.add(keyOf(quota), ctx);
+  }
+}
+
+/** Handles objects that free quota. The API server itself charges new objects. */
+function releaseHandlers(tools: Tools<QuotasByNamespace>, evaluator: QuotaEvaluator): InformerHandlers<KubeObject> {
+  const enqueue = (object: KubeObject, ctx: Context): void => {
+    for (const key of tools.memory.get(object.metadata.namespace ?? '') ?? []) {
+      const hard = tools.informer(resourceQuotas).get(key)?.spec.hard;
+      if (Object.keys(hard ?? {}).some((name) => evaluator.counts(name))) tools.queue.add(key, ctx);
+    }
+  };
+  const { releases } = evaluator;
+  if (releases === undefined) return { delete: enqueue };
+  return {
+    delete: enqueue,
+    update: (object, previous, ctx) => {
+      if (tools.memory.size > 0 && releases(object, previous, tools.sim.clock)) enqueue(object, ctx);
+    },
+  };
 }
 
 function usageOf(tools: Tools<QuotasByNamespace>, quota: ResourceQuota): ResourceList {
@@ -106,7 +121,7 @@ function usageOf(tools: Tools<QuotasByNamespace>, quota: ResourceQuota): Resourc
   const hard = quota.spec.hard ?? {};
   const names = new Set(Object.keys(hard));
   let usage: ResourceList = {};
-  for (const { kind, evaluator } of counted) {
+  for (const { kind, evaluator } of [...counted, ...countedCustom(tools, names)]) {
     const own = [...names].filter((name) => evaluator.counts(name));
     if (own.length === 0) continue;
     usage = addLists(Object.fromEntries(own.map((name) => [name, '0'])), usage);
@@ -118,13 +133,22 @@ function usageOf(tools: Tools<QuotasByNamespace>, quota: ResourceQuota): Resourc
   return usage;
 }
 
+function countedCustom({ custom }: Tools<QuotasByNamespace>, names: ReadonlySet<string>): readonly Counted[] {
+  return [...names].flatMap((name) => {
+    const kind = name.startsWith('count/') ? custom.informerOf(name.slice('count/'.length))?.kind : undefined;
+    const evaluator = kind && evaluatorOf(kind);
+    return kind === undefined || evaluator === undefined ? [] : [{ kind, evaluator }];
+  });
+}
+
 function* objectsIn(tools: Tools<QuotasByNamespace>, kind: Kind, namespace: string): Iterable<KubeObject> {
   if (kind === pods) {
     yield* tools.informer(pods).byIndex(BY_NAMESPACE, namespace);
     return;
   }
   // Other kinds have few objects, so a full search is fast enough.
-  for (const object of tools.informer(kind).list()) if (object.metadata.namespace === namespace) yield object;
+  const informer = kind.custom === undefined ? tools.informer(kind) : tools.custom.informerOf(kind.resource);
+  for (const object of informer?.list() ?? []) if (object.metadata.namespace === namespace) yield object;
 }
 
 /** Recalculates all quotas every five minutes, because the API server may have charged for an object that was then not created. */

@@ -1,18 +1,22 @@
 // Converts between the bytes that etcd's clients see and what the lab's store holds. The store holds Kubernetes' objects decoded, and
 // every other value as bytes.
 // Models the storage codecs of kube-apiserver: protobuf in an envelope that begins with `k8s\0`, and JSON for the groups of extensions.
+import { schemalessKind } from '../api/custom/kinds.ts';
 import type { Kind } from '../api/kind.ts';
 import { prepareForCreate } from '../api/prepare-object.ts';
 import { kindOf, kinds } from '../api/registry.ts';
 import { objectText } from '../api/shared/go/json-text.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
+import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { fillStatus } from '../api/shared/schema/fill-status.ts';
 import { storedKindOf } from '../api/stored-version.ts';
 import { validateCreate } from '../api/validate-object.ts';
+import { parseText } from '../apiserver/encoding/body-text.ts';
 import { decodeObject } from '../apiserver/encoding/decode.ts';
 import { PROTOBUF } from '../apiserver/encoding/negotiation.ts';
 import { encodeProtobuf } from '../apiserver/protobuf/encode-protobuf.ts';
-import { REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
+import { conformObject } from '../apiserver/rest/shape.ts';
+import { customResourceOfKey, REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
 import { isDeletion, type KeyValue, LAST_KEY } from '../etcd/api.ts';
 import type { Sim } from '../sim/sim.ts';
 import { fromByteArray, toByteArray, toBytes, toText } from '../unix/bytes.ts';
@@ -63,7 +67,7 @@ export function valueBytes(value: unknown): Bytes {
   const { resourceVersion: _, ...metadata } = stored.metadata;
   const object = { ...stored, metadata };
   const kind = kindOf(stored.apiVersion, stored.kind);
-  const isExtension = kind !== undefined && registryPrefix(kind).startsWith(`${REGISTRY}${kind.group}/`);
+  const isExtension = kind === undefined || registryPrefix(kind).startsWith(`${REGISTRY}${kind.group}/`);
   const bytes = isExtension ? undefined : encodeProtobuf(object);
   return bytes === undefined ? toBytes(`${objectText(object)}\n`) : fromByteArray(bytes);
 }
@@ -78,7 +82,9 @@ export function storedValue(key: string, bytes: Bytes, identity: Identity): unkn
   const { kind, object } = decoded;
   const { status, metadata } = object as { status?: { phase?: string }; metadata: { uid?: string; creationTimestamp?: string | null } };
   // Controllers rely on what the API server gives to every new object.
-  if (status === undefined || (kind.kind === 'Pod' && status.phase === undefined)) prepareForCreate(kind, object);
+  const isBare =
+    kind.custom === undefined ? status === undefined || (kind.kind === 'Pod' && status.phase === undefined) : !object.metadata.generation;
+  if (isBare) prepareForCreate(kind, object);
   metadata.uid ??= identity.rng.uuid();
   metadata.creationTimestamp ??= identity.clock.timestamp;
   // Some fields are forbidden only in new objects.
@@ -111,5 +117,18 @@ export function decodeStored(key: string, bytes: Bytes): { readonly kind: Kind; 
     if (kind.kind === 'StatefulSet' && isProtobuf) kind.prepareForUpdate?.(object, { ...object });
     return { kind, object };
   }
-  return undefined;
+  return isProtobuf ? undefined : decodeCustom(key, bytes);
+}
+
+/** Only the metadata is checked, because etcd does not know the definition. As upstream, the API server serves the rest unchecked. */
+function decodeCustom(key: string, bytes: Bytes): { readonly kind: Kind; readonly object: KubeObject } | undefined {
+  const resource = customResourceOfKey(key);
+  if (resource === undefined || kinds.some((kind) => key.startsWith(registryPrefix(kind)))) return undefined;
+  const parsed = parseText(toText(bytes), 'json', { kind: '' });
+  const value = parsed.ok ? parsed.value.value : undefined;
+  const kind = isPlainObject(value) ? schemalessKind(resource, value) : undefined;
+  const shaped = kind && conformObject(kind, value as Readonly<Record<string, unknown>>);
+  if (kind === undefined || shaped?.ok !== true) return undefined;
+  const { object } = shaped.value;
+  return registryKey(kind, object.metadata.namespace, object.metadata.name) === key ? { kind, object } : undefined;
 }

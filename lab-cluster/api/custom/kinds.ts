@@ -9,6 +9,7 @@ import type {
 import { defineKind, type Kind } from '../kind.ts';
 import { byVersion } from '../shared/names/version-order.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
+import { isPlainObject } from '../shared/object/plain-object.ts';
 import { columnsOf, selectableFieldsOf } from './columns.ts';
 import { strategyOf } from './strategy.ts';
 import { schemaOf } from './versions.ts';
@@ -34,6 +35,17 @@ export function kindsOfDefinition(definition: CustomResourceDefinition): readonl
 export function storageKindOf(definition: CustomResourceDefinition): Kind | undefined {
   const version = definition.spec.versions.find(({ storage }) => storage);
   return version && kindOfVersion(definition.spec, namesOf(definition), version);
+}
+
+/** A kind that accepts any content, for an object whose definition is not at hand. Undefined if the object is of another group. */
+export function schemalessKind(resource: string, { apiVersion, kind, metadata }: Readonly<Record<string, unknown>>): Kind | undefined {
+  const [group = '', name = ''] = String(apiVersion).split('/');
+  const [plural = ''] = resource.split('.');
+  if (typeof kind !== 'string' || kind === '' || name === '' || resource !== `${plural}.${group}` || !isPlainObject(metadata))
+    return undefined;
+  const names = { plural, kind };
+  const version = { name, served: true, storage: true };
+  return kindOfVersion({ group, names, scope: metadata['namespace'] ? 'Namespaced' : 'Cluster', versions: [version] }, names, version);
 }
 
 function servedVersions({ versions }: CustomResourceDefinitionSpec): readonly CustomResourceDefinitionVersion[] {

@@ -36,7 +36,7 @@ export function refreshed(spec: CustomResourceDefinitionSpec, stored: KubeObject
 
 /** Changes `object`, which already has the apiVersion of its new version. */
 export function pruned(spec: CustomResourceDefinitionSpec, object: KubeObject): KubeObject {
-  coerceObject(schemaOf(versionNamed(spec, object.apiVersion)), object as unknown as Record<string, unknown>);
+  coerceObject(schemaOf(versionNamed(spec, object.apiVersion)), object);
   return object;
 }
 

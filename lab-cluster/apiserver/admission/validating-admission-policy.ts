@@ -23,7 +23,8 @@ const MAX_NOTE = 10 * 1024;
 
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
-  simplified: 'CEL supports UTC and offsets but no names of time zones, and reports only the first syntax error',
+  simplified:
+    'CEL supports UTC and offsets but no names of time zones, and reports only the first syntax error; it sees custom objects of another version without their conversion webhook',
   // Policies do not apply to policies and bindings. Otherwise a faulty policy could block its own repair.
   handles: ({ kind }, { cache }) =>
     kind !== validatingAdmissionPolicies &&
@@ -40,7 +41,7 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
       if (policyBindings.length === 0 || matchConstraints === undefined) continue;
       const kind = matchedKind(matchConstraints, request, env);
       if (kind === undefined) continue;
-      const problem = paramKindProblem(policy.spec);
+      const problem = paramKindProblem(policy.spec, env);
       if (problem !== undefined) {
         broken.push(...unusable(policy, undefined, `failed to configure policy: ${problem}`));
         continue;

@@ -9,7 +9,6 @@ import {
   type ValidatingAdmissionPolicyBinding,
   validatingAdmissionPolicyBindings,
 } from '../../api/admissionregistration/validating-admission-policy-binding/kind.ts';
-import { kindOf } from '../../api/registry.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import { type AdmissionEnv, type AdmissionRequest, writes } from '../admission/plugin.ts';
@@ -49,10 +48,16 @@ function bindingProblem(request: AdmissionRequest<ValidatingAdmissionPolicyBindi
 }
 
 /** If the kind of the parameters is unknown, the user needs permission for all resources. */
-function mayGet({ user }: AdmissionRequest, { authorizers }: AdmissionEnv, paramKind: ParamKind, namespace: string, name: string): boolean {
+function mayGet(
+  { user }: AdmissionRequest,
+  { authorizers, cache }: AdmissionEnv,
+  paramKind: ParamKind,
+  namespace: string,
+  name: string,
+): boolean {
   const { apiVersion, kind = '' } = paramKind ?? {};
   const group = apiVersion === undefined ? '*' : apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : '';
-  const resource = kindOf(apiVersion ?? '', kind)?.plural ?? '*';
+  const resource = cache.catalog.kindOf(apiVersion ?? '', kind)?.plural ?? '*';
   const access = { user, verb: 'get', isResource: true, group, resource, subresource: '', namespace, name, path: '', fieldSelector: '' };
   return authorizers.authorize(access).decision === 'allow';
 }

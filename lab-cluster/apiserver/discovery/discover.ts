@@ -19,7 +19,7 @@ export function discover(
 ): ApiResponse | undefined {
   if (path === '') return indented({ paths: rootPaths(catalog) });
   if (path === 'version') return indented(VERSION);
-  if (path.startsWith('openapi/')) return openApiAnswer(path, request);
+  if (path.startsWith('openapi/')) return openApiAnswer(path, request, catalog);
   if (path === 'api' || path === 'apis') {
     const form = chooseForm(headerOf(request, 'accept'), (_, convert) => isAggregated(convert));
     if (isAggregated(form?.convert)) return aggregated(path, form.convert.version, request, catalog);

@@ -11,6 +11,8 @@ const REQUESTS_AT_ONCE = 100;
 const ANSWER_LIMIT_MS = 90_000;
 /** Time for controllers between two waves, for example to give a new namespace its service account. */
 const SETTLE_MS = 200;
+/** Their objects can follow only when all of them are established. */
+const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io';
 const NAMES_IN_A_LINE = 5;
 
 export const importObjects = defineMethod({
@@ -34,6 +36,7 @@ export const importObjects = defineMethod({
           }
         }
         await lab.runFast(SETTLE_MS, () => false);
+        if (wave.some(({ kind }) => kind.resource === DEFINITIONS)) await lab.runFast(ANSWER_LIMIT_MS, () => lab.cluster.idle);
       }
     });
     const summary = `Imported ${imported} of ${imported + leftOut.length} objects.`;

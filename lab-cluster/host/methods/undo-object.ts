@@ -13,7 +13,7 @@ export const undoObject = defineMethod({
     const old = store.versionsOf(wanted.object).findLast((version) => version.revision <= wanted.revision)?.value;
     if (old === undefined) throw new Error(`no version of ${wanted.object} is kept for revision ${wanted.revision}`);
     return lab.waitForAnswer((cluster, resolve) => {
-      const request = undoRequest(old, cluster.objectAt(wanted.object));
+      const request = undoRequest(old, cluster.objectAt(wanted.object), cluster.parts.store.catalog);
       cluster.apply({ type: 'api', request }, (output) => output.type === 'api' && resolve(output.response));
     });
   },

@@ -1,9 +1,13 @@
 // Reads the output of `kubectl get -o yaml` or `-o json`, and puts the objects to import into the order in which they can be created.
+import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
+import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
+import { builtInCatalog, type Catalog, catalogOf } from '../../api/catalog.ts';
 import { pathOf } from '../../api/kind.ts';
-import { kindOf } from '../../api/registry.ts';
+import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
+import { checkCreate, conformToKind } from '../../api/validate-object.ts';
 import { readObjects } from '../../kubectl/read-objects.ts';
 import type { StoreObserver } from '../observe-store.ts';
 import { asManifest, type Fields, type Manifest } from './as-manifest.ts';
@@ -43,8 +47,10 @@ export function planImport(text: string, source: string, store: StoreObserver): 
   const leftOut: ImportRemark[] = [];
   const file = new Map<string, Source>();
   const sources: Source[] = [];
-  for (const item of read.objects.flatMap((object) => itemsOf(object, 0))) {
-    const found = sourceOf(item);
+  const items = read.objects.flatMap((object) => itemsOf(object, 0));
+  const catalog = catalogWith(items, store);
+  for (const item of items) {
+    const found = sourceOf(item, catalog);
     if ('reason' in found) leftOut.push(found);
     else if (file.has(found.path)) leftOut.push({ object: found.path, reason: 'the file has it twice' });
     else sources.push(remember(file, found));
@@ -65,6 +71,24 @@ export function createRequest({ kind, manifest }: PlannedObject): ApiRequest {
   return { method: 'POST', path, query: { fieldManager: 'kubelab-import' }, headers, body: JSON.stringify(manifest) };
 }
 
+/** The kinds that the cluster has after the import. Its own definitions stay, and invalid ones of the file add nothing. */
+function catalogWith(items: readonly unknown[], store: StoreObserver): Catalog {
+  const { apiVersion, kind, plural } = customResourceDefinitions;
+  const added = items.flatMap((item) => {
+    if (!isPlainObject(item) || item['apiVersion'] !== apiVersion || item['kind'] !== kind) return [];
+    const conformed = conformToKind(
+      customResourceDefinitions,
+      cloneValue({ ...item, spec: item['spec'] ?? {}, metadata: item['metadata'] ?? {} }),
+    );
+    if (!conformed.ok) return [];
+    const { object } = conformed.value;
+    const isNew =
+      checkCreate(customResourceDefinitions, object).errors.length === 0 && !store.objectAt(`${plural}/${object.metadata.name}`);
+    return isNew ? [object as CustomResourceDefinition] : [];
+  });
+  return catalogOf(store.listAt(plural), added);
+}
+
 function remember(file: Map<string, Source>, source: Source): Source {
   const { kind, metadata } = source.object;
   file.set(source.path, source).set(ownerKey(kind, metadata.namespace, metadata.name), source);
@@ -82,23 +106,23 @@ function itemsOf(value: unknown, level: number): readonly unknown[] {
 
 const NO_OBJECT = 'it lacks apiVersion, kind or metadata.name';
 
-function sourceOf(item: unknown): Source | ImportRemark {
+function sourceOf(item: unknown, catalog: Catalog): Source | ImportRemark {
   const { apiVersion, kind: named, metadata } = isPlainObject(item) ? item : ({} as Fields);
   const { name, namespace: given } = isPlainObject(metadata) ? metadata : ({} as Fields);
   const label = [named, given, name].filter((part) => typeof part === 'string').join('/') || 'a document';
   if (typeof apiVersion !== 'string' || typeof named !== 'string' || typeof name !== 'string') return { object: label, reason: NO_OBJECT };
-  const kind = kindOf(apiVersion, named);
+  const kind = catalog.kindOf(apiVersion, named);
   if (kind === undefined) return { object: label, reason: `this cluster does not serve ${named} in ${apiVersion}` };
   const namespace = kind.namespaced ? (typeof given === 'string' && given !== '' ? given : 'default') : undefined;
   if (namespace !== undefined && !/^[a-z0-9-]+$/.test(namespace)) return { object: label, reason: 'its namespace is not a valid name' };
   const object = { ...(item as Manifest), metadata: { ...(metadata as Fields), name, namespace } } as Manifest;
-  return { kind, object, path: [kind.plural, ...(namespace === undefined ? [] : [namespace]), name].join('/') };
+  return { kind, object, path: [kind.collection, ...(namespace === undefined ? [] : [namespace]), name].join('/') };
 }
 
 function plan(source: Source, around: Surroundings, isAdded: boolean): PlannedObject {
   const manifest = asManifest(source.object as unknown as KubeObject);
   const notes = adapt(manifest, source, around);
-  const owners = ADOPTED.includes(source.kind.plural) ? [] : ownersOf(source, around);
+  const owners = ADOPTED.includes(source.kind.collection) ? [] : ownersOf(source, around);
   return { ...source, manifest, notes, isAdded, owners: owners.map(({ owner, reference }) => ({ path: owner.path, reference })) };
 }
 
@@ -107,7 +131,7 @@ function missingFor(planned: readonly PlannedObject[], around: Surroundings): re
   const missing = new Map<string, PlannedObject>();
   const paths = new Set(planned.map(({ path }) => path));
   const need = (kind: string, metadata: Fields): void => {
-    const source = sourceOf({ apiVersion: 'v1', kind, metadata });
+    const source = sourceOf({ apiVersion: 'v1', kind, metadata }, builtInCatalog);
     if ('reason' in source || paths.has(source.path) || missing.has(source.path) || around.store.objectAt(source.path) !== undefined)
       return;
     missing.set(source.path, { ...plan(source, around, true), notes: ['it was added, because other objects need it'] });
@@ -136,10 +160,11 @@ function wavesOf(planned: readonly PlannedObject[]): readonly (readonly PlannedO
 }
 
 function ownWave({ kind, manifest }: PlannedObject): number {
-  if (!kind.namespaced && !RESTRICTIONS.includes(kind.plural)) return 0;
-  if (kind.plural === 'serviceaccounts') return 1;
+  if (kind.custom !== undefined) return 2;
+  if (!kind.namespaced && !RESTRICTIONS.includes(kind.collection)) return 0;
+  if (kind.collection === 'serviceaccounts') return 1;
   // A Service without fixed node ports could take one that another Service names.
-  if (kind.plural === 'services') return JSON.stringify(manifest['spec'] ?? {}).includes('"nodePort"') ? 1 : 2;
-  if (ADOPTED.includes(kind.plural)) return 3;
-  return WORKLOADS.includes(kind.plural) ? 4 : RESTRICTIONS.includes(kind.plural) ? 5 : 2;
+  if (kind.collection === 'services') return JSON.stringify(manifest['spec'] ?? {}).includes('"nodePort"') ? 1 : 2;
+  if (ADOPTED.includes(kind.collection)) return 3;
+  return WORKLOADS.includes(kind.collection) ? 4 : RESTRICTIONS.includes(kind.collection) ? 5 : 2;
 }

@@ -49,18 +49,19 @@ export function whyLeftOut(source: Source, around: Surroundings): string | undef
   const { metadata } = object;
   const labels = fieldsAt(metadata, 'labels');
   const annotations = fieldsAt(metadata, 'annotations');
-  if (Object.hasOwn(NEVER_IMPORTED, kind.plural)) return NEVER_IMPORTED[kind.plural];
+  if (Object.hasOwn(NEVER_IMPORTED, kind.collection)) return NEVER_IMPORTED[kind.collection];
   if (kind.computed === true) return 'the API server computes it';
   if (around.store.objectAt(path) !== undefined) return 'this cluster has an object with that name already';
   if (SYSTEM_NAMESPACES.includes(metadata.namespace ?? '')) return 'it is a part of the other cluster itself; this cluster has its own';
   if (metadata['deletionTimestamp'] !== undefined && metadata['deletionTimestamp'] !== null) return 'it was being deleted';
   if ('kubernetes.io/config.mirror' in annotations) return 'it mirrors a static pod of a machine in the other cluster';
-  if (kind.plural === 'configmaps' && metadata.name === 'kube-root-ca.crt') return 'this cluster publishes its own certificate';
-  if (kind.plural === 'persistentvolumes' && 'pv.kubernetes.io/provisioned-by' in annotations)
+  if (kind.collection === 'configmaps' && metadata.name === 'kube-root-ca.crt') return 'this cluster publishes its own certificate';
+  if (kind.collection === 'persistentvolumes' && 'pv.kubernetes.io/provisioned-by' in annotations)
     return 'its disk is in the other cluster; its claim gets a new, empty one';
-  if (kind.plural === 'storageclasses' && !hasProvisioner(object)) return 'its provisioner does not run here; claims get the default class';
+  if (kind.collection === 'storageclasses' && !hasProvisioner(object))
+    return 'its provisioner does not run here; claims get the default class';
   if (isKeptByEndpointControllers(source, labels, around)) return 'it lists addresses of the other cluster; controllers write it again';
-  if (controllerOf(source, around) !== undefined && !ADOPTED.includes(kind.plural)) return 'its controller creates it again';
+  if (controllerOf(source, around) !== undefined && !ADOPTED.includes(kind.collection)) return 'its controller creates it again';
   return undefined;
 }
 
@@ -69,8 +70,8 @@ function hasProvisioner({ provisioner }: Fields): boolean {
 }
 
 function isKeptByEndpointControllers({ kind, path }: Source, labels: Fields, { file }: Surroundings): boolean {
-  if (kind.plural === 'endpointslices') return String(labels['endpointslice.kubernetes.io/managed-by']).endsWith('.k8s.io');
-  if (kind.plural !== 'endpoints') return false;
+  if (kind.collection === 'endpointslices') return String(labels['endpointslice.kubernetes.io/managed-by']).endsWith('.k8s.io');
+  if (kind.collection !== 'endpoints') return false;
   const service = file.get(path.replace('endpoints', 'services'));
   return 'endpoints.kubernetes.io/managed-by' in labels || Object.keys(fieldsAt(service?.object, 'spec', 'selector')).length > 0;
 }
@@ -112,14 +113,14 @@ export function adapt(manifest: Manifest, { kind, object }: Source, around: Surr
     notes.push('its finalizers were removed, because nothing here completes them');
   if (mapsIn(object.metadata['ownerReferences']).length > ownersOf({ kind, object, path: '' }, around).length)
     notes.push('its owner is not in the file, so it has none now');
-  if (kind.plural === 'storageclasses') remove(fieldsAt(manifest.metadata, 'annotations'), DEFAULT_CLASS);
-  if (kind.plural === 'secrets' && manifest['type'] === 'kubernetes.io/service-account-token')
+  if (kind.collection === 'storageclasses') remove(fieldsAt(manifest.metadata, 'annotations'), DEFAULT_CLASS);
+  if (kind.collection === 'secrets' && manifest['type'] === 'kubernetes.io/service-account-token')
     notes.push('it gets a token of this cluster');
-  if (kind.plural === 'jobs' && 'completionTime' in fieldsAt(object, 'status')) notes.push('it was complete, and runs again');
+  if (kind.collection === 'jobs' && 'completionTime' in fieldsAt(object, 'status')) notes.push('it was complete, and runs again');
   const claims =
-    kind.plural === 'persistentvolumeclaims' ? [spec] : mapsIn(spec['volumeClaimTemplates']).map((claim) => fieldsAt(claim, 'spec'));
+    kind.collection === 'persistentvolumeclaims' ? [spec] : mapsIn(spec['volumeClaimTemplates']).map((claim) => fieldsAt(claim, 'spec'));
   if (
-    kind.plural === 'persistentvolumeclaims' &&
+    kind.collection === 'persistentvolumeclaims' &&
     'volumeName' in spec &&
     !isImported(`persistentvolumes/${String(spec['volumeName'])}`, around)
   )
@@ -163,7 +164,7 @@ function adaptClass(claim: Fields, around: Surroundings): readonly string[] {
   if (typeof name !== 'string' || name === '' || isImported(`storageclasses/${name}`, around)) return [];
   // Volumes and claims can match by the name of a class that does not exist.
   const isOfVolume = ({ kind, object, path }: Source): boolean =>
-    kind.plural === 'persistentvolumes' && fieldsAt(object, 'spec')['storageClassName'] === name && isImported(path, around);
+    kind.collection === 'persistentvolumes' && fieldsAt(object, 'spec')['storageClassName'] === name && isImported(path, around);
   if ([...around.file.values()].some(isOfVolume)) return [];
   remove(claim, 'storageClassName');
   return [`it gets the default storage class instead of ${name}`];

@@ -1,6 +1,6 @@
 // Builds the request that gives an object the content of an earlier version, or creates it again.
+import type { Catalog } from '../../api/catalog.ts';
 import { pathOf } from '../../api/kind.ts';
-import { kindOf } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { asManifest } from './as-manifest.ts';
@@ -8,8 +8,8 @@ import { asManifest } from './as-manifest.ts';
 const HEADERS = { 'content-type': 'application/json' };
 
 /** The status stays, because it describes the present. `now` is undefined if the object was deleted. */
-export function undoRequest(old: KubeObject, now: KubeObject | undefined): ApiRequest {
-  const kind = kindOf(old.apiVersion, old.kind);
+export function undoRequest(old: KubeObject, now: KubeObject | undefined, catalog: Catalog): ApiRequest {
+  const kind = catalog.kindOf(old.apiVersion, old.kind);
   if (kind === undefined) throw new Error(`${old.kind} of ${old.apiVersion} cannot be written`);
   const { namespace, name, labels, annotations } = old.metadata;
   const query = { fieldManager: 'kubelab-undo' };

@@ -2,6 +2,8 @@
 import { BOOL, BYTES, type CelType, DOUBLE, DYN, INT, listType, mapType, STRING, structType, TIMESTAMP } from '../../../cel/types.ts';
 import type { Kind } from '../../kind.ts';
 import { type StructSchema, structOfKind, type ValueSchema } from '../../shared/schema/schema-types.ts';
+import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
+import { celTypeOf } from '../../custom/rules/schema-types.ts';
 
 const RESERVED = new Set(
   'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(' '),
@@ -19,9 +21,18 @@ const SCALARS: Readonly<Record<string, CelType>> = {
 };
 
 /** Undefined for a kind without a schema. */
-export function typeOfKind(kind: Pick<Kind, 'apiVersion' | 'kind'>): CelType | undefined {
+export function typeOfKind(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>): CelType | undefined {
+  if (kind.custom !== undefined) return customTypeOf(kind.kind, kind.custom.schema);
   const struct = structOfKind(kind);
   return struct === undefined ? undefined : structOf(struct, kind.kind);
+}
+
+/** Unlike the rules of its definition, a policy sees all metadata of a custom object. */
+function customTypeOf(name: string, schema: JSONSchemaProps): CelType | undefined {
+  const text = { type: 'string' };
+  // This schema gives the type `dyn`.
+  const metadata = { 'x-kubernetes-int-or-string': true };
+  return celTypeOf({ ...schema, properties: { ...schema.properties, apiVersion: text, kind: text, metadata } }, name);
 }
 
 function structOf({ fields }: StructSchema, path: string): CelType {

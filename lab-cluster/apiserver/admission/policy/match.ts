@@ -21,7 +21,7 @@ export function namespaceOf({ namespace }: AdmissionRequest, { cache }: Admissio
  */
 export function matchedKind(match: MatchResources, request: AdmissionRequest, env: AdmissionEnv): Kind | undefined {
   if (!matchesNamespace(match, request, env) || !matchesObject(match, request)) return undefined;
-  const versions = [request.kind, ...(match.matchPolicy === 'Exact' ? [] : otherVersionsOf(request.kind))];
+  const versions = [request.kind, ...(match.matchPolicy === 'Exact' ? [] : otherVersionsOf(request.kind, env))];
   const namedBy = (rule: Rule): Kind | undefined => versions.find((kind) => matchesRule(rule, kind, request));
   if ((match.excludeResourceRules ?? []).some((rule) => namedBy(rule) !== undefined)) return undefined;
   const rules = match.resourceRules ?? [];
@@ -34,7 +34,8 @@ export function matchedKind(match: MatchResources, request: AdmissionRequest, en
 const others = new Map<Kind, readonly Kind[]>();
 
 /** Other kinds that serve the same stored objects, in another group or version. */
-function otherVersionsOf(kind: Kind): readonly Kind[] {
+function otherVersionsOf(kind: Kind, { cache }: AdmissionEnv): readonly Kind[] {
+  if (kind.custom !== undefined) return cache.catalog.versionsOf(kind.resource).filter(({ version }) => version !== kind.version);
   let known = others.get(kind);
   if (known === undefined) {
     const stored = storedKindOf(kind);

@@ -1,6 +1,7 @@
 // Converts a request to CEL values. All policies that see the request under the same kind share them.
 // Models apiserver/pkg/admission/plugin/cel/condition.go, CreateAdmissionRequest and CreateNamespaceObject.
 import { accountUserName } from '../../../api/core/service-account/token.ts';
+import { renamed } from '../../../api/custom/versions.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
@@ -29,6 +30,7 @@ export function requestValues(request: AdmissionRequest, seenAs: Kind, env: Admi
 function shownAs(target: Kind, kind: Kind, object: KubeObject): KubeObject {
   // The body of a subresource has a kind of its own, so it is not converted to another version.
   if (target === kind || object.kind !== kind.kind) return object;
+  if (kind.custom !== undefined) return renamed(kind.custom.spec, object, target.apiVersion);
   const stored = kind.storedAs === undefined ? object : kind.storedAs.toStored(object);
   return target.storedAs === undefined ? stored : target.storedAs.fromStored(stored);
 }
