@@ -5,9 +5,10 @@ import { escapedForHtml } from '../api/shared/go/go-values.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
+import { threeWayMergePatch } from './json-merge-patch.ts';
 import { isFailure } from './kube-api.ts';
 import { missingAnnotationWarning } from './kubectl-words.ts';
-import { collectionPath, objectPath, type Resource } from './resources.ts';
+import { apiVersionOf, collectionPath, objectPath, type Resource, resourceByKind } from './resources.ts';
 import { threeWayPatch } from './three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson } from './values.ts';
 
@@ -51,9 +52,12 @@ export function* applyObject(
   if (query === undefined) return { change: 'configured', before, after: before };
   const annotation = before.metadata.annotations?.[lastApplied];
   if (annotation === undefined) yield missingAnnotationWarning(resource, name);
-  const patch = threeWayPatch(resource.kind, parsed(annotation), wanted, before as unknown as JsonMap);
+  const states = [parsed(annotation), wanted, before as unknown as JsonMap] as const;
+  // Simplified: a stock kubectl also sends strategic merge patches to an aggregated server that announces them.
+  const isStrategic = resourceByKind(apiVersionOf(resource), resource.kind) !== undefined;
+  const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : threeWayMergePatch(...states);
   if (Object.keys(patch).length === 0) return { change: 'unchanged', before, after: before };
-  const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+  const headers = { 'content-type': `application/${isStrategic ? 'strategic-' : ''}merge-patch+json` };
   const patched = (yield { method: 'PATCH', path, query, headers, body: patch }) as ApiResponse;
   if (isFailure(patched)) return { change: 'failed', doing: 'applying patch of', status: patched.body, patch };
   return { change: 'configured', before, after: patched.body as KubeObject };

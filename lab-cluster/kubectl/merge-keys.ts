@@ -18,6 +18,9 @@ const mergeKeyByField: Readonly<Record<string, string>> = {
   ownerReferences: 'uid',
   conditions: 'type',
   secrets: 'name',
+  webhooks: 'name',
+  matchConditions: 'name',
+  variables: 'name',
 };
 
 /** The field that identifies an item of the list at `path`. Undefined if the list is replaced as a whole. */

@@ -8,10 +8,10 @@ import { parseLabelSelector } from '../../api/shared/selectors/label-selector-te
 import { matchesRequirements } from '../../api/shared/selectors/selector.ts';
 import type { Task } from '../../sim/sim.ts';
 import { kustomized } from '../kustomize/build.ts';
-import { apiVersionOf, collectionPath, objectPath, qualified } from '../resources.ts';
+import { apiVersionOf, collectionPath, objectPath } from '../resources.ts';
 import { isMap, type JsonMap, sortedJson, stringAt } from '../values.ts';
 import { type Context, statusOf } from './context.ts';
-import { type ApiResource, discover, preferredResources, resolveResource, resourceOfKind } from './discovery.ts';
+import { type ApiResource, resolveResource, resolveResources, resourceOfKind } from './discovery.ts';
 import { caught, fail, KubectlError, statusError } from './errors.ts';
 import type { Flags } from './flags.ts';
 import { type ManifestFile, objectsOfFile, readManifestFiles } from './manifest-files.ts';
@@ -184,24 +184,25 @@ function* planArguments(ctx: Context, selection: Selection): Task<Plan> {
   const [types, ...names] = args;
   const isSelected = selector !== '' || fields !== '' || selection.all === true;
   if (types === undefined) return fail(isSelected ? 'at least one resource must be specified to use a selector' : NO_RESOURCES);
-  const pairs: (readonly [string, string | undefined])[] = [];
+  const pairs: (readonly [ApiResource, string | undefined])[] = [];
   if (args.some((arg) => arg.includes('/'))) {
     if (!args.every((arg) => arg.includes('/')))
       fail(
         "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
       );
-    pairs.push(...args.map(splitTypeAndName));
+    const named = args.map(splitTypeAndName);
     if (isSelected) fail('selectors and the all flag cannot be used when passing resource/name arguments');
+    for (const [type, name] of named) pairs.push([yield* resolveResource(ctx, type), name]);
   } else {
     if (names.length > 0 && isSelected) fail('name cannot be provided when a selector is specified');
     if (selection.all === true && selector !== '') fail("setting 'all' parameter but found a non empty selector. ");
-    const expanded = yield* expandCategories(ctx, types);
+    const expanded: ApiResource[] = [];
+    for (const type of new Set(types.split(','))) expanded.push(...(yield* resolveResources(ctx, type)));
     if (names.length > 0 && expanded.length > 1 && !types.includes(',')) fail('you must specify only one resource');
-    for (const type of expanded) for (const name of names.length > 0 ? names : [undefined]) pairs.push([type, name]);
+    for (const resource of new Set(expanded)) for (const name of names.length > 0 ? names : [undefined]) pairs.push([resource, name]);
   }
   const queries: Query[] = [];
-  for (const [type, name] of pairs) {
-    const resource = yield* resolveResource(ctx, type);
+  for (const [resource, name] of pairs) {
     const isEverywhere = selection['all-namespaces'] === true;
     if (name === undefined && !isSelected && selection.listsByDefault !== true)
       fail('resource(s) were provided, but no name was specified');
@@ -216,15 +217,6 @@ function splitTypeAndName(arg: string): readonly [string, string] {
   if (more.length > 0) fail('arguments in resource/name form may not have more than one slash');
   if (type === '' || name === '' || type.includes(',')) fail('arguments in resource/name form must have a single resource and name');
   return [type, name];
-}
-
-function* expandCategories(ctx: Context, types: string): Task<readonly string[]> {
-  const resources = preferredResources(yield* discover(ctx));
-  const expanded = types.split(',').flatMap((type) => {
-    const members = resources.filter(({ categories }) => categories.includes(type));
-    return members.length > 0 ? members.map((resource) => qualified(resource.plural, resource)) : [type];
-  });
-  return [...new Set(expanded)];
 }
 
 function* manifestQuery(ctx: Context, object: JsonMap, source: string): Task<Query | KubectlError> {

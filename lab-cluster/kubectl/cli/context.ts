@@ -34,6 +34,9 @@ export interface Session extends SessionLink {
   next(): Task<ServerMessage | undefined>;
 }
 
+/** The links over which a command has changed a CustomResourceDefinition or an APIService. */
+export const extendingLinks: WeakSet<ClusterLink> = new WeakSet();
+
 export class Context {
   readonly process: Process;
   readonly link: ClusterLink;
@@ -175,6 +178,7 @@ export class Context {
     const { server } = this.config;
     const timeoutMs = this.#timeoutMs;
     if (server.replace(/\/$/, '') !== SERVER) throw faultError('refused', server, request);
+    if (request.method !== 'GET' && /^\/apis\/api(?:extensions|registration)\.k8s\.io\//.test(request.path)) extendingLinks.add(this.link);
     const credentials = this.config.credentials();
     const whole = {
       ...credentials,

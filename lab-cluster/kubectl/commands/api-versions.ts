@@ -8,7 +8,8 @@ export const apiVersions = defineCommand({
   summary: 'Print the supported API versions on the server, in the form of "group/version"',
   *run(ctx, { args }) {
     if (args.length > 0) throw ctx.usageError(`unexpected arguments: [${args.join(' ')}]`);
-    const versions = new Set((yield* discoverAgain(ctx)).map(apiVersionOf));
+    const { resources, stale } = yield* discoverAgain(ctx);
+    const versions = new Set([...resources.map(apiVersionOf), ...stale]);
     yield* ctx.print(`${[...versions].sort().join('\n')}\n`);
   },
 });

@@ -11,10 +11,12 @@ import { readText, writeText } from '../cli/files.ts';
 import type { CommandLine } from '../cli/flags.ts';
 import { objectsOfFile } from '../cli/manifest-files.ts';
 import { jsonText } from '../../api/shared/go/go-values.ts';
+import { mergePatchBetween } from '../json-merge-patch.ts';
 import { qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson, valueAt } from '../values.ts';
 import { runWithPaths, temporaryPath } from '../write/temporary-files.ts';
+import { hasGoType } from '../write/typed-object.ts';
 import { createWriter, managerFlag, recordFlag, saveConfigFlag, subpath, validateFlag, type Writer } from '../write/writer.ts';
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
@@ -116,7 +118,8 @@ function* save(
   let reasons = '';
   for (const object of objects as readonly JsonMap[]) {
     const { target, original } = originalOf(edits, object);
-    const patch = threeWayPatch(String(original['kind']), original, writer.annotated(object), original);
+    const [isStrategic, edited] = [hasGoType(target.object), writer.annotated(object)];
+    const patch = isStrategic ? threeWayPatch(String(original['kind']), original, edited, original) : mergePatchBetween(original, edited);
     if (Object.keys(patch).length === 0) {
       yield* writer.report(object, 'skipped');
       continue;
@@ -125,7 +128,7 @@ function* save(
       fail('At least one of apiVersion, kind and name was changed');
     if (options['output-patch']) yield* ctx.print(`Patch: ${sortedJson(patch)}\n`);
     try {
-      yield* writer.report(yield* writer.patch(target, 'strategic-merge', patch, options.subresource), 'edited');
+      yield* writer.report(yield* writer.patch(target, isStrategic ? 'strategic-merge' : 'merge', patch, options.subresource), 'edited');
     } catch (thrown) {
       const { status, message } = caught(thrown);
       if (status?.reason !== 'Invalid') throw finalError(target, status?.code === 404 ? undefined : message, options.path);

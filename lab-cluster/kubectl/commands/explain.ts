@@ -4,7 +4,7 @@ import { defineCommand } from '../cli/command.ts';
 import { accepted } from '../cli/context.ts';
 import { discover, findResource } from '../cli/discovery.ts';
 import { fail, KubectlError } from '../cli/errors.ts';
-import { sortedEntries } from '../../api/shared/go/go-values.ts';
+import { plainText, sortedEntries } from '../../api/shared/go/go-values.ts';
 import { wrapped } from '../print/word-wrap.ts';
 import { apiVersionOf, qualified } from '../resources.ts';
 
@@ -13,11 +13,11 @@ interface Schema {
   readonly allOf?: readonly Schema[];
   readonly type?: string;
   readonly description?: string;
-  readonly enum?: readonly string[];
+  readonly enum?: readonly unknown[];
   readonly required?: readonly string[];
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly items?: Schema;
-  readonly additionalProperties?: Schema;
+  readonly additionalProperties?: Schema | boolean;
   readonly 'x-kubernetes-group-version-kind'?: readonly { readonly group: string; readonly version: string; readonly kind: string }[];
 }
 
@@ -48,16 +48,17 @@ kubectl explain deployment.spec.strategy --recursive`,
       );
     if (args.length > 1) fail('We accept only this format: explain RESOURCE\n');
     if (flags.output !== 'plaintext') fail(`unrecognized format: ${flags.output}`);
-    const all = yield* discover(ctx);
     const [type = '', ...rest] = typed.replace(/\.$/, '').split('.');
     const unknown = `the server doesn't have a resource type "${type}"`;
     const named = yield* findResource(ctx, type);
     if (named === undefined) throw new KubectlError(unknown, { printed: unknown });
-    const grouped = all.find((one) => one.plural === named.plural && one.group !== '' && `${rest.join('.')}.`.startsWith(`${one.group}.`));
+    const all = yield* discover(ctx);
+    const namesakes = all.filter(({ plural, singular }) => plural === named.plural || singular === named.singular);
+    const grouped = namesakes.find(({ group }) => group !== '' && `${rest.join('.')}.`.startsWith(`${group}.`));
     const path = rest.slice(grouped?.group.split('.').length ?? 0);
     const wanted = flags['api-version'] || apiVersionOf(grouped ?? named);
     const resource =
-      all.find((one) => one.plural === named.plural && apiVersionOf(one) === wanted) ??
+      namesakes.find((one) => apiVersionOf(one) === wanted) ??
       fail(`GVR (${wanted.includes('/') ? '' : '/'}${wanted}, Resource=${named.plural}) not found in OpenAPI schema`);
     const { group, version, kind } = resource;
     const { raw, body } = accepted(yield* ctx.send({ method: 'GET', path: `/openapi/v3/${group === '' ? 'api' : 'apis'}/${wanted}` }));
@@ -71,7 +72,7 @@ kubectl explain deployment.spec.strategy --recursive`,
       const { properties = {} } = layersOf(schemas, schema).at(-1) ?? {};
       schema = (Object.hasOwn(properties, name) ? properties[name] : undefined) ?? fail(`field "${name}" does not exist`);
     }
-    const values = schema.enum === undefined ? '' : `ENUM:${schema.enum.map((value) => `\n    ${value || '""'}`).join('')}`;
+    const values = schema.enum === undefined ? '' : `ENUM:${schema.enum.map((value) => `\n    ${enumText(value)}`).join('')}`;
     const title = path.length === 0 ? '' : `FIELD: ${path.at(-1)} <${typeOf(schemas, schema)}>\n${values}\n\n`;
     const description = layersOf(schemas, schema)
       .map((layer) => (layer.description ? `${layer.description}\n` : ''))
@@ -84,9 +85,7 @@ kubectl explain deployment.spec.strategy --recursive`,
 /** A schema, then what it refers to or contains, down to the type with the fields. */
 function layersOf(schemas: Schemas, schema: Schema): readonly Schema[] {
   const inner =
-    schema.$ref === undefined
-      ? (schema.allOf?.[0] ?? schema.items ?? schema.additionalProperties)
-      : schemas[schema.$ref.replace(/.*\//, '')];
+    schema.$ref === undefined ? (schema.items ?? valuesOf(schema) ?? wrappedIn(schema)) : schemas[schema.$ref.replace(/.*\//, '')];
   return inner === undefined ? [schema] : [schema, ...layersOf(schemas, inner)];
 }
 
@@ -97,7 +96,7 @@ function fieldList(schemas: Schemas, schema: Schema, above: readonly Schema[] | 
   const margin = '  '.repeat((above?.length ?? 0) + 1);
   return sortedEntries(type.properties)
     .map(([name, field]) => {
-      const values = (field.enum ?? []).map((value) => value || '""');
+      const values = (field.enum ?? []).map(enumText);
       const shown = [...values.slice(0, SHOWN_VALUES), ...(values.length > SHOWN_VALUES ? ['....'] : [])];
       const head = `${margin}${name}\t<${typeOf(schemas, field)}>${type.required?.includes(name) ? ' -required-' : ''}\n${shown.length === 0 ? '' : `${margin}enum: ${shown.join(', ')}\n`}`;
       return (
@@ -110,11 +109,25 @@ function fieldList(schemas: Schemas, schema: Schema, above: readonly Schema[] | 
 
 function typeOf(schemas: Schemas, schema: Schema): string {
   if (schema.items !== undefined) return `[]${typeOf(schemas, schema.items)}`;
-  if (schema.additionalProperties !== undefined) return `map[string]${typeOf(schemas, schema.additionalProperties)}`;
-  if (schema.allOf?.[0] !== undefined) return typeOf(schemas, schema.allOf[0]);
+  const [values, inner] = [valuesOf(schema), wrappedIn(schema)];
+  if (values !== undefined) return `map[string]${typeOf(schemas, values)}`;
+  if (inner !== undefined) return typeOf(schemas, inner);
   if (schema.$ref !== undefined)
     return schemas[schema.$ref.replace(/.*\//, '')]?.type === 'string' ? 'string' : schema.$ref.replace(/.*\./, '');
   return schema.type === undefined || schema.type === 'object' ? 'Object' : schema.type;
+}
+
+function valuesOf({ additionalProperties }: Schema): Schema | undefined {
+  return typeof additionalProperties === 'object' ? additionalProperties : undefined;
+}
+
+/** References are wrapped in `allOf`. In a custom kind, `allOf` can also add rules to an object's own fields. */
+function wrappedIn({ allOf = [], properties }: Schema): Schema | undefined {
+  return allOf.length === 1 && properties === undefined ? allOf[0] : undefined;
+}
+
+function enumText(value: unknown): string {
+  return value === null ? '<no value>' : plainText(value) || '""';
 }
 
 function paragraph(text: string): string {

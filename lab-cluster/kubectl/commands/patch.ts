@@ -3,9 +3,10 @@ import { defineCommand } from '../cli/command.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
 import type { Context } from '../cli/context.ts';
-import { isEqual, type JsonMap } from '../values.ts';
+import { isEqual, type JsonMap, typeText } from '../values.ts';
 import { PATCH_TYPES, patchLocally } from '../write/local-patch.ts';
 import { findTargets, forEach, localFlag } from '../write/targets.ts';
+import { hasGoType } from '../write/typed-object.ts';
 import { fileFlags } from '../cli/builder.ts';
 import { createWriter, subpath, writeFlags } from '../write/writer.ts';
 import { readDocument } from '../yaml-documents.ts';
@@ -43,10 +44,19 @@ export const patch = defineCommand({
     yield* forEach(targets, errors, function* (target) {
       const { subresource } = flags;
       const before = subresource === '' ? target.object : yield* ctx.request({ method: 'GET', path: subpath(target, subresource) });
-      const after = writer.isLocal
-        ? patchLocally(before as unknown as JsonMap, type, valueOf(body))
-        : yield* writer.patch(target, type, body, subresource);
-      yield* writer.report(after, isEqual(before, after) ? 'patched (no change)' : 'patched');
+      if (writer.isLocal && type === 'strategic-merge' && !hasGoType(before))
+        fail(`strategic merge patch is not supported for ${typeText(before)} locally, try --type merge`);
+      let after: object;
+      try {
+        after = writer.isLocal
+          ? patchLocally(before as unknown as JsonMap, type, valueOf(body))
+          : yield* writer.patch(target, type, body, subresource);
+      } catch (error) {
+        const { status } = caught(error);
+        if (status?.code !== 415) throw error;
+        return fail(`application/${type}-patch+json is not supported by ${typeText(target.object)}: ${status.message}`);
+      }
+      return yield* writer.report(after, isEqual(before, after) ? 'patched (no change)' : 'patched');
     });
   },
 });

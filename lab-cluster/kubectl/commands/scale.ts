@@ -1,7 +1,6 @@
 // `kubectl scale`: sets the number of replicas through the subresource `scale`.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
-import { finished } from '../../sim/task.ts';
 import { fileFlags, selectorFlag, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail, failIfAny } from '../cli/errors.ts';
@@ -10,6 +9,7 @@ import { printFlags } from '../print/printer.ts';
 import { valueAt } from '../values.ts';
 import { followObject } from '../write/follow-object.ts';
 import { findTargets } from '../write/targets.ts';
+import { hasGoType } from '../write/typed-object.ts';
 import { allFlag, CHANGE_CAUSE, createWriter, dryRunFlag, recordFlag, subpath, type Writer } from '../write/writer.ts';
 
 export const scale = defineCommand({
@@ -48,7 +48,11 @@ export const scale = defineCommand({
         else yield* scaleIfUnchanged(writer, target, { replicas, current, version });
         if (flags.record) yield* writer.patch(target, 'merge', { metadata: { annotations: { [CHANGE_CAUSE]: writer.changeCause } } });
       }
-      const isScaled = (object?: KubeObject) => finished((valueAt(object, ['status', 'replicas']) ?? 0) === replicas);
+      const isScaled = function* (object?: KubeObject): Task<boolean> {
+        // A custom kind can have its replicas anywhere in its status.
+        const shown = hasGoType(target.object) ? object : yield* ctx.request({ method: 'GET', path: subpath(target, 'scale') });
+        return (valueAt(shown, ['status', 'replicas']) ?? 0) === replicas;
+      };
       if (flags.timeout > 0 && writer.dryRun === 'none' && !(yield* followObject(ctx, target, flags.timeout, isScaled)))
         fail(`timed out waiting for "${target.name}" to be synced`);
       yield* writer.report(target.object, 'scaled');

@@ -2,6 +2,7 @@
 // Models kubectl/pkg/describe.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { alignTabs, escapeTerminal } from '../print/tab-writer.ts';
+import { resourceByKind } from '../resources.ts';
 import { accessDescribers } from './access.ts';
 import { type Lines, type Reading, readList } from './describer.ts';
 import { Fields } from './fields.ts';
@@ -33,7 +34,9 @@ export interface DescribeOptions {
 
 export function* describeObject(described: KubeObject, { nowMs, showsEvents, more = [] }: DescribeOptions): Reading<string> {
   const object = new Fields(described);
-  const describer = describers.find(({ kind }) => kind === described.kind);
+  // A custom kind can have the name of a built-in one.
+  const isBuiltIn = resourceByKind(described.apiVersion, described.kind) !== undefined;
+  const describer = isBuiltIn ? describers.find(({ kind }) => kind === described.kind) : undefined;
   const own = describer === undefined ? genericLines(object) : describer.lines(object, nowMs);
   const lines = 'next' in own ? yield* own : own;
   const events = showsEvents && describer?.omitsEvents !== true ? eventLines(yield* eventsOf(object), nowMs) : [];

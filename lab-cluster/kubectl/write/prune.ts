@@ -43,7 +43,13 @@ export function* findPrunable(
       const query = { resource, namespace, name: undefined };
       for (const object of itemsOf(query, yield* fetchQuery(ctx, query, requestOf(query, { selector })))) {
         const { name, annotations } = object.metadata;
-        const isWanted = manifests.some((one) => one.resource.kind === resource.kind && one.namespace === namespace && one.name === name);
+        const isWanted = manifests.some(
+          (one) =>
+            one.resource.group === resource.group &&
+            one.resource.kind === resource.kind &&
+            one.namespace === namespace &&
+            one.name === name,
+        );
         if (annotations?.[lastApplied] !== undefined && !isWanted) found.push({ ...query, name, object });
       }
     }
