@@ -11,6 +11,7 @@ export type {
   LoggedInput,
   Output,
 } from './lab/cluster-types.ts';
+export type { ReplyInput } from './lab/computer-calls.ts';
 export {
   type DialAnswer,
   type DialRequest,

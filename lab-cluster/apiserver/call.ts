@@ -1,7 +1,7 @@
 // The data of one request that all stages of the API server share.
 import type { ApiRequest, UserInfo } from '../api/shared/requests/request.ts';
 import type { Context } from '../sim/sim.ts';
-import type { AuditRecord } from './audit/audit-record.ts';
+import type { Arrival, AuditRecord } from './audit/audit-record.ts';
 import type { Opinion } from './authz/authorizer.ts';
 import type { ResourceRequest, Route } from './request/route.ts';
 import type { ServeDetail } from './serve-detail.ts';
@@ -19,6 +19,8 @@ export interface Call {
   warnings: string[];
   /** Undefined if the audit log has no listener. */
   readonly audit: AuditRecord | undefined;
+  /** Undefined for reads outside simulated time. */
+  readonly arrival: Arrival | undefined;
 }
 
 /** A call whose route names a resource. */

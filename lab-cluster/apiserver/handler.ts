@@ -6,11 +6,13 @@ import type { Status } from '../api/shared/errors/status.ts';
 import { deprecationOf } from '../api/object-warnings.ts';
 import type { Context, Micros, Task } from '../sim/sim.ts';
 import { finished, Promised, sleep } from '../sim/task.ts';
+import { discoverAll } from './aggregation/merged-discovery.ts';
+import { passOn } from './aggregation/proxy.ts';
 import type { Arrival } from './audit/audit-record.ts';
 import { givenAuditId } from './audit/audit.ts';
 import { MASTERS } from './authz/authorize.ts';
 import { computedOf } from './computed/registry.ts';
-import { discover, isRouted } from './discovery/discover.ts';
+import { isRouted } from './discovery/discover.ts';
 import { MAX_BYTES } from './encoding/body-text.ts';
 import { encodeAnswer } from './encoding/encode-answer.ts';
 import { etcdFailure } from './storage/etcd-client.ts';
@@ -65,7 +67,7 @@ export function* handle(
 ): Task<Answer> {
   const target = mayBeUnseen(server, routed) ? yield* routeAgain(server, request, ctx, routed) : routed;
   const record = server.auditor.begin(arrival, request);
-  const call = createCall(request, ctx, target, record);
+  const call = createCall(request, ctx, target, record, arrival);
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
   const rejected = arrival.from !== undefined && isHindered(server.sim) ? yield* passHindrances(call, server, arrival.from) : undefined;
@@ -188,6 +190,9 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   const refused = passRequestStages(call, server);
   if (refused !== undefined) return finished(stageRefusal(call, refused));
   const { route: target } = call;
+  const remote = server.remotes.serverOf(target);
+  const passed = remote && passOn(call, server, remote);
+  if (passed !== undefined) return passed;
   if (target.type === 'nonResource') {
     if (server.etcd.isReplicated && isHealthPath(target.path)) return afterHealthCheck(call, server, target.path);
     return finished(answerNonResource(call, server, target.path, server.cache.connected ? 'healthy' : 'unhealthy'));
@@ -262,7 +267,7 @@ function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdH
       response: metricsAnswer(server.metrics, server.cache.catalog.kinds, (kind) => server.cache.of(kind).size),
       end: { code: 200, detail: call.detail },
     };
-  const response = discover(path, call.request, server.cache.catalog, server.tokens);
+  const response = discoverAll(server, path, call.request);
   if (response === undefined) return refusal(call, plainNotFound());
   if (call.request.method !== 'GET' && isRouted(path)) return refusal(call, methodNotAllowed(undefined));
   return { response, end: { code: response.code, detail: call.detail } };

@@ -3,7 +3,7 @@
 import type { Result, Status } from '../api/shared/errors/status.ts';
 import type { ApiRequest, UserInfo } from '../api/shared/requests/request.ts';
 import type { Context } from '../sim/sim.ts';
-import type { AuditRecord } from './audit/audit-record.ts';
+import type { Arrival, AuditRecord } from './audit/audit-record.ts';
 import { ANONYMOUS, authenticate, type TokenNotes } from './authn/authenticate.ts';
 import { impersonate } from './authn/impersonate.ts';
 import { accessOf } from './authz/access.ts';
@@ -74,8 +74,8 @@ export function warn(call: Call, text: string): void {
 }
 
 /** Creates the call for a request, before its first stage. */
-export function createCall(request: ApiRequest, ctx: Context, route: Route, audit?: AuditRecord): Call {
-  return { request, ctx, route, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit };
+export function createCall(request: ApiRequest, ctx: Context, route: Route, audit?: AuditRecord, arrival?: Arrival): Call {
+  return { request, ctx, route, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit, arrival };
 }
 
 /** Runs the stages. Returns the error of the stage that rejected the request, if any. */

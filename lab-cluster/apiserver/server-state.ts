@@ -1,5 +1,6 @@
 // The parts that one API server consists of. They are created at every start; only etcd and the disk keep data.
 import type { Sim } from '../sim/sim.ts';
+import type { Remotes } from './aggregation/remotes.ts';
 import type { Authorizers } from './authz/authorize.ts';
 import type { Loopback } from './admission/plugin.ts';
 import type { PodSecuritySettings } from './admission/pod-security/configuration.ts';
@@ -25,6 +26,8 @@ export interface Server {
   readonly cache: WatchCache;
   readonly versions: CustomVersions;
   readonly siblings: Siblings;
+  /** The aggregated API servers. */
+  readonly remotes: Remotes;
   readonly authorizers: Authorizers;
   readonly tokens: TokenAuthority;
   readonly services: ServiceAllocator;

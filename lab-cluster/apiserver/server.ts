@@ -3,6 +3,7 @@
 import type { ApiRequest, ApiResponse, StreamFrame } from '../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../api/shared/requests/session.ts';
 import { kinds } from '../api/registry.ts';
+import { apiServices } from '../api/apiregistration/api-service/kind.ts';
 import { ipAddresses } from '../api/networking/ip-address/kind.ts';
 import { services } from '../api/core/service/kind.ts';
 import { serviceCidrs } from '../api/networking/service-cidr/kind.ts';
@@ -13,6 +14,7 @@ import { Auditor } from './audit/audit.ts';
 import type { AuditLog } from './audit/audit-record.ts';
 import { Authorizers } from './authz/authorize.ts';
 import { keepAvailability } from './aggregation/availability.ts';
+import { Remotes } from './aggregation/remotes.ts';
 import { bootstrap, SELF } from './bootstrap/bootstrap.ts';
 import { keepIdentityLease } from './bootstrap/identity-lease.ts';
 import { keepOwnEndpoint } from './bootstrap/own-endpoint.ts';
@@ -80,6 +82,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     versions,
     storage: new Storage(sim, etcd, cache, versions),
     siblings: new Siblings(),
+    remotes: new Remotes(),
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),
     services: new ServiceAllocator(sim.rng),
@@ -94,6 +97,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     bootstrapped: false,
     rolesReady: false,
   };
+  cache.of(apiServices).observe((change) => server.remotes.observe(change.object, change.previous));
   cache.of(services).observe((change) => server.services.observe(change.object, change.previous));
   cache.of(ipAddresses).observe((change) => server.services.observeRecord(change.object, change.previous));
   cache.of(serviceCidrs).observe((change) => server.services.ranges.observe(change.object, change.previous));

@@ -9,6 +9,8 @@ export interface Content {
   readonly remaining: readonly { readonly resource: string; readonly count: number }[];
   readonly finalizers: readonly { readonly name: string; readonly count: number }[];
   readonly failures: readonly Status[];
+  /** The versions of groups whose servers did not say what they have. */
+  readonly undiscovered: readonly string[];
 }
 
 /** The conditions for this content. Returns the same list if they did not change. */
@@ -18,7 +20,7 @@ export function namespaceConditions(
   now: string,
 ): readonly Condition[] | undefined {
   const wanted = [
-    healthy('NamespaceDeletionDiscoveryFailure', 'ResourcesDiscovered', 'All resources successfully discovered'),
+    discoveryFailure(content),
     healthy('NamespaceDeletionGroupVersionParsingFailure', 'ParsedGroupVersions', 'All legacy kube types successfully parsed'),
     contentFailure(content),
     contentRemaining(content),
@@ -44,6 +46,20 @@ function healthy(type: string, reason: string, message: string): Condition {
   return { type, status: 'False', reason, message };
 }
 
+/** The error of Go's discovery client. */
+export function discoveryProblem({ undiscovered }: Content): string {
+  const texts = undiscovered.map((apiVersion) => `${apiVersion}: stale GroupVersion discovery: ${apiVersion}`).sort();
+  return `unable to retrieve the complete list of server APIs: ${texts.join(', ')}`;
+}
+
+function discoveryFailure(content: Content): Condition {
+  const type = 'NamespaceDeletionDiscoveryFailure';
+  const { length } = content.undiscovered;
+  if (length === 0) return healthy(type, 'ResourcesDiscovered', 'All resources successfully discovered');
+  const message = `Discovery failed for some groups, ${length} failing: ${discoveryProblem(content)}`;
+  return { type, status: 'True', reason: 'DiscoveryFailed', message };
+}
+
 function contentFailure({ failures }: Content): Condition {
   const type = 'NamespaceDeletionContentFailure';
   if (failures.length === 0) return healthy(type, 'ContentDeleted', 'All content successfully deleted, may be waiting on finalization');
@@ -55,7 +71,9 @@ function contentFailure({ failures }: Content): Condition {
 function contentRemaining({ remaining }: Content): Condition {
   const type = 'NamespaceContentRemaining';
   if (remaining.length === 0) return healthy(type, 'ContentRemoved', 'All content successfully removed');
-  const texts = remaining.map(({ resource, count }) => `${resource}. has ${count} resource instances`).sort();
+  const texts = remaining
+    .map(({ resource, count }) => `${resource}${resource.includes('.') ? '' : '.'} has ${count} resource instances`)
+    .sort();
   return { type, status: 'True', reason: 'SomeResourcesRemain', message: `Some resources are remaining: ${texts.join(', ')}` };
 }
 

@@ -4,12 +4,14 @@ import { namespaces, type Namespace } from '../api/core/namespace/kind.ts';
 import { pods } from '../api/core/pod/kind.ts';
 import type { Kind } from '../api/kind.ts';
 import { kinds } from '../api/registry.ts';
+import { serviceUnavailable } from '../api/shared/errors/status-errors.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import { isStored } from '../api/stored-version.ts';
 import { done, requeueAfter, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../sim/sim.ts';
 import { defineController, watchWith, type Tools } from './define-controller.ts';
-import { namespaceConditions, type Content } from './namespace-conditions.ts';
+import { deleteAggregated } from './namespace-aggregated.ts';
+import { discoveryProblem, namespaceConditions, type Content } from './namespace-conditions.ts';
 import { counted, listed } from './trace-texts.ts';
 
 const finalizer = 'kubernetes';
@@ -57,12 +59,13 @@ function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   // Pods are deleted first, because they may need their secrets, config maps and volumes for a clean shutdown.
   const first = yield* deleteContent(tools, ctx, name, podResource);
   if (first.remaining.length > 0 || first.failures.length > 0) return yield* wait(tools, ctx, namespace, first, emptyContent);
-  const rest = yield* deleteContent(tools, ctx, name, [...tools.custom.kinds.filter((kind) => kind.namespaced), ...otherResources]);
-  if (rest.remaining.length > 0 || rest.failures.length > 0) return yield* wait(tools, ctx, namespace, rest, rest);
+  const stored = yield* deleteContent(tools, ctx, name, [...tools.custom.kinds.filter((kind) => kind.namespaced), ...otherResources]);
+  const rest = yield* deleteAggregated(tools, ctx, name, stored);
+  if (rest.remaining.length + rest.failures.length + rest.undiscovered.length > 0) return yield* wait(tools, ctx, namespace, rest, rest);
   return yield* finalize(tools, ctx, namespace);
 }
 
-const emptyContent: Content = { remaining: [], finalizers: [], failures: [] };
+const emptyContent: Content = { remaining: [], finalizers: [], failures: [], undiscovered: [] };
 
 /** Deletes all objects of these kinds, and returns what remains. */
 function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources: readonly Kind[]): Task<Content> {
@@ -86,24 +89,30 @@ function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources
       for (const held of object.metadata.finalizers ?? []) finalizers.set(held, (finalizers.get(held) ?? 0) + 1);
     }
   }
-  return { remaining, failures, finalizers: [...finalizers].map(([name, count]) => ({ name, count })) };
+  return { remaining, failures, finalizers: [...finalizers].map(([name, count]) => ({ name, count })), undiscovered: [] };
 }
 
 /** Writes the conditions with the remaining contents, and checks again later. `reported` is the content that they describe. */
 function* wait(tools: Tools, ctx: Context, namespace: Namespace, content: Content, reported: Content): Task<Outcome> {
   const { name } = namespace.metadata;
   const conditions = namespaceConditions(namespace.status.conditions, reported, tools.sim.clock.timestamp);
-  const report = {
+  const isAway = content.undiscovered.length > 0;
+  const ofServers = {
+    saw: `the server of ${listed(content.undiscovered)} does not answer, and may still have objects in namespace ${name}`,
+    decided: 'keep the namespace and ask again',
+  };
+  const ofObjects = {
     saw: `namespace ${name} still has ${listed(content.remaining.map(({ resource, count }) => `${counted(count, 'object')} of ${resource}`))}`,
     decided: 'delete them and check again',
   };
+  const report = isAway ? ofServers : ofObjects;
   let wrote = '';
   if (conditions !== undefined && conditions !== namespace.status.conditions) {
     const updated = yield* tools.client.updateStatus(ctx, namespaces, { ...namespace, status: { ...namespace.status, conditions } });
     if (!updated.ok) return retry(updated.status, report);
     wrote = `conditions of ${name}`;
   }
-  const [problem] = content.failures;
+  const [problem = isAway ? serviceUnavailable(discoveryProblem(content)) : undefined] = content.failures;
   if (problem !== undefined) return retry(problem, { ...report, wrote });
   return requeueAfter((podGraceSeconds / 2 + 1) * 1000, { ...report, wrote });
 }

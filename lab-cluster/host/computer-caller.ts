@@ -1,8 +1,11 @@
 // Sends the API server's requests to servers on this computer, and applies each reply as an input.
-import type { Cluster, DialAnswer, DialRequest } from '../index.ts';
+import type { Cluster, DialAnswer, DialRequest, ReplyInput } from '../index.ts';
+
+/** An answer of unknown length has `follow`, which passes on the parts of its body until it ends. */
+export type LoopbackAnswer = DialAnswer & { readonly follow?: (take: (part: string) => void) => Promise<void> };
 
 /** Sends an HTTPS request to a loopback address. `signal` ends it early. The promise is never rejected. */
-export type CallLoopback = (request: DialRequest, signal: Cancellation) => Promise<DialAnswer>;
+export type CallLoopback = (request: DialRequest, signal: Cancellation) => Promise<LoopbackAnswer>;
 
 export interface Cancellation {
   /** The sender sets it to a function that ends the request. */
@@ -21,7 +24,7 @@ export interface CallerOwner {
 
 export class ComputerCaller {
   readonly #owner: CallerOwner;
-  readonly #open = new Set<Cancellation>();
+  readonly #open = new Map<number, Cancellation>();
 
   constructor(owner: CallerOwner) {
     this.#owner = owner;
@@ -34,18 +37,33 @@ export class ComputerCaller {
     cluster.computerCalls.caller = (call, request) => {
       if (!mayCall()) return false;
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
-      this.#open.add(signal);
-      void send(request, signal).then((answer) => this.#open.delete(signal) && put(() => cluster.apply({ type: 'reply', call, answer })));
+      this.#open.set(call, signal);
+      const apply = (input: ReplyInput): void => {
+        if (!signal.isCancelled) put(() => cluster.apply(input));
+      };
+      void send(request, signal).then(async ({ follow, ...answer }) => {
+        apply({ type: 'reply', call, answer, ...(follow && { isOpen: true }) });
+        if (follow !== undefined) {
+          await follow((part) => apply({ type: 'reply', call, part }));
+          apply({ type: 'reply', call, part: '' });
+        }
+        if (!signal.isCancelled) this.#end(call);
+      });
       return true;
     };
+    cluster.computerCalls.closer = (call) => this.#end(call);
   }
 
   /** Call this when the cluster is replaced or has failed. */
   endAll(): void {
-    for (const signal of this.#open) {
-      signal.isCancelled = true;
-      signal.cancel?.();
-    }
-    this.#open.clear();
+    for (const call of this.#open.keys()) this.#end(call);
+  }
+
+  #end(call: number): void {
+    const signal = this.#open.get(call);
+    if (signal === undefined) return;
+    this.#open.delete(call);
+    signal.isCancelled = true;
+    signal.cancel?.();
   }
 }

@@ -5,6 +5,10 @@ import { hasConversionWebhook, readAs } from '../api/custom/versions.ts';
 import { badRequest, expired, notFoundStatus } from '../api/shared/errors/status-errors.ts';
 import type { ApiRequest, ApiResponse, ObjectList } from '../api/shared/requests/request.ts';
 import type { Status } from '../api/shared/errors/status.ts';
+import { discoverAll } from '../apiserver/aggregation/merged-discovery.ts';
+import { UNAVAILABLE } from '../apiserver/aggregation/proxy.ts';
+import { isAvailable } from '../apiserver/aggregation/remotes.ts';
+import type { Server } from '../apiserver/server-state.ts';
 import { discover } from '../apiserver/discovery/discover.ts';
 import { readContinueToken, writeContinueToken } from '../apiserver/rest/continue-token.ts';
 import { createMatcher } from '../apiserver/storage/matcher.ts';
@@ -20,10 +24,20 @@ import type { StoreObserver } from './observe-store.ts';
 export function isReadOfTheStore(request: ApiRequest, catalog: Catalog): boolean {
   const target = route(request, catalog);
   if (target.type === 'refused') return request.method === 'GET';
-  if (target.type === 'nonResource') return target.verb === 'get' && discover(target.path, {}, catalog) !== undefined;
+  if (target.type === 'nonResource')
+    return target.verb === 'get' && (target.path.startsWith('apis/') || discover(target.path, {}, catalog) !== undefined);
   const { verb, kind, subresource } = target;
   if (hasConversionWebhook(kind) && kind.custom?.version.storage !== true) return false;
   return (verb === 'get' || verb === 'list') && kind.computed !== true && (subresource === undefined || subresource === 'status');
+}
+
+/** How a client of a paused cluster gets its answer. Undefined if an aggregated server has to give it. */
+export function frozenRead(server: Server, request: ApiRequest, ofStore: () => ApiResponse): (() => ApiResponse) | undefined {
+  const target = route(request, server.cache.catalog);
+  const remote = server.remotes.serverOf(target);
+  if (remote !== undefined && !isAvailable(remote.apiService)) return () => refused(UNAVAILABLE);
+  if (remote?.isMetricsServer === false) return undefined;
+  return target.type === 'nonResource' ? () => discoverAll(server, target.path, request) ?? refused(plainNotFound()) : ofStore;
 }
 
 export function answerRead(store: StoreObserver, request: ApiRequest, now: Now): ApiResponse {

@@ -16,7 +16,7 @@ import { Switches } from './faults.ts';
 import { InputLog } from './input-log.ts';
 import type { Machines } from './machines.ts';
 import { bootSteps } from './observe-boot.ts';
-import { answerRead, isReadOfTheStore } from './observe-read.ts';
+import { answerRead, frozenRead, isReadOfTheStore } from './observe-read.ts';
 import { explain } from './observe-why.ts';
 import { type KubectlProcess, actionOf, describeRequest, objectOf } from './kubectl-process.ts';
 import { PictureMaker, type WatchedControllers } from './collect-picture.ts';
@@ -236,8 +236,8 @@ export class RunningCluster implements Cluster {
   readAs(request: ApiRequest): ApiResponse | NetFault | undefined {
     const server = this.#apiServer();
     if (server === undefined || server === 'starting') return 'refused';
-    if (!isReadOfTheStore(request, server.cache.catalog)) return undefined;
-    return answerFrozen(server, request, this.#machines.laptop.address, () => this.read(request));
+    const read = isReadOfTheStore(request, server.cache.catalog) ? frozenRead(server, request, () => this.read(request)) : undefined;
+    return read && answerFrozen(server, request, this.#machines.laptop.address, read);
   }
 
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse {

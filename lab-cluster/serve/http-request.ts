@@ -78,7 +78,9 @@ function headersOf(raw: readonly string[]): Parameters {
   const headers: Draft = {};
   for (let place = 0; place + 1 < raw.length; place += 2) {
     const name = (raw[place] as string).toLowerCase();
-    if (name.startsWith(':') || CONNECTION_HEADERS.has(name)) continue;
+    // An aggregated server must learn that the client refuses compression. Otherwise the caller asks for gzip, and unpacks it.
+    const refusesGzip = name === 'accept-encoding' && raw[place + 1] === 'identity';
+    if (name.startsWith(':') || (CONNECTION_HEADERS.has(name) && !refusesGzip)) continue;
     // For all other names, Kubernetes reads only the first line.
     if (name.startsWith('impersonate-') || !Object.hasOwn(headers, name)) put(headers, name, raw[place + 1] as string);
   }

@@ -5,11 +5,11 @@ import { isIP, Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { gunzipSync } from 'node:zlib';
-import type { CallLoopback } from '../host/computer-caller.ts';
-import { type DialAnswer, type DialRequest, hostWithPort, isComputer, MOST_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../index.ts';
+import type { CallLoopback, LoopbackAnswer } from '../host/computer-caller.ts';
+import { type DialRequest, hostWithPort, isComputer, MOST_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../index.ts';
 import { certificateProblem, connectionProblem } from './loopback-problems.ts';
 
-type Reply = Omit<Extract<DialAnswer, { ok: true }>, 'tookMs'>;
+type Reply = Omit<Extract<LoopbackAnswer, { ok: true }>, 'tookMs'>;
 
 /** An error whose message is Go's already. */
 class GoError extends Error {}
@@ -25,14 +25,20 @@ export const callLoopback: CallLoopback = async (request, signal) => {
     // A pending request does not keep the process alive after the server has been closed.
     timer = setTimeout(end, request.timeoutMs).unref();
   });
+  const close = (): void => {
+    for (const socket of sockets) socket.destroy();
+  };
   try {
     if (signal.isCancelled) throw new GoError('context canceled');
-    return { ...(await Promise.race([ended, exchange(request, sockets)])), ...took() };
+    const reply = await Promise.race([ended, exchange(request, sockets)]);
+    if (reply.follow === undefined) close();
+    else signal.cancel = close;
+    return { ...reply, ...took() };
   } catch (error) {
+    close();
     return { ok: false, problem: error instanceof GoError ? error.message : connectionProblem(error), ...took() };
   } finally {
     clearTimeout(timer);
-    for (const socket of sockets) socket.destroy();
   }
 };
 
@@ -44,14 +50,17 @@ async function exchange(request: DialRequest, sockets: Socket[]): Promise<Reply>
   if (problem !== undefined) throw new GoError(`tls: failed to verify certificate: x509: ${problem}`);
   const { method, target: path, body } = request;
   const length = body === '' ? [] : ['Content-Length', String(body.length)];
-  const headers = [...request.headers.flat(), ...length, 'Accept-Encoding', 'gzip'];
+  const encoding = request.headers.some(([name]) => name === 'Accept-Encoding') ? [] : ['Accept-Encoding', 'gzip'];
+  const headers = [...request.headers.flat(), ...length, ...encoding];
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = httpRequest({ method, path, headers, createConnection: () => secure }, resolve);
     // Like Go's client, it sends no such header.
     if (!sent.headersSent) sent.removeHeader('connection');
     sent.on('error', reject).end(Buffer.from(body, 'latin1'));
   });
-  return replyOf(response);
+  const { 'content-length': bytes, 'content-encoding': packing } = response.headers;
+  const isStream = request.canStream && response.statusCode === 200 && bytes === undefined && packing === undefined;
+  return isStream ? streamOf(response) : replyOf(response);
 }
 
 async function connect({ host, port }: DialRequest, sockets: Socket[]): Promise<Socket> {
@@ -101,10 +110,30 @@ async function replyOf(response: IncomingMessage): Promise<Reply> {
   if (size > MOST_ANSWER_BYTES) throw new GoError(TOO_LARGE);
   const isPacked = response.headers['content-encoding'] === 'gzip' && size > 0;
   const body = isPacked ? unpacked(Buffer.concat(parts)) : Buffer.concat(parts);
-  const headers = response.rawHeaders
-    .flatMap((name, at, all) => (at % 2 === 0 ? [[name, all[at + 1] ?? ''] as const] : []))
-    .filter(([name]) => !isPacked || !/^content-(?:encoding|length)$/i.test(name));
+  const headers = headersOf(response).filter(([name]) => !isPacked || !/^content-(?:encoding|length)$/i.test(name));
   return { ok: true, code: response.statusCode ?? 0, headers, body: body.toString('latin1') };
+}
+
+/** Each part is a logged input, so a stream ends at the limit of an answer. The client of a watch then opens a new one. */
+function streamOf(response: IncomingMessage): Reply {
+  response.on('error', () => {});
+  const follow = async (take: (part: string) => void): Promise<void> => {
+    let size = 0;
+    try {
+      for await (const part of response as AsyncIterable<Buffer>) {
+        take(part.toString('latin1'));
+        size += part.length;
+        if (size > MOST_ANSWER_BYTES) break;
+      }
+    } catch {
+      // A broken connection ends the stream, too.
+    }
+  };
+  return { ok: true, code: 200, headers: headersOf(response), body: '', follow };
+}
+
+function headersOf({ rawHeaders }: IncomingMessage): Reply['headers'] {
+  return rawHeaders.flatMap((name, at, all) => (at % 2 === 0 ? [[name, all[at + 1] ?? ''] as const] : []));
 }
 
 function unpacked(bytes: Buffer): Buffer {

@@ -1,101 +1,166 @@
-// Keeps the condition Available of the APIServices whose group another server serves, such as the metrics server.
-// Models kube-aggregator/pkg/controllers/status/remote. Simplified: a server with a ready endpoint counts as available.
-import { type APIService, apiServices } from '../../api/apiregistration/api-service/kind.ts';
+// Keeps the condition Available of each APIService, and what discovery says about its server.
+// Models kube-aggregator/pkg/controllers/status and its discovery manager.
+// Simplified: the metrics server counts as available while it has a ready endpoint, until a request to it fails. So it needs no timer.
+import { type APIService, apiServices, LOCALLY_AVAILABLE } from '../../api/apiregistration/api-service/kind.ts';
 import { services } from '../../api/core/service/kind.ts';
 import { endpointSlices } from '../../api/discovery/endpoint-slice/kind.ts';
-import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import { pathOf } from '../../api/kind.ts';
-import type { Condition } from '../../api/shared/object/object.ts';
-import type { Context, Task } from '../../sim/sim.ts';
-import { registryKey } from '../storage/registry-key.ts';
+import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
+import { userAgentOf } from '../../api/shared/requests/release.ts';
+import type { Context, Micros, Task, Timer } from '../../sim/sim.ts';
 import type { Server } from '../server-state.ts';
+import { registryKey } from '../storage/registry-key.ts';
+import { answeringEndpoint, type Finding, leadsToMetricsServer, PASSED, SERVICE_NAME, serviceProblem } from './check.ts';
+import { discoverRemote } from './remote-discovery.ts';
+import { apiVersionOf, type Remote } from './remotes.ts';
 
-type ServiceReference = NonNullable<APIService['spec']['service']>;
-type Finding = Pick<Condition, 'status' | 'reason' | 'message'>;
-
-const SERVICE_NAME = 'kubernetes.io/service-name';
+const CHECK_US = 30_000_000;
+const DISCOVERY_US = 60_000_000;
+const FIRST_RETRY_US = 250_000;
+/** API servers that disagree overwrite each other's condition. The pause limits how fast. */
+const CORRECTION_US = 1_000_000;
+const HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 
 /** Checks now, and after each change that matters. */
 export function keepAvailability(server: Server): void {
-  const { cache, sim } = server;
-  let isPlanned = false;
-  const plan = (): void => {
-    if (isPlanned) return;
-    isPlanned = true;
-    sim.clock.after(0, true, () => {
-      isPlanned = false;
-      sim.spawn(checkAll(server));
-    });
+  const { cache, remotes } = server;
+  const checkers = new Map<string, Checker>();
+  const checkerOf = (name: string): Checker => {
+    const checker = checkers.get(name) ?? new Checker(server, name);
+    checkers.set(name, checker);
+    return checker;
   };
-  const served = (): readonly ServiceReference[] =>
-    cache
-      .of(apiServices)
-      .list(undefined, isRemote)
-      .flatMap(({ spec }) => spec.service ?? []);
-  let references = served();
-  const matters = (namespace: string | undefined, name: string | undefined): boolean =>
-    references.some((each) => each.name === name && each.namespace === namespace);
-  cache.of(apiServices).observe(({ object, previous }) => {
-    if ((object ?? previous)?.spec.service === undefined) return;
-    references = served();
-    plan();
+  let served = remotes.all;
+  cache.of(apiServices).observe(({ object, previous, ctx }) => {
+    served = remotes.all;
+    if (object === undefined) return void checkers.delete(previous?.metadata.name ?? '');
+    if (object.spec.service === undefined && says(object, LOCALLY_AVAILABLE)) return;
+    checkerOf(object.metadata.name).notice(object, previous, ctx);
   });
-  cache.of(services).observe(({ object, previous }) => {
-    const { namespace, name } = (object ?? previous)?.metadata ?? {};
-    if (matters(namespace, name)) plan();
+  const changed = (namespace: string | undefined, name: string | undefined, ctx: Context): void => {
+    for (const { apiService } of served) {
+      const { service } = apiService.spec;
+      if (service !== undefined && service.name === name && service.namespace === namespace)
+        checkerOf(apiService.metadata.name).plan(0, ctx);
+    }
+  };
+  cache.of(services).observe(({ object, previous, ctx }) => {
+    const metadata = (object ?? previous)?.metadata;
+    changed(metadata?.namespace, metadata?.name, ctx);
   });
-  cache.of(endpointSlices).observe(({ object, previous }) => {
-    const { namespace, labels } = (object ?? previous)?.metadata ?? {};
-    if (matters(namespace, labels?.[SERVICE_NAME])) plan();
+  cache.of(endpointSlices).observe(({ object, previous, ctx }) => {
+    const metadata = (object ?? previous)?.metadata;
+    changed(metadata?.namespace, metadata?.labels?.[SERVICE_NAME], ctx);
   });
-  plan();
+  for (const { apiService } of served) checkerOf(apiService.metadata.name).plan(0);
 }
 
-/** The addresses at which a server behind the Service is ready. */
-export function readyAddresses({ cache }: Server, { namespace, name }: ServiceReference): readonly string[] {
-  return slicesOf(cache, namespace, name).flatMap(({ endpoints }) =>
-    (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).flatMap(({ addresses }) => addresses),
-  );
-}
+/** Runs the checks of one APIService, one at a time. All of them are background work. */
+class Checker {
+  readonly #server: Server;
+  readonly #name: string;
+  #planned: { readonly timer: Timer; readonly atUs: Micros } | undefined;
+  #isRunning = false;
+  /** The cause of a check that became due during another one. */
+  #next: Context | undefined;
+  #found: Finding | undefined;
+  #failures = 0;
+  #isSuspect = false;
+  #discovered: { readonly atUs: Micros; readonly spec: APIService['spec'] } | undefined;
 
-function slicesOf(cache: Server['cache'], namespace: string | undefined, name: string | undefined): readonly EndpointSlice[] {
-  return cache.of(endpointSlices).list(namespace, ({ metadata }) => metadata.labels?.[SERVICE_NAME] === name);
-}
+  constructor(server: Server, name: string) {
+    this.#server = server;
+    this.#name = name;
+  }
 
-function isRemote({ spec }: APIService): boolean {
-  return spec.service !== undefined;
-}
+  notice(apiService: APIService, previous: APIService | undefined, ctx: Context): void {
+    if (!deepEqual(apiService.spec, previous?.spec)) this.plan(0, ctx);
+    else if (this.#found === undefined || !says(apiService, this.#found)) this.plan(CORRECTION_US, ctx);
+  }
 
-function* checkAll(server: Server): Task<void> {
-  for (const apiService of server.cache.of(apiServices).list(undefined, isRemote)) {
-    const { service } = apiService.spec;
-    if (service !== undefined) yield* report(server, apiService, findingOf(server, service), { span: 0, background: true });
+  plan(afterUs: Micros, cause?: Context): void {
+    const { sim } = this.#server;
+    const atUs = sim.clock.nowUs + afterUs;
+    if (this.#planned !== undefined && this.#planned.atUs <= atUs) return;
+    this.#planned?.timer.cancel();
+    const timer = sim.clock.after(afterUs, true, () => {
+      this.#planned = undefined;
+      this.#next = { span: cause?.span ?? 0, background: true };
+      if (!this.#isRunning) sim.spawn(this.#run());
+    });
+    this.#planned = { timer, atUs };
+  }
+
+  *#run(): Task<void> {
+    this.#isRunning = true;
+    for (let ctx = this.#next; ctx !== undefined; ctx = this.#next) {
+      this.#next = undefined;
+      const apiService = this.#current();
+      if (apiService === undefined) break;
+      const remote = this.#server.remotes.get(apiVersionOf(apiService));
+      const isLocal = apiService.spec.service === undefined;
+      const finding = isLocal ? LOCALLY_AVAILABLE : remote === undefined ? undefined : yield* this.#check(remote, ctx);
+      if (finding === undefined) break;
+      this.#found = finding;
+      if (!(yield* this.#report(apiService, finding, ctx))) this.plan(CORRECTION_US, ctx);
+    }
+    this.#isRunning = false;
+  }
+
+  /** Also plans the next check, unless only a change of the Service can change the result. */
+  *#check(remote: Remote, ctx: Context): Task<Finding> {
+    const server = this.#server;
+    const { apiService } = remote;
+    remote.suspect = () => {
+      this.#isSuspect = true;
+      this.plan(CHECK_US - (server.sim.clock.nowUs % CHECK_US));
+    };
+    const problem = serviceProblem(server, apiService);
+    if (problem !== undefined) {
+      [remote.resources, this.#failures, this.#isSuspect] = [undefined, 0, false];
+      return problem;
+    }
+    remote.isMetricsServer = leadsToMetricsServer(server, apiService);
+    if (remote.isMetricsServer && !this.#isSuspect) return PASSED;
+    const endpoint = yield* answeringEndpoint(server, apiService, ctx);
+    if ('reason' in endpoint) remote.resources = undefined;
+    else if (!remote.isMetricsServer && this.#isOutdated(remote)) {
+      // Before the condition says True, so that a client that waits for it finds the resources.
+      Object.assign(remote, yield* discoverRemote(server, apiService, endpoint, ctx));
+      this.#discovered = { atUs: server.sim.clock.nowUs, spec: apiService.spec };
+    }
+    this.#isSuspect = 'reason' in endpoint || (!remote.isMetricsServer && remote.resources === undefined);
+    if (this.#isSuspect) this.plan(Math.min(CHECK_US, FIRST_RETRY_US * 2 ** this.#failures++));
+    else {
+      this.#failures = 0;
+      if (!remote.isMetricsServer) this.plan(CHECK_US);
+    }
+    return 'reason' in endpoint ? endpoint : PASSED;
+  }
+
+  #isOutdated({ apiService, resources }: Remote): boolean {
+    const { atUs = 0, spec } = this.#discovered ?? {};
+    return resources === undefined || !deepEqual(spec, apiService.spec) || this.#server.sim.clock.nowUs - atUs >= DISCOVERY_US;
+  }
+
+  /** Writes nothing if the condition says it already, or if the APIService has changed. Returns false if the write failed. */
+  *#report(checked: APIService, finding: Finding, ctx: Context): Task<boolean> {
+    const apiService = this.#current();
+    if (apiService === undefined || !deepEqual(apiService.spec, checked.spec) || says(apiService, finding)) return true;
+    const { conditions = [] } = apiService.status;
+    const known = conditions.find(({ type }) => type === 'Available');
+    const lastTransitionTime = known?.status === finding.status ? known.lastTransitionTime : this.#server.sim.clock.timestamp;
+    const status = { conditions: [{ type: 'Available', lastTransitionTime, ...finding }, ...conditions.filter((each) => each !== known)] };
+    const path = pathOf(apiServices, undefined, this.#name, 'status');
+    return (yield* this.#server.ask({ method: 'PUT', path, headers: HEADERS, body: { ...apiService, status } }, ctx)).code < 300;
+  }
+
+  #current(): APIService | undefined {
+    return this.#server.cache.get(apiServices, registryKey(apiServices, undefined, this.#name));
   }
 }
 
-function findingOf(server: Server, reference: ServiceReference): Finding {
-  const { cache } = server;
-  const { namespace = '', name = '', port } = reference;
-  const absent = (reason: string, message: string): Finding => ({ status: 'False', reason, message });
-  const service = cache.get(services, registryKey(services, namespace, name));
-  if (service === undefined) return absent('ServiceNotFound', `service/${name} in "${namespace}" is not present`);
-  const portName = service.spec.ports?.find((each) => each.port === port)?.name;
-  if (!service.spec.ports?.some((each) => each.port === port))
-    return absent('ServicePortError', `service/${name} in "${namespace}" is not listening on port ${port}`);
-  if (slicesOf(cache, namespace, name).length === 0)
-    return absent('EndpointsNotFound', `cannot find endpointslices for service/${name} in "${namespace}"`);
-  if (readyAddresses(server, reference).length > 0) return { status: 'True', reason: 'Passed', message: 'all checks passed' };
-  const message = `endpointslices for service/${name} in "${namespace}" have no addresses with port name "${portName ?? ''}"`;
-  return absent('MissingEndpoints', message);
-}
-
-/** Writes nothing if the condition says it already. */
-function* report(server: Server, apiService: APIService, finding: Finding, ctx: Context): Task<void> {
-  const known = apiService.status.conditions?.find(({ type }) => type === 'Available');
-  if (known?.status === finding.status && known.reason === finding.reason && known.message === finding.message) return;
-  const lastTransitionTime = known?.status === finding.status ? known.lastTransitionTime : server.sim.clock.timestamp;
-  const status = { conditions: [{ type: 'Available', lastTransitionTime, ...finding }] };
-  const path = pathOf(apiServices, undefined, apiService.metadata.name, 'status');
-  const headers = { 'content-type': 'application/merge-patch+json' };
-  yield* server.ask({ method: 'PATCH', path, headers, body: { status } }, ctx);
+function says({ status }: APIService, finding: Finding): boolean {
+  const known = status.conditions?.find(({ type }) => type === 'Available');
+  return known?.status === finding.status && known.reason === finding.reason && known.message === finding.message;
 }

@@ -9,6 +9,7 @@ export interface InitialObject {
     readonly name: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
+    readonly managedFields?: readonly object[];
     readonly finalizers?: readonly string[];
     readonly generation?: number;
   };

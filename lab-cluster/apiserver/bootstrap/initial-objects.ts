@@ -3,6 +3,7 @@
 // apiserver/pkg/apis/flowcontrol/bootstrap and pkg/controlplane/controller/defaultservicecidr.
 // Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
 // later. The address range has its finalizer from the start, while upstream's controller adds it.
+import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../api/apiregistration/api-service/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { kindOf, kinds } from '../../api/registry.ts';
 import type { Context, Task } from '../../sim/sim.ts';
@@ -57,19 +58,22 @@ function apiServiceObjects(now: string): readonly InitialObject[] {
     const priorities = PRIORITIES[apiVersion];
     if (priorities === undefined) return [];
     const [version = '', group = ''] = apiVersion.split('/').toReversed();
-    const available = { type: 'Available', status: 'True', reason: 'Local', message: 'Local APIServices are always available' };
+    const ofSpec = { ...(group === '' ? {} : { 'f:group': {} }), 'f:groupPriorityMinimum': {}, 'f:version': {}, 'f:versionPriority': {} };
+    const fieldsV1 = { 'f:metadata': { 'f:labels': { '.': {}, [`f:${AUTOMANAGED}`]: {} } }, 'f:spec': ofSpec };
+    const owner = { manager: 'kube-apiserver', operation: 'Update', apiVersion: apiServices.apiVersion, time: now };
+    const managedFields = [{ ...owner, fieldsType: 'FieldsV1', fieldsV1 }];
     return [
       {
         apiVersion: 'apiregistration.k8s.io/v1',
         kind: 'APIService',
-        metadata: { name: `${version}.${group}`, labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' } },
+        metadata: { name: `${version}.${group}`, labels: { [AUTOMANAGED]: 'onstart' }, managedFields },
         spec: {
           ...(group === '' ? {} : { group }),
           version,
           groupPriorityMinimum: priorities[0],
           versionPriority: priorities[1],
         },
-        status: { conditions: [{ ...available, lastTransitionTime: now }] },
+        status: { conditions: [{ type: 'Available', lastTransitionTime: now, ...LOCALLY_AVAILABLE }] },
       },
     ];
   });

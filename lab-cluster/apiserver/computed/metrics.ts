@@ -1,6 +1,5 @@
 // The metrics of nodes and pods: what their containers use, as the kubelets measure it.
 // Simplified: the metrics server only collects the figures. The API server makes the objects, while upstream it passes requests on.
-import { type APIService, apiServices } from '../../api/apiregistration/api-service/kind.ts';
 import {
   type ContainerUsage,
   type KubeletUsage,
@@ -11,7 +10,6 @@ import {
 import { notFoundStatus } from '../../api/shared/errors/status-errors.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { nodes } from '../../api/core/node/kind.ts';
-import { METRICS_SERVICE } from '../../api/metrics/api-service-name.ts';
 import { nodeMetrics } from '../../api/metrics/node-metrics/kind.ts';
 import { podMetrics } from '../../api/metrics/pod-metrics/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -20,9 +18,9 @@ import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { finished } from '../../sim/task.ts';
-import { readyAddresses } from '../aggregation/availability.ts';
+import { UNAVAILABLE } from '../aggregation/proxy.ts';
+import { endpointOf } from '../aggregation/send.ts';
 import { plainNotFound } from '../request/route.ts';
-import { registryKey } from '../storage/registry-key.ts';
 import { createMatcher } from '../storage/matcher.ts';
 import type { Operation } from '../operation.ts';
 import { parseListQuery } from '../rest/options.ts';
@@ -50,23 +48,9 @@ function measured(kind: Kind, measure: Measure): ComputedResource {
 }
 
 /** A user can take the API away by deleting its APIService. */
-function isRegistered(server: Server): boolean {
-  return registration(server) !== undefined;
+function isRegistered({ remotes }: Server): boolean {
+  return remotes.get(podMetrics.apiVersion)?.apiService.spec.service !== undefined;
 }
-
-function registration({ cache }: Server): APIService | undefined {
-  return cache.get(apiServices, registryKey(apiServices, undefined, METRICS_SERVICE));
-}
-
-/** Models proxyHandler of kube-aggregator, for an APIService that is not available. */
-const UNAVAILABLE = {
-  kind: 'Status',
-  apiVersion: 'v1',
-  metadata: {},
-  status: 'Failure',
-  message: 'service unavailable',
-  code: 503,
-} as const;
 
 function* readOne(call: ResourceCall, server: Server, measure: Measure): Task<Answer> {
   const { kind, namespace, name = '' } = call.route;
@@ -146,16 +130,16 @@ function metricsOfPod(pod: Pod, containers: readonly ContainerUsage[], node: Kub
 
 /** Asks a metrics server behind the APIService. */
 function* usageOfNodes(server: Server, ctx: Context): Task<NodeUsages | undefined> {
-  const service = registration(server)?.spec.service;
-  const addresses = service === undefined ? [] : readyAddresses(server, service);
-  const address = addresses[server.sim.rng.below(Math.max(1, addresses.length))];
-  if (address === undefined) return undefined;
+  const remote = server.remotes.get(podMetrics.apiVersion);
+  const endpoint = remote && endpointOf(server, remote.apiService);
+  if (typeof endpoint !== 'object') return undefined;
   const ready = server.cache
     .of(nodes)
     .list(undefined, () => true)
     .filter(isReady);
   const question: UsageQuestion = { nodes: ready.map(({ metadata }) => metadata.name) };
-  const answer = yield* server.sim.net.call<NodeUsages>(metricsServerAddress(address), question, ctx);
+  const answer = yield* server.sim.net.call<NodeUsages>(metricsServerAddress(endpoint.host), question, ctx);
+  if (!answer.ok) remote?.suspect();
   return answer.ok ? answer.value : undefined;
 }
 

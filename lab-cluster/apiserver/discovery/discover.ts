@@ -13,7 +13,7 @@ import { openApiAnswer } from '../openapi/openapi.ts';
 /** Returns the answer to a GET. `path` has no slashes at its ends. Undefined if there is no such document. */
 export function discover(
   path: string,
-  request: Pick<ApiRequest, 'headers'> = {},
+  request: Pick<ApiRequest, 'headers' | 'query'> = {},
   catalog: Catalog = builtInCatalog,
   tokens?: Issuer,
 ): ApiResponse | undefined {

@@ -132,7 +132,7 @@ function passedHeaders({ headers = {}, canUpgrade }: ApiRequest): Headers {
   );
 }
 
-function bodyOf({ body }: ApiRequest): Bytes {
+export function bodyOf({ body }: Pick<ApiRequest, 'body'>): Bytes {
   if (body === undefined) return '';
   if (body instanceof Uint8Array) return Array.from(body, (code) => String.fromCharCode(code)).join('');
   return utf8ByteText(typeof body === 'string' ? body : JSON.stringify(body));
@@ -141,7 +141,7 @@ function bodyOf({ body }: ApiRequest): Bytes {
 /** Headers of the connection between proxy and server, and those that would let other web sites read the answer. */
 const DROPPED = /^(?:connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade|content-length|access-control-allow-.*)$/;
 
-function passedBack(headers: Headers): Record<string, string> {
+export function passedBack(headers: Headers): Record<string, string> {
   const passed: Record<string, string> = {};
   for (const [name, value] of headers) {
     const key = name.toLowerCase();

@@ -60,7 +60,7 @@ function placeAt(host: string, port: number): Found {
 }
 
 /** Returns Go's error if the Service has no ready endpoint. */
-function placeOfService({ cache, sim }: Server, { namespace, name, port }: ServiceTarget): Found | string {
+export function placeOfService({ cache, sim }: Server, { namespace, name, port }: ServiceTarget): Found | string {
   const service = cache.get(services, registryKey(services, namespace, name));
   if (service === undefined) return `service ${goQuote(name)} not found`;
   const { type, externalName = '', ports = [] } = service.spec;

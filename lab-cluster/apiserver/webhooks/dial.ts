@@ -26,7 +26,7 @@ export interface DialRequest {
   readonly headers: Headers;
   readonly body: Bytes;
   readonly timeoutMs: number;
-  /** The caller reads an answer of unknown length while it arrives. Only servers in the simulation can send such an answer. */
+  /** The caller reads an answer of unknown length while it arrives. */
   readonly canStream: boolean;
 }
 

@@ -116,7 +116,7 @@ export class GroupPlayer {
   }
 
   async #kubectl({ kubectl = [], stdin = '', exit, stdout = '', stderr = '' }: Entry): Promise<Comparison> {
-    const ours = await this.#target.kubectl(kubectl, stdin);
+    const ours = await this.#target.kubectl(kubectl, typeof stdin === 'string' ? stdin : JSON.stringify(stdin));
     const masks = this.#masks;
     const differences = [
       ...differencesAt('exit', exit, ours.exit),

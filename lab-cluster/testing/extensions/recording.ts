@@ -64,7 +64,8 @@ export interface Entry {
   /** The entries that were made while the watch was open. */
   readonly during?: readonly Entry[];
   readonly kubectl?: readonly string[];
-  readonly stdin?: string;
+  /** An object is sent as JSON. */
+  readonly stdin?: unknown;
   readonly exit?: number;
   readonly stdout?: string;
   readonly stderr?: string;

@@ -2,7 +2,7 @@
 // Models kube-aggregator/pkg/apis/apiregistration/validation.
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
-import { type FieldError, invalid, required } from '../../shared/errors/field-errors.ts';
+import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label, dns1123Subdomain, pathSegment } from '../../shared/names/names.ts';
 import { keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
@@ -29,6 +29,13 @@ export interface APIService extends KubeObject {
 }
 
 const HTTPS_PORT = 443;
+const STATUSES: readonly string[] = ['True', 'False', 'Unknown'];
+
+/** The label of the APIServices that the API server registers itself. */
+export const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
+
+/** The condition Available of an APIService without a Service. */
+export const LOCALLY_AVAILABLE = { status: 'True', reason: 'Local', message: 'Local APIServices are always available' } as const;
 
 export const apiServices: Kind<APIService> = defineKind<APIService>({
   group: 'apiregistration.k8s.io',
@@ -39,7 +46,7 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   shortNames: [],
   categories: ['api-extensions'],
   namespaced: false,
-  simplified: 'The local groups are listed; requests are not passed on to other servers.',
+  simplified: 'The API server shows other servers no client certificate, and passes on no upgrades of the protocol.',
   unconditionalUpdate: false,
   nameRule: 'path-segment',
   subresources: ['status'],
@@ -50,14 +57,7 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   },
   prepareForCreate: (service) => {
     // A group that this server serves itself is available at once.
-    const { creationTimestamp } = service.metadata;
-    const available: Condition = {
-      type: 'Available',
-      status: 'True',
-      lastTransitionTime: creationTimestamp,
-      reason: 'Local',
-      message: 'Local APIServices are always available',
-    };
+    const available = { type: 'Available', lastTransitionTime: service.metadata.creationTimestamp, ...LOCALLY_AVAILABLE };
     service.status = service.spec.service === undefined ? { conditions: [available] } : {};
   },
   prepareForUpdate: keepStatus,
@@ -66,14 +66,17 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
     keepMetadata(next, previous);
   },
   validate: validateApiService,
-  validateUpdate: validateApiServiceUpdate,
-  validateStatusUpdate: () => [],
+  validateUpdate: validateApiService,
+  validateStatusUpdate: ({ status }) =>
+    (status.conditions ?? []).flatMap((condition, index) =>
+      STATUSES.includes(condition.status) ? [] : notSupported(`status.conditions[${index}].status`, condition.status ?? '', STATUSES),
+    ),
   columns: [
     nameColumn,
-    column('Service', 'The server of this version: Local for this API server, or a Service.', ({ spec: { service } }) =>
+    column('Service', 'The reference to the service that hosts this API endpoint.', ({ spec: { service } }) =>
       service === undefined ? 'Local' : `${service.namespace ?? ''}/${service.name ?? ''}`,
     ),
-    column('Available', 'Whether the server answers, and if not, why.', printedAvailability),
+    column('Available', 'Whether this service is available.', printedAvailability),
     ageColumn,
   ],
 });
@@ -129,8 +132,4 @@ function validateApiService({ metadata, spec }: APIService): readonly FieldError
   if (insecureSkipTLSVerify === true && caBundle)
     errors.push(invalid('spec.insecureSkipTLSVerify', true, 'may not be true if caBundle is present'));
   return errors;
-}
-
-function validateApiServiceUpdate(next: APIService): readonly FieldError[] {
-  return validateApiService(next);
 }
