@@ -44,10 +44,18 @@ const rules: Readonly<Record<string, ImportRule>> = {
   // The view defines the type of the scheduler's table.
   'lab-cluster/scheduler': { ...behindClient, types: ['lab-cluster/view/picture-types.ts'] },
   'lab-cluster/controllers': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/x509'] },
+  'lab-cluster/operators': {
+    ...behindClient,
+    ours: [...behindClient.ours, 'lab-cluster/cel', 'lab-cluster/x509'],
+    types: ['lab-cluster/node/images/field-reader.ts'],
+  },
   'lab-cluster/cloud': behindClient,
   // It tries out where the scheduler would put pods, and orders machines from the provider.
   'lab-cluster/autoscaler': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/scheduler', 'lab-cluster/cloud'] },
-  'lab-cluster/node': { ...behindClient, ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/etcd-api/load-etcd-api.ts'] },
+  'lab-cluster/node': {
+    ...behindClient,
+    ours: [...behindClient.ours, 'lab-cluster/unix', 'lab-cluster/operators', 'lab-cluster/etcd-api/load-etcd-api.ts'],
+  },
   // The view defines the type of a packet walk.
   'lab-cluster/network': {
     ...behindClient,

@@ -152,7 +152,7 @@ function deleteBody(options: DeleteOptions | undefined): { readonly body?: unkno
   return options === undefined ? {} : { body: { apiVersion: 'v1', kind: 'DeleteOptions', ...options } };
 }
 
-function resultOf<T>(sent: CallResult<ApiResponse>): Result<T> {
+export function resultOf<T>(sent: CallResult<ApiResponse>): Result<T> {
   if (!sent.ok) return { ok: false, status: unreachableStatus(sent.fault) };
   if (sent.value.code >= 400) return { ok: false, status: sent.value.body as Status };
   return { ok: true, value: sent.value.body as T };

@@ -12,6 +12,8 @@ export interface ContainerProgram {
    * task in this container.
    */
   readonly processName: (sandbox: CriSandbox, machine: Machine) => string | undefined;
+  /** Several processes may want the same name. Later ones get a number behind it. */
+  readonly isNumbered?: boolean;
   /** Called when the process begins, before its program has started. */
   readonly begin?: (() => void) | undefined;
   readonly run: (sim: Sim, container: ComponentContainer) => void;
@@ -28,8 +30,10 @@ export function componentHost(kernel: Kernel, machine: Machine, programs: Contai
     isNeeded: (component, sandbox) => programs[component]?.processName(sandbox, machine) !== undefined,
     start(component, container) {
       const program = programs[component];
-      const name = program?.processName(container.sandbox, machine);
-      if (program === undefined || name === undefined) return noProcess;
+      const wanted = program?.processName(container.sandbox, machine);
+      if (program === undefined || wanted === undefined) return noProcess;
+      let name = wanted;
+      for (let number = 2; program.isNumbered === true && kernel.isRunning(name); number++) name = `${wanted}.${number}`;
       if (kernel.isRunning(name)) return undefined;
       const { cause, startMs, ended } = container;
       kernel.start(

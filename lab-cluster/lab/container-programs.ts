@@ -2,6 +2,7 @@
 import { fromBase64Url } from '../api/shared/text/base64url.ts';
 import type { UserInfo } from '../api/shared/requests/request.ts';
 import { createNetTransport } from '../client/net-transport.ts';
+import { loadComputer } from '../computer/load-computer.ts';
 import { type Forward, startCoreDns } from '../network/coredns.ts';
 import { startMetalLbController } from '../network/metallb/controller.ts';
 import type { MetalLbOptions } from '../network/metallb/program.ts';
@@ -10,11 +11,14 @@ import { runKubeProxy } from '../node/kube-proxy/container-program.ts';
 import { startMetricsServer } from '../node/metrics-server/metrics-server.ts';
 import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import type { CriSandbox } from '../node/runtime/cri.ts';
+import { runOperator } from '../operators/run-operator.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import type { ContainerPrograms } from './component-host.ts';
 import type { ControlPlanePrograms } from './control-plane-programs.ts';
 import { podNetwork } from './pod-network.ts';
+
+const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
 export const containerPrograms = (sources: NetworkSources): ContainerPrograms => ({
   coredns: {
@@ -38,6 +42,7 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
     processName: ({ config }) => `metrics-server/${config.podName}`,
     run: (sim, { sandbox }) => startMetricsServer(sim, sandbox.ip),
   },
+  operator: { processName: ({ config }) => `operator/${config.podName}`, isNumbered: true, run: startOperator },
   'metallb-controller': {
     processName: ({ config }) => `metallb-controller/${config.podName}`,
     run: (sim, container) => startMetalLbController(sim, metalLbOptions(sim, container)),
@@ -68,8 +73,16 @@ export function staticPodPrograms(programs: ControlPlanePrograms): ContainerProg
   );
 }
 
+function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer): void {
+  const { podName: name, namespace } = sandbox.config;
+  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadComputer().kustomizeFiles(files, folder);
+  const pod = { name, namespace, argv, rng: sim.rng, variable, kustomize };
+  const user = accountOf(readFile(TOKEN_FILE) ?? '');
+  if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });
+}
+
 function metalLbOptions(sim: Sim, { sandbox, print, readFile, variable }: ComponentContainer): MetalLbOptions {
-  const token = readFile('/var/run/secrets/kubernetes.io/serviceaccount/token') ?? '';
+  const token = readFile(TOKEN_FILE) ?? '';
   return { transport: createNetTransport(sim), user: accountOf(token), namespace: sandbox.config.namespace, variable, print };
 }
 

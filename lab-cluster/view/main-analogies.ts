@@ -65,6 +65,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'The surveyor who asks each foreman how hard the crews are working.',
     'A worker who reads the meters of each workshop, and keeps only the latest readings.',
   ],
+  operator: [
+    'A specialist whom the contractor has hired for one type of job.',
+    'A worker who reads one type of order in the record, and writes down what that order needs.',
+  ],
   'metallb-controller': [
     'The clerk who assigns the contractor’s own street numbers when no rental firm provides any.',
     'A worker who reads in the record which public numbers are taken, and writes a free one beside each request.',

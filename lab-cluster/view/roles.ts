@@ -96,6 +96,11 @@ const processes: Readonly<Record<string, Role>> = {
     port: 'The clerk who calls each ship and notes how full its tanks are.',
     office: 'The person who reads the electricity meters on each floor.',
   },
+  operator: {
+    plain: 'An operator is a controller in a pod. kubelab simulates this one with the rules in the file of its image.',
+    port: 'A specialist firm in the port that looks after one type of cargo.',
+    office: 'An outside expert who looks after one type of order.',
+  },
   'metallb-controller': {
     plain: 'MetalLB’s controller gives Services of type LoadBalancer an address from its pools, in clusters without a cloud provider.',
     port: 'The clerk who hands out the port’s own gate numbers.',

@@ -17,6 +17,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   'metrics-server': 'Metrics server',
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
+  operator: 'Simulated operator',
   router: 'Router',
   'api-load-balancer': 'API load balancer',
   cloud: 'Cloud',
@@ -31,7 +32,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
 };
 
 /** Their processes have the names of pods, all others those of nodes. */
-const IN_PODS: ReadonlySet<string> = new Set(['coredns', 'metrics-server', 'metallb-controller']);
+const IN_PODS: ReadonlySet<string> = new Set(['coredns', 'metrics-server', 'metallb-controller', 'operator']);
 
 const CONTROLLERS: Readonly<Record<string, string>> = {
   replicaset: 'ReplicaSet',

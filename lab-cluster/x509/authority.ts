@@ -4,8 +4,9 @@ import { sha256Of } from '../sim/sha256.ts';
 import { bytesOf } from './big-bytes.ts';
 import type { CertificateRequest } from './certificate-request.ts';
 import { bitString, type Bytes, integer, latin, octets, oid, sequence, tagged, TAG, time, trueValue, write } from './der.ts';
-import { type Point, pointBytes, privateKeyFrom, publicKeyOf, sign } from './p256.ts';
+import { pointBytes, privateKeyFrom, publicKeyOf } from './p256.ts';
 import { pemOf } from './pem.ts';
+import { ellipticKey, ellipticKeyInfo, type PrivateKey } from './private-key.ts';
 
 export interface Authority {
   readonly key: bigint;
@@ -26,7 +27,6 @@ const NAME = 'kubernetes';
 /** Start of the certificate's validity. It is early enough for every start date that a cluster's calendar can have. */
 const BEGIN_MS = Date.UTC(2020, 0, 1);
 const END_MS = Date.UTC(2049, 11, 31);
-const ECDSA_WITH_SHA256 = sequence(oid('1.2.840.10045.4.3.2'));
 const CERT_AND_CRL_SIGN = 0x06;
 const SIGNATURE_ENCIPHERMENT = 0xa0;
 
@@ -40,10 +40,11 @@ export function createAuthority(seed: number): Authority {
     extension('2.5.29.14', false, octets(keyId)),
   ];
   const subject = nameOf(NAME);
-  const certificate = signedCertificate(key, {
+  const certificate = signedCertificate(ellipticKey(key), {
     serial: keyId.slice(0, 8),
+    issuer: subject,
     subject,
-    publicKey: publicKeyInfo(point),
+    publicKey: ellipticKeyInfo(point),
     from: BEGIN_MS,
     to: END_MS,
     extensions,
@@ -57,23 +58,36 @@ export function createAuthority(seed: number): Authority {
  */
 export function signRequest(authority: Authority, options: SigningOptions): string {
   const { request, usages, notBeforeMs, notAfterMs } = options;
-  const { bits, purposes } = usesOf(usages);
   const extensions = [
-    ...(bits === undefined ? [] : [extension('2.5.29.15', true, bits)]),
-    ...(purposes.length === 0 ? [] : [extension('2.5.29.37', false, sequence(...purposes.map(oid)))]),
+    ...usageExtensions(usages),
     extension('2.5.29.19', true, sequence()),
     extension('2.5.29.35', false, sequence(write(0x80, authority.keyId))),
     ...(request.alternativeNames === undefined ? [] : [extension('2.5.29.17', false, request.alternativeNames)]),
   ];
-  // Upstream uses a random serial number. Here it is derived from the signed data and the time, so that runs are reproducible.
-  const serial = [...sha256Of([...request.subject, ...request.publicKey, ...bytesOf(BigInt(notBeforeMs), 8)])].slice(0, 16);
-  serial[0] = (serial[0] as number) & 0x7f;
   const { subject, publicKey } = request;
-  return signedCertificate(authority.key, { serial, subject, publicKey, from: notBeforeMs, to: Math.min(notAfterMs, END_MS), extensions });
+  const times = { from: notBeforeMs, to: Math.min(notAfterMs, END_MS) };
+  const serial = serialOf(request, notBeforeMs);
+  return signedCertificate(ellipticKey(authority.key), { serial, issuer: nameOf(NAME), subject, publicKey, ...times, extensions });
+}
+
+/** Upstream uses a random serial number. Here it is derived from the signed data and the time, so that runs are reproducible. */
+export function serialOf({ subject, publicKey }: CertificateRequest, notBeforeMs: number): Bytes {
+  const serial = [...sha256Of([...subject, ...publicKey, ...bytesOf(BigInt(notBeforeMs), 8)])].slice(0, 16);
+  serial[0] = (serial[0] as number) & 0x7f;
+  return serial;
+}
+
+export function usageExtensions(usages: readonly string[]): readonly Bytes[] {
+  const { bits, purposes } = usesOf(usages);
+  return [
+    ...(bits === undefined ? [] : [extension('2.5.29.15', true, bits)]),
+    ...(purposes.length === 0 ? [] : [extension('2.5.29.37', false, sequence(...purposes.map(oid)))]),
+  ];
 }
 
 interface CertificateParts {
   readonly serial: Bytes;
+  readonly issuer: Bytes;
   readonly subject: Bytes;
   readonly publicKey: Bytes;
   readonly from: number;
@@ -81,23 +95,21 @@ interface CertificateParts {
   readonly extensions: readonly Bytes[];
 }
 
-function signedCertificate(key: bigint, { serial, subject, publicKey, from, to, extensions }: CertificateParts): string {
+export function signedCertificate(key: PrivateKey, { serial, issuer, subject, publicKey, from, to, extensions }: CertificateParts): string {
   const body = sequence(
     tagged(0, integer([2])),
     integer(serial),
-    ECDSA_WITH_SHA256,
-    nameOf(NAME),
+    key.algorithm,
+    issuer,
     sequence(time(from), time(to)),
     subject,
     publicKey,
     tagged(3, sequence(...extensions)),
   );
-  const { r, s } = sign(body, key);
-  const signature = sequence(integer(bytesOf(r, 32)), integer(bytesOf(s, 32)));
-  return pemOf('CERTIFICATE', sequence(body, ECDSA_WITH_SHA256, bitString(signature)));
+  return pemOf('CERTIFICATE', sequence(body, key.algorithm, bitString(key.sign(body))));
 }
 
-function extension(id: string, critical: boolean, value: Bytes): Bytes {
+export function extension(id: string, critical: boolean, value: Bytes): Bytes {
   return critical ? sequence(oid(id), trueValue(), octets(value)) : sequence(oid(id), octets(value));
 }
 
@@ -105,12 +117,8 @@ function nameOf(commonName: string): Bytes {
   return sequence(write(TAG.set, sequence(oid('2.5.4.3'), write(TAG.utf8, latin(commonName)))));
 }
 
-function publicKeyInfo(point: Point): Bytes {
-  return sequence(sequence(oid('1.2.840.10045.2.1'), oid('1.2.840.10045.3.1.7')), bitString(pointBytes(point)));
-}
-
 /** RFC 7093: the first 160 bits of the hash of the public key. */
-function keyIdOf(point: Bytes): Bytes {
+export function keyIdOf(point: Bytes): Bytes {
   return [...sha256Of(point)].slice(0, 20);
 }
 

@@ -37,15 +37,16 @@ export function rsaKeyFrom(text: string): RsaKey {
 }
 
 export function rsaSign(message: Bytes, { modulus, p, q, dp, dq, qInverse }: RsaKey): Bytes {
-  const padded = bigOf(paddedDigest(message)) % modulus;
+  const size = Math.ceil(modulus.toString(16).length / 2);
+  const padded = bigOf(paddedDigest(message, size)) % modulus;
   // Calculate modulo each prime and combine the results. This is four times as fast as calculating modulo their product.
   const [left, right] = [power(padded % p, dp, p), power(padded % q, dq, q)];
-  return bytesOf(right + q * modulo(qInverse * (left - right), p), SIZE);
+  return bytesOf(right + q * modulo(qInverse * (left - right), p), size);
 }
 
 export function rsaVerify(message: Bytes, signature: Bytes, modulus: bigint): boolean {
   const value = bigOf(signature);
-  return signature.length === SIZE && value < modulus && power(value, PUBLIC_EXPONENT, modulus) === bigOf(paddedDigest(message));
+  return signature.length === SIZE && value < modulus && power(value, PUBLIC_EXPONENT, modulus) === bigOf(paddedDigest(message, SIZE));
 }
 
 export function modulusBytes({ modulus }: RsaKey): Bytes {
@@ -58,9 +59,9 @@ export function rsaPublicKeyDer({ modulus }: RsaKey): Bytes {
   return sequence(sequence(oid('1.2.840.113549.1.1.1'), write(NULL_TAG)), bitString(key));
 }
 
-function paddedDigest(message: Bytes): Bytes {
+function paddedDigest(message: Bytes, size: number): Bytes {
   const end = [...DIGEST_INFO, ...sha256Of(message)];
-  return [0, 1, ...new Array<number>(SIZE - 3 - end.length).fill(0xff), 0, ...end];
+  return [0, 1, ...new Array<number>(size - 3 - end.length).fill(0xff), 0, ...end];
 }
 
 const smallPrimes: number[] = [];

@@ -42,6 +42,7 @@ const inPods: Readonly<Record<string, string>> = {
   'metrics-server': 'Metrics server',
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
+  operator: 'Simulated operator',
 };
 
 const processes: Readonly<Record<string, { readonly kind: PlaceKind; readonly title: string }>> = {

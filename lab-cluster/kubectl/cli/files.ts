@@ -10,17 +10,17 @@ export function pathProblem(operation: string, path: string, error: Errno): stri
   return `${operation} ${path}: ${errorText(error).toLowerCase()}`;
 }
 
-export function readBytes(process: Process, path: string): Bytes {
+export function readBytes(process: Pick<Process, 'files'>, path: string): Bytes {
   const read = process.files.readFile(toBytes(path));
   return read.ok ? read.value : fail(pathProblem(read.error === 'EISDIR' ? 'read' : 'open', path, read.error));
 }
 
-export function readText(process: Process, path: string): string {
+export function readText(process: Pick<Process, 'files'>, path: string): string {
   return toText(readBytes(process, path));
 }
 
 /** Also creates the folders above the file. */
-export function writeText(process: Process, path: string, text: string): void {
+export function writeText(process: Pick<Process, 'files'>, path: string, text: string): void {
   const whole = toBytes(path);
   for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) process.files.makeFolder(whole.slice(0, at));
   const written = process.files.writeFile(whole, toBytes(text));

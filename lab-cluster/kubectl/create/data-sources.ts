@@ -12,6 +12,9 @@ import { readBytes, readText } from '../cli/files.ts';
 import { type JsonMap, sortedJson } from '../values.ts';
 import { cut } from '../write/flag-values.ts';
 
+/** The parts of a process that generators of data need. */
+export type FileReader = Pick<Process, 'files'> & { readonly environment: { get(name: string): string | undefined } };
+
 export interface DataSources {
   readonly 'from-file': readonly string[];
   readonly 'from-literal': readonly string[];
@@ -21,7 +24,7 @@ export interface DataSources {
 type Entry = readonly [key: string, value: Bytes];
 
 /** Returns the fields `data` and `binaryData`. `name` is the object's, for errors. */
-export function dataFields(process: Process, kind: 'ConfigMap' | 'Secret', name: string, sources: DataSources): JsonMap {
+export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', name: string, sources: DataSources): JsonMap {
   const entries = [
     ...sources['from-file'].flatMap((source) => fromFile(process, source)),
     ...sources['from-literal'].map(fromLiteral),
@@ -63,7 +66,7 @@ function fromLiteral(source: string): Entry {
   return key === '' || value === undefined ? fail(`invalid literal source ${source}, expected key=value`) : [key, toBytes(value)];
 }
 
-function fromFile(process: Process, source: string): readonly Entry[] {
+function fromFile(process: FileReader, source: string): readonly Entry[] {
   const [first, second] = cut(source, '=');
   if (second?.includes('=')) fail("key names or file paths cannot contain '='");
   if (second !== undefined && first === '') fail(`key name for file path ${second} missing`);
@@ -79,7 +82,7 @@ function fromFile(process: Process, source: string): readonly Entry[] {
 }
 
 /** A line with only a name takes its value from the environment. */
-function fromEnvFile(process: Process, path: string): readonly Entry[] {
+function fromEnvFile(process: FileReader, path: string): readonly Entry[] {
   if (isFolder(process, path)) fail('env config file cannot be a directory');
   return readText(process, path)
     .split(/\r?\n/)
@@ -93,7 +96,7 @@ function fromEnvFile(process: Process, path: string): readonly Entry[] {
     });
 }
 
-function isFolder(process: Process, path: string): boolean {
+function isFolder(process: FileReader, path: string): boolean {
   const facts = process.files.facts(toBytes(path));
   return facts.ok ? facts.value.type === 'folder' : fail(`error reading ${path}: ${errorText(facts.error).toLowerCase()}`);
 }

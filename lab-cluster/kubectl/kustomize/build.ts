@@ -5,11 +5,10 @@ import { parseLabelSelector } from '../../api/shared/selectors/label-selector-te
 import { type Labels, matchesRequirements } from '../../api/shared/selectors/selector.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
-import type { Process } from '../../unix/program.ts';
 import { fail, KubectlError } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
 import { objectsOfFile } from '../cli/manifest-files.ts';
-import { contentHash, dataFields } from '../create/data-sources.ts';
+import { contentHash, dataFields, type FileReader } from '../create/data-sources.ts';
 import { type JsonMap, stringAt, valueAt } from '../values.ts';
 import { patchLocally } from '../write/local-patch.ts';
 import { readDocument } from '../yaml-documents.ts';
@@ -31,7 +30,7 @@ ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass P
 CronJob PodDisruptionBudget`.split(/\s/);
 
 /** Returns the objects as YAML documents. */
-export function kustomized(process: Process, folder: string): string {
+export function kustomized(process: FileReader, folder: string): string {
   const items = renamed(build(process, folder, []), ({ object, isHashed }) => {
     const { kind, type, data = '', binaryData } = object;
     return isHashed === true ? `${nameOf(object)}-${contentHash({ kind, type, data, binaryData, name: '' })}` : nameOf(object);
@@ -44,7 +43,7 @@ export function kustomized(process: Process, folder: string): string {
 }
 
 /** `parents` are the folders whose resources led here. */
-function build(process: Process, path: string, parents: readonly string[]): readonly Item[] {
+function build(process: FileReader, path: string, parents: readonly string[]): readonly Item[] {
   const resolved = process.files.resolve(toBytes(path));
   if (!resolved.ok || !isFolder(process, path)) return fail(`must build at directory: not a valid directory: ${path}`);
   const folder = toText(resolved.value);
@@ -80,7 +79,7 @@ function build(process: Process, path: string, parents: readonly string[]): read
   );
 }
 
-function isFolder(process: Process, path: string): boolean {
+function isFolder(process: FileReader, path: string): boolean {
   const facts = process.files.facts(toBytes(path));
   return facts.ok && facts.value.type === 'folder';
 }
@@ -135,7 +134,7 @@ function withReferences(items: readonly Item[]): readonly Item[] {
   });
 }
 
-function generate(process: Process, folder: string, kind: 'ConfigMap' | 'Secret', one: DataGenerator, file: Kustomization): Item {
+function generate(process: FileReader, folder: string, kind: 'ConfigMap' | 'Secret', one: DataGenerator, file: Kustomization): Item {
   const { name = fail('a generator must have a name'), namespace, type = 'Opaque', literals = [], files = [], envs = [] } = one;
   const data = dataFields(process, kind, name, {
     'from-literal': literals.map((text) => text.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3')),

@@ -83,7 +83,7 @@ const KUSTOMIZATION: Shape = {
 };
 
 /** `folder` is an absolute path. */
-export function readKustomization(process: Process, folder: string): Kustomization {
+export function readKustomization(process: Pick<Process, 'files'>, folder: string): Kustomization {
   const name = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].find(
     (one) => process.files.facts(toBytes(`${folder}/${one}`)).ok,
   );

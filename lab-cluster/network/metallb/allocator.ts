@@ -1,5 +1,6 @@
 // Assigns the addresses of pools to Services. Services can share an address if they have the same sharing key and different ports.
 // Models internal/allocator/allocator.go of MetalLB.
+import { type Labels, matchesSelector } from '../../api/shared/selectors/selector.ts';
 import { formatAddress } from '../../sim/address.ts';
 import { type Pool, poolOf } from './config.ts';
 
@@ -7,6 +8,7 @@ import { type Pool, poolOf } from './config.ts';
 export interface Demand {
   /** `namespace/name` */
   readonly service: string;
+  readonly labels?: Labels | undefined;
   /** `TCP/80` */
   readonly ports: readonly string[];
   /** Empty: it shares its address with no other Service. */
@@ -21,9 +23,9 @@ export class Allocator {
   #pools: readonly Pool[] = [];
   readonly #given = new Map<string, Demand & { readonly ip: string }>();
 
-  /** Returns why the new pools do not fit. Then the old ones stay. */
-  setPools(pools: readonly Pool[]): string | undefined {
-    for (const { service, ip } of this.#given.values()) {
+  /** Returns why the new pools do not fit. Then the old ones stay. With `reassigns`, Services lose such addresses instead. */
+  setPools(pools: readonly Pool[], { reassigns = false } = {}): string | undefined {
+    for (const { service, ip } of reassigns ? [] : this.#given.values()) {
       if (poolOf(pools, ip) === undefined)
         return `new config not compatible with assigned IPs: service "${service}" cannot own ["${ip}"] under new config`;
     }
@@ -37,7 +39,9 @@ export class Allocator {
 
   /** Returns why the Service cannot have the address. */
   assign(demand: Demand, ip: string): string | undefined {
-    if (this.poolOf(ip) === undefined) return `["${ip}"] is not allowed in config`;
+    const pool = this.poolOf(ip);
+    if (pool === undefined) return `["${ip}"] is not allowed in config`;
+    if (!isOpenTo(pool, demand)) return `pool ${pool.name} not compatible for ip assignment`;
     const conflict = this.#conflict(demand, ip);
     if (conflict === undefined) this.#given.set(demand.service, { ...demand, ip });
     return conflict;
@@ -51,7 +55,7 @@ export class Allocator {
   allocate(demand: Demand, poolName?: string): Allocated {
     const pools = this.#pools.filter(({ name, isAutomatic }) => (poolName === undefined ? isAutomatic : name === poolName));
     if (poolName !== undefined && pools.length === 0) return { ok: false, problem: `unknown pool "${poolName}"` };
-    for (const pool of pools) {
+    for (const pool of pools.filter((one) => isOpenTo(one, demand)).sort((left, right) => rankOf(left) - rankOf(right))) {
       for (const ip of addressesOf(pool)) if (this.assign(demand, ip) === undefined) return { ok: true, ip };
     }
     return { ok: false, problem: poolName === undefined ? 'no available IPs' : `no available IPs in pool "${poolName}" for ipv4 IPFamily` };
@@ -67,6 +71,16 @@ export class Allocator {
     const taken = ports.find((port) => others.some((other) => other.ports.includes(port)));
     return taken === undefined ? undefined : `port ${taken} is already in use on "${ip}"`;
   }
+}
+
+function isOpenTo({ allocation: { namespaces = [], serviceSelectors = [] } = {} }: Pool, { service, labels }: Demand): boolean {
+  if (namespaces.length > 0 && !namespaces.some((namespace) => service.startsWith(`${namespace}/`))) return false;
+  return serviceSelectors.length === 0 || serviceSelectors.some((selector) => matchesSelector(selector, labels));
+}
+
+/** Reserved pools come first, and among them those with a priority. */
+function rankOf({ allocation }: Pool): number {
+  return allocation === undefined ? Number.MAX_SAFE_INTEGER : allocation.priority || Number.MAX_SAFE_INTEGER - 1;
 }
 
 function* addressesOf({ ranges, avoidsBuggyIps }: Pool): Iterable<string> {

@@ -1,6 +1,7 @@
 // Reads MetalLB's configuration from the text of its ConfigMap: the address pools, and the routers to which it speaks BGP.
 // Models internal/config/config.go of MetalLB 0.12, the last version that is configured without custom resources.
 // Simplified: only IPv4, and no BFD, communities or node selectors.
+import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 import { parseRange } from '../../sim/address.ts';
 
@@ -13,6 +14,14 @@ export interface Pool {
   readonly isAutomatic: boolean;
   /** Leaves out addresses that end in .0 or .255. */
   readonly avoidsBuggyIps: boolean;
+  /** The nodes that may announce its addresses. Absent: all. */
+  readonly nodes?: readonly string[];
+  /** Reserves the pool for some Services. A lower priority wins. */
+  readonly allocation?: {
+    readonly priority?: number;
+    readonly namespaces?: readonly string[];
+    readonly serviceSelectors?: readonly LabelSelector[];
+  };
 }
 
 export interface Peer {
@@ -28,7 +37,7 @@ export interface MetalLbConfig {
   readonly peers: readonly Peer[];
 }
 
-type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string };
+export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string };
 type Fields = Readonly<Record<string, unknown>>;
 
 const FIELDS = {
@@ -51,7 +60,7 @@ class ConfigProblem extends Error {}
 export function parseConfig(text: string): Parsed<MetalLbConfig> {
   const read = readYaml(text);
   if (!read.ok) return { ok: false, problem: `could not parse config: yaml: ${read.problem}` };
-  try {
+  return parsedBy(() => {
     const file = fieldsOf(read.value ?? {}, FIELDS.file);
     const peers = listOf(file['peers']).map((peer, index) =>
       at(`parsing peer #${index + 1}`, () => parsePeer(fieldsOf(peer, FIELDS.peer))),
@@ -60,7 +69,13 @@ export function parseConfig(text: string): Parsed<MetalLbConfig> {
       at(`parsing address pool #${index + 1}`, () => parsePool(fieldsOf(pool, FIELDS.pool))),
     );
     checkOverlaps(pools);
-    return { ok: true, value: { pools, peers } };
+    return { pools, peers };
+  });
+}
+
+export function parsedBy(parse: () => MetalLbConfig): Parsed<MetalLbConfig> {
+  try {
+    return { ok: true, value: parse() };
   } catch (error) {
     if (error instanceof ConfigProblem) return { ok: false, problem: error.message };
     throw error;
@@ -92,7 +107,7 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : typeof value === 'number' ? `${value}` : '';
 }
 
-function parsePeer(fields: Fields): Peer {
+export function parsePeer(fields: Fields): Peer {
   const [myAsn, asn] = [Number(fields['my-asn'] ?? 0), Number(fields['peer-asn'] ?? 0)];
   if (!(myAsn > 0)) throw new ConfigProblem('missing local ASN');
   if (!(asn > 0)) throw new ConfigProblem('missing peer ASN');
@@ -129,7 +144,7 @@ function parsePool(fields: Fields): Pool {
 }
 
 /** `10.0.250.0/28`, or `10.0.250.10-10.0.250.20`. */
-function rangeOf(text: string, pool: string): readonly [number, number] {
+export function rangeOf(text: string, pool: string): readonly [number, number] {
   const [from = '', to] = text.split('-').map((part) => part.trim());
   const [first, last] = [parseRange(from), parseRange(to ?? from)];
   const isValid = first !== undefined && last !== undefined && last.first >= first.first && (to === undefined) === from.includes('/');
@@ -142,7 +157,7 @@ export function poolOf(pools: readonly Pool[], ip: string): Pool | undefined {
   return pools.find(({ ranges }) => ranges.some(([first, last]) => value >= first && value <= last));
 }
 
-function checkOverlaps(pools: readonly Pool[]): void {
+export function checkOverlaps(pools: readonly Pool[]): void {
   const seen: { readonly name: string; readonly range: readonly [number, number] }[] = [];
   for (const { name, ranges } of pools) {
     if (seen.some((other) => other.name === name)) throw new ConfigProblem(`duplicate definition of pool "${name}"`);

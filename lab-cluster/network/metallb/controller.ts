@@ -8,12 +8,9 @@ import { createWorkQueue, type WorkQueue } from '../../client/work-queue.ts';
 import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { type Allocated, Allocator, type Demand } from './allocator.ts';
 import type { MetalLbConfig } from './config.ts';
+import { type ConfigReader, followConfig } from './follow-config.ts';
 import { createMemberSecret } from './member-secret.ts';
-import { createTools, followConfig, type MetalLbOptions, type MetalLbTools } from './program.ts';
-
-const POOL = 'metallb.universe.tf/address-pool';
-const ADDRESSES = 'metallb.universe.tf/loadBalancerIPs';
-const SHARING = 'metallb.universe.tf/allow-shared-ip';
+import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
 
 interface State extends MetalLbTools {
   readonly allocator: Allocator;
@@ -37,15 +34,14 @@ export function startMetalLbController(sim: Sim, options: MetalLbOptions): void 
       if (state.allocator.release(keyOf(service))) enqueueAll(ctx);
     },
   });
-  followConfig(tools, options.namespace, (config, ctx) => {
-    if (setConfig(state, config)) enqueueAll(ctx);
-  });
-  tools.informers.startAll();
+  const take: ConfigReader['take'] = (config, ctx, source) => {
+    if (setConfig(state, config, source)) enqueueAll(ctx);
+  };
   const secret = options.variable('METALLB_ML_SECRET_NAME');
   const names = { namespace: options.namespace, secret, deployment: options.variable('METALLB_DEPLOYMENT') };
   if (secret !== '') sim.spawn(createMemberSecret(tools, sim.startedBy, names));
   const run = function* (): Task<void> {
-    yield* tools.informers.waitForSync();
+    yield* followConfig(tools, { namespace: options.namespace, kinds: [], take });
     tools.log('info', { event: 'stateSynced', msg: 'controller synced, can allocate IPs now' });
     keepAddresses(state);
     const reconcile = (ctx: Context, key: string): Task<Outcome> => assignAddress(state, ctx, key);
@@ -54,8 +50,8 @@ export function startMetalLbController(sim: Sim, options: MetalLbOptions): void 
   sim.spawn(run());
 }
 
-function setConfig(state: State, { pools }: MetalLbConfig): boolean {
-  const problem = state.allocator.setPools(pools);
+function setConfig(state: State, { pools }: MetalLbConfig, source: 'configMap' | 'resources'): boolean {
+  const problem = state.allocator.setPools(pools, { reassigns: source === 'resources' });
   if (problem !== undefined) state.log('error', { op: 'setConfig', error: problem, msg: 'applying new configuration failed' });
   else state.isConfigured = true;
   return problem === undefined;
@@ -126,17 +122,23 @@ function allocate(allocator: Allocator, service: Service): Allocated {
   return problem === undefined ? { ok: true, ip: address } : { ok: false, problem };
 }
 
-function wishesOf({ metadata, spec }: Service): { readonly pool: string | undefined; readonly address: string | undefined } {
-  const { annotations = {} } = metadata;
-  return { pool: annotations[POOL] || undefined, address: annotations[ADDRESSES]?.trim() || spec.loadBalancerIP || undefined };
+function wishesOf(service: Service): { readonly pool: string | undefined; readonly address: string | undefined } {
+  const address = annotationOf(service, 'loadBalancerIPs').trim() || service.spec.loadBalancerIP || undefined;
+  return { pool: annotationOf(service, 'address-pool') || undefined, address };
+}
+
+/** Versions before v0.14.9 have only the second prefix. */
+function annotationOf({ metadata: { annotations = {} } }: Service, name: string): string {
+  return annotations[`metallb.io/${name}`] ?? annotations[`metallb.universe.tf/${name}`] ?? '';
 }
 
 function demandOf(service: Service): Demand {
   const { spec, metadata } = service;
   return {
     service: keyOf(service),
+    labels: metadata.labels,
     ports: (spec.ports ?? []).map(({ port, protocol = 'TCP' }) => `${protocol.toLowerCase()}/${port}`),
-    sharingKey: metadata.annotations?.[SHARING] ?? '',
+    sharingKey: annotationOf(service, 'allow-shared-ip'),
     backendKey: spec.externalTrafficPolicy === 'Local' ? JSON.stringify(spec.selector ?? {}) : 'cluster',
   };
 }

@@ -1,12 +1,10 @@
-// What MetalLB's controller and speakers have in common: their client, their configuration, and the format of their logs.
-import { type ConfigMap, configMaps } from '../../api/core/config-map/kind.ts';
+// What MetalLB's controller and speakers have in common: their client and the format of their logs.
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import type { Client, Transport } from '../../client/client.ts';
 import { createEventRecorder, type EventRecorder } from '../../client/event-recorder.ts';
 import { createInformerFactory, type InformerFactory } from '../../client/informer-factory.ts';
 import { createClient } from '../../client/rest-client.ts';
-import type { Context, Sim } from '../../sim/sim.ts';
-import { type MetalLbConfig, parseConfig } from './config.ts';
+import type { Sim } from '../../sim/sim.ts';
 
 /** What a program knows of its container. */
 export interface MetalLbOptions {
@@ -29,8 +27,6 @@ export interface MetalLbTools {
   readonly log: (level: 'info' | 'error', fields: Readonly<Record<string, unknown>>) => void;
 }
 
-const CONFIG_NAME = 'config';
-
 export function createTools(sim: Sim, component: string, { transport, user, print }: MetalLbOptions): MetalLbTools {
   const client = createClient(sim, transport, { name: component, user, userAgent: `${component}/v0.12.1` });
   return {
@@ -40,21 +36,4 @@ export function createTools(sim: Sim, component: string, { transport, user, prin
     informers: createInformerFactory(sim, client),
     log: (level, fields) => print(JSON.stringify({ ...fields, level, ts: sim.clock.timestamp })),
   };
-}
-
-/** Calls `take` with each valid configuration. An invalid one changes nothing. */
-export function followConfig(tools: MetalLbTools, namespace: string, take: (config: MetalLbConfig, ctx: Context) => void): void {
-  const read = ({ data }: ConfigMap, ctx: Context): void => {
-    const parsed = parseConfig(data?.['config'] ?? '');
-    if (parsed.ok) return take(parsed.value, ctx);
-    tools.log('error', {
-      configmap: `${namespace}/${CONFIG_NAME}`,
-      error: parsed.problem,
-      event: 'configStale',
-      msg: 'config (re)load failed, config marked stale',
-    });
-  };
-  tools.informers
-    .informer(configMaps, { namespace, fieldSelector: `metadata.name=${CONFIG_NAME}` })
-    .handle({ add: read, update: (map, _, ctx) => read(map, ctx) });
 }

@@ -14,8 +14,9 @@ import type { Context, Sim, Task } from '../../sim/sim.ts';
 import { arpAnswers } from '../arp.ts';
 import { BgpSessions } from './bgp-sessions.ts';
 import { type MetalLbConfig, poolOf, type Pool } from './config.ts';
+import { followConfig } from './follow-config.ts';
 import { Members } from './members.ts';
-import { createTools, followConfig, type MetalLbOptions, type MetalLbTools } from './program.ts';
+import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
 
 const LABELS = 'app=metallb,component=speaker';
 const SERVICE_NAME = 'kubernetes.io/service-name';
@@ -53,15 +54,16 @@ export function startSpeaker(sim: Sim, options: MetalLbOptions): void {
   slices.addIndex('service', (slice) => [serviceOf(slice)]);
   const enqueueOwner = (slice: EndpointSlice, ctx: Context): void => queue.add(serviceOf(slice), ctx);
   slices.handle({ add: enqueueOwner, update: (slice, _, ctx) => enqueueOwner(slice, ctx), delete: enqueueOwner });
-  followConfig(tools, options.namespace, (config, ctx) => {
+  const take = (config: MetalLbConfig, ctx: Context): void => {
     state.config = config;
     state.sessions.setPeers(config.peers, ctx);
     enqueueAll(ctx);
-  });
-  informers.startAll();
+  };
   const run = function* (): Task<void> {
-    yield* informers.waitForSync();
-    const others = yield* tools.client.list(sim.startedBy, pods, { namespace: options.namespace, labelSelector: LABELS });
+    const { namespace } = options;
+    yield* followConfig(tools, { namespace, kinds: ['L2Advertisement', 'BGPAdvertisement', 'BGPPeer', 'Node'], take });
+    const labelSelector = options.variable('METALLB_ML_LABELS') || LABELS;
+    const others = yield* tools.client.list(sim.startedBy, pods, { namespace, labelSelector });
     sim.spawn(members.run(others.ok ? others.value.items.flatMap(({ spec }) => spec.nodeName ?? []) : [], sim.startedBy));
     const reconcile = (ctx: Context, key: string): Task<Outcome> => announce(state, ctx, key);
     startReconcileLoop(sim, { queue, workers: 1, nameOf: (key) => `services/${key}`, reconcile });
@@ -104,11 +106,13 @@ function wantedFor(state: State, service: Service): Announcement | string {
   if (service.spec.type !== 'LoadBalancer' || ip === undefined) return 'it has no address of a load balancer';
   const pool = state.config && poolOf(state.config.pools, ip);
   if (pool === undefined) return `no pool has ${ip}`;
+  if (pool.nodes?.includes(state.node) === false) return `no advertisement of pool ${pool.name} selects this node`;
   const ready = readyNodes(state, service);
   if (ready.length === 0) return 'it has no ready pods';
   const isLocal = service.spec.externalTrafficPolicy === 'Local';
   if (pool.protocol === 'bgp') return isLocal && !ready.includes(state.node) ? 'this node has none of its pods' : { ip, protocol: 'bgp' };
-  const speaker = elect(isLocal ? state.members.nodes.filter((node) => ready.includes(node)) : state.members.nodes, ip);
+  const candidates = state.members.nodes.filter((node) => (!isLocal || ready.includes(node)) && pool.nodes?.includes(node) !== false);
+  const speaker = elect(candidates, ip);
   return speaker === state.node ? { ip, protocol: 'layer2' } : `${speaker ?? 'no node'} announces it`;
 }
 

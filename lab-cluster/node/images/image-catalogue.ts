@@ -15,7 +15,7 @@ export type FoundImage = ImageReference &
 export type MissingImage = 'repository' | 'tag' | 'host';
 
 /** Registries that mirror Docker Hub's official images under another path. */
-const MIRRORS = /^(?:public\.ecr\.aws\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
+const MIRRORS = /^(?:public\.ecr\.aws\/docker|ecr-public\.aws\.com\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
 /** Names that no public DNS resolves (RFC 2606 and 6761). */
 const RESERVED_HOST = /(?:^|\.)(?:invalid|example|test|example\.(?:com|net|org))$/;
 const MAX_CACHED_NAMES = 1_000;

@@ -1,4 +1,5 @@
 // Describes one container image as plain data: its tags, its size and how its program behaves.
+import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 
 /** The parts of a cluster that can run in containers. */
 export const COMPONENTS = [
@@ -12,7 +13,8 @@ export const COMPONENTS = [
   'metallb-speaker',
   'metrics-server',
 ] as const;
-export type ComponentName = (typeof COMPONENTS)[number];
+/** An image is an `operator` if its file has that section. */
+export type ComponentName = (typeof COMPONENTS)[number] | 'operator';
 
 export interface ImageDefinition {
   /** Full name: `docker.io/library/nginx`. */
@@ -35,6 +37,8 @@ export interface ImageDefinition {
   readonly server?: readonly string[];
   /** The part of the cluster that the program is. */
   readonly component?: ComponentName;
+  /** What the program does through the Kubernetes API. */
+  readonly operator?: OperatorDefinition;
   /** The response to `GET /`. The program replaces `{pod}`, `{image}`, `{version}`, `{path}`, `{ip}`, `{client}` and `{services}`. */
   readonly page?: string;
   readonly routes: readonly ImageRoute[];

@@ -1,5 +1,6 @@
 // Parses an image file (YAML) into a definition, or into a list of problems. docs/images.md describes the format.
 import { parseDocument } from 'yaml';
+import { operatorOf } from '../../operators/read-operator.ts';
 import { FieldReader } from './field-reader.ts';
 import {
   COMPONENTS,
@@ -47,6 +48,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const workingDir = file.text('workingDir');
   const server = file.has('server') ? file.requiredTexts('server') : undefined;
   const component = file.choice('component', COMPONENTS);
+  const operator = file.group('operator', operatorOf);
   const command = file.has('command') ? file.requiredTexts('command') : undefined;
   const exit = file.group('exit', exitOf);
   const requiredEnv = file.group('requiredEnv', (group) => ({
@@ -83,6 +85,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(requestLog === undefined ? {} : { requestLog }),
     ...(server === undefined ? {} : { server }),
     ...(component === undefined ? {} : { component }),
+    ...(operator === undefined ? {} : { operator }),
     ...(command === undefined ? {} : { command }),
     ...(workingDir === undefined ? {} : { workingDir }),
     ...(exit === undefined ? {} : { exit }),

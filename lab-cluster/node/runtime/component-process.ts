@@ -1,10 +1,11 @@
 // Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated process runs as
 // long as the container: each ends with the other.
+import { rulesFor } from '../../operators/operator-definition.ts';
 import { slot, type Machine } from '../../sim/machine.ts';
 import type { Context } from '../../sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
-import type { ImageDefinition } from '../images/image-definition.ts';
+import type { ComponentName, ImageDefinition } from '../images/image-definition.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import type { ComponentContainer, ComponentProcess } from './component-types.ts';
 import { type ContainerRecord, logOf } from './container-table.ts';
@@ -13,14 +14,20 @@ import type { Daemon } from './daemon.ts';
 import { isWithin } from './image-program.ts';
 
 const IN_USE = 'Error: listen: address already in use';
+const NONE: readonly ComponentName[] = [];
 
 /** They belong to the machine, so they go on without containerd. A container that starts again has the key of the one before. */
 function componentsOf(machine: Machine): Map<string, ComponentProcess> {
   return slot(machine.kernel, 'components', () => new Map());
 }
 
-function keyOf({ sandboxId, name }: ContainerRecord): string {
-  return `${sandboxId}/${name}`;
+function keyOf({ sandboxId, name }: ContainerRecord, component: ComponentName): string {
+  return `${sandboxId}/${name}/${component}`;
+}
+
+function componentsIn({ definition: { component, operator }, argv }: ContainerRecord): readonly ComponentName[] {
+  const own = component === undefined ? NONE : [component];
+  return operator !== undefined && rulesFor(operator, argv).length > 0 ? [...own, 'operator'] : own;
 }
 
 /** As the cluster's own component, the program is not the image's server. */
@@ -32,12 +39,14 @@ export function definitionFor({ components }: Daemon, image: ImageDefinition, sa
 
 /** Call this when the container runs. */
 export function startComponent(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, cause: Context): void {
-  const { component, startMs } = container.definition;
-  if (component === undefined || container.isProcess || daemon.components === undefined) return;
+  const { operator, startMs } = container.definition;
+  const components = componentsIn(container);
+  if (components.length === 0 || container.isProcess || daemon.components === undefined) return;
   const place: ComponentContainer = {
     sandbox,
     cause,
     startMs,
+    operator,
     argv: container.argv,
     variable: (name) => container.config.env.findLast((one) => one.name === name)?.value ?? '',
     readFile: (path) => {
@@ -49,17 +58,19 @@ export function startComponent(daemon: Daemon, container: ContainerRecord, sandb
     print: (line) => logOf(daemon, container.id).write(1, toBytes(`${line}\n`), daemon.sim.clock.nowUs),
     ended: (by, exitCode) => endWith(daemon, container.id, by, exitCode),
   };
-  const process = daemon.components.start(component, place);
-  if (process !== undefined) componentsOf(daemon.sim.machine).set(keyOf(container), process);
-  else {
-    place.print(IN_USE);
-    place.ended(cause, 1);
+  for (const component of components) {
+    const process = daemon.components.start(component, place);
+    if (process === undefined) {
+      place.print(IN_USE);
+      return place.ended(cause, 1);
+    }
+    componentsOf(daemon.sim.machine).set(keyOf(container, component), process);
   }
 }
 
 /** Call this when the container has ended. */
 export function endComponent({ sim: { machine } }: Daemon, container: ContainerRecord, cause: Context): void {
-  if (container.definition.component !== undefined) componentsOf(machine).get(keyOf(container))?.end(cause);
+  for (const component of componentsIn(container)) componentsOf(machine).get(keyOf(container, component))?.end(cause);
 }
 
 /** Call this when the pod has ended. */

@@ -1,4 +1,5 @@
 // What containerd knows of the simulated processes that run in containers, such as kube-proxy, and what they know of their container.
+import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 import type { Context } from '../../sim/sim.ts';
 import type { Files } from '../../unix/files/files.ts';
 import type { ComponentName } from '../images/image-definition.ts';
@@ -26,6 +27,8 @@ export interface ComponentContainer {
   readonly cause: Context;
   /** How long the program starts before it does any work. */
   readonly startMs: number;
+  /** The section of its image file. */
+  readonly operator: OperatorDefinition | undefined;
   /** Its command line. */
   readonly argv: readonly string[];
   /** The value of an environment variable. Empty if it is not set. */

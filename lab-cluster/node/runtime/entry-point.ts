@@ -1,5 +1,6 @@
 // Decides what a container begins with: a command that runs as a process, or the image's own program, which is described.
 // Models `docker run`: command replaces the image's entry point, args replace the arguments after it.
+import { rulesFor } from '../../operators/operator-definition.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
 import { baseCommands } from '../images/base-commands.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
@@ -24,7 +25,7 @@ export function entryPointOf(image: ImageDefinition, config: ContainerConfig, { 
   if (image.executables.includes(first) || image.executables.includes(nameOf(first)))
     return ownProgram(image, config, { options, argv: words, sharesPort });
   if (image.contents === 'any' && (isForeignScript(words) || isUnknown(image, config, words)))
-    return { program: imageProgram(unlistedImage(image.repository), config, options), argv: words };
+    return { program: imageProgram(unlistedImage(image.repository), forOperator(image, config, words), options), argv: words };
   return { argv: words };
 }
 
@@ -36,9 +37,14 @@ interface OwnCommand {
 
 /** A server that the pod configures runs from the beginning, because it may end with an error. Others wait for their first client. */
 function ownProgram(image: ImageDefinition, config: ContainerConfig, { options, argv, sharesPort }: OwnCommand): EntryPoint {
-  const program = imageProgram(image, config, options);
+  const program = imageProgram(image, forOperator(image, config, argv), options);
   const isServer = image.server !== undefined && (image.exit !== undefined || program.stages.some(({ doing }) => doing === 'serving'));
   return isServer && (sharesPort || isConfigured(image, config, options)) ? { argv: [SERVER_ENTRY, ...argv] } : { program, argv };
+}
+
+/** The rules of an operator decide when its container ends. */
+function forOperator({ operator }: ImageDefinition, config: ContainerConfig, argv: readonly string[]): ContainerConfig {
+  return operator !== undefined && rulesFor(operator, argv).length > 0 ? { ...config, runsToEnd: false } : config;
 }
 
 export function isShell(word: string): boolean {

@@ -1,0 +1,1 @@
+limit: policies are only stored.

@@ -1,0 +1,1 @@
+limit: nothing is decrypted.

@@ -1,0 +1,1 @@
+limit: Kafka objects are only stored.

@@ -1,0 +1,1 @@
+limit: IngressRoutes and Middlewares are only stored.
