@@ -64,7 +64,7 @@ export function ownersAfterUpdate(
   return updatedList(base, live, compareObjects(type, existing, next), writer);
 }
 
-function baseEntries(
+export function baseEntries(
   live: readonly ManagedFieldsEntry[] | undefined,
   sent: unknown,
   subresource: string | undefined,
@@ -92,12 +92,15 @@ interface Update extends Changes {
 const recent = { time: undefined as string | undefined, updates: [] as Update[], count: 0 };
 const RECENT_LIMIT = 16;
 
-function updatedList(
+/** `elsewhere` has the changes in other versions than the writer's. */
+export function updatedList(
   base: readonly OwnerEntry[],
   live: readonly ManagedFieldsEntry[] | undefined,
   changes: Changes,
   writer: Writer,
+  elsewhere?: ReadonlyMap<string, Changes>,
 ): ManagedFieldsList | undefined {
+  if (elsewhere !== undefined) return listOf(capUpdates(updatedEntries(base, changes, writer, elsewhere)));
   const { taken, removed } = changes;
   if (taken === undefined && removed === undefined && base instanceof ManagedFieldsList) return base;
   const known = findRecent(base, taken, removed, writer);
@@ -136,11 +139,17 @@ function isSameList(list: readonly ManagedFieldsEntry[], live: readonly ManagedF
   return true;
 }
 
-function updatedEntries(base: readonly OwnerEntry[], { taken, removed }: Changes, writer: Writer): readonly OwnerEntry[] {
-  const changed = withoutUnowned(taken);
+function updatedEntries(
+  base: readonly OwnerEntry[],
+  changes: Changes,
+  writer: Writer,
+  elsewhere?: ReadonlyMap<string, Changes>,
+): readonly OwnerEntry[] {
+  const changed = withoutUnowned(changes.taken);
   const entries: OwnerEntry[] = [];
   let mine: OwnerEntry | undefined;
   for (const entry of base) {
+    const { taken, removed } = elsewhere?.get(entry.apiVersion) ?? changes;
     const before = isLeaf(entry.fieldsV1) ? undefined : entry.fieldsV1;
     const isMine = isSameOwner(entry, writer);
     const remaining = difference(isMine ? before : difference(before, taken), removed);

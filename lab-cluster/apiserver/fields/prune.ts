@@ -9,16 +9,34 @@ import { toFieldSet, typeAt, withNamedFields } from './to-field-set.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** `last`: the fields that the manager applied last time. `managed`: the fields that any manager owns now, including this one. */
-export function prune(type: MergeType, merged: unknown, last: FieldSet | undefined, managed: FieldSet | undefined): unknown {
-  if (last === undefined) return merged;
-  const named = (set: FieldSet | undefined): FieldSet | undefined => withNamedFields(type, set);
-  const mergedSet = named(toFieldSet(type, merged));
-  const without = removeItems(type, merged, named(last));
-  const remaining = union(named(toFieldSet(type, without)), named(managed));
-  const withOwned = removeItems(type, merged, difference(mergedSet, remaining));
-  const gone = intersection(difference(mergedSet, named(toFieldSet(type, withOwned))), named(last));
-  return removeItems(type, merged, gone);
+/** The fields that the manager applied last time, and the type of the version in which it did. */
+export interface LastApplied {
+  readonly type: MergeType;
+  readonly fields: FieldSet;
+}
+
+/** `managed`: the fields that any manager owns now, including this one. */
+export function prune(merged: unknown, last: LastApplied, managed: FieldSet | undefined): unknown {
+  return withoutDangling(merged, withOwnedBack(last.type, merged, withoutLast(merged, last), managed), last);
+}
+
+export function withoutLast(merged: unknown, { type, fields }: LastApplied): unknown {
+  return removeItems(type, merged, withNamedFields(type, fields));
+}
+
+/** Restores the parts of `merged` that are managed. */
+export function withOwnedBack(type: MergeType, merged: unknown, pruned: unknown, managed: FieldSet | undefined): unknown {
+  const remaining = union(fieldsIn(type, pruned), withNamedFields(type, managed));
+  return removeItems(type, merged, difference(fieldsIn(type, merged), remaining));
+}
+
+/** Removes what `pruned` lacks, but only if the manager applied it. So parts without any owner stay. */
+export function withoutDangling(merged: unknown, pruned: unknown, { type, fields }: LastApplied): unknown {
+  return removeItems(type, merged, intersection(difference(fieldsIn(type, merged), fieldsIn(type, pruned)), withNamedFields(type, fields)));
+}
+
+function fieldsIn(type: MergeType, value: unknown): FieldSet | undefined {
+  return withNamedFields(type, toFieldSet(type, value));
 }
 
 /** Returns the value without the members of a set, or null if nothing is left. */

@@ -2,15 +2,43 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Scalar, ValueSchema } from '../../api/shared/schema/schema-types.ts';
 import { elementOf } from './list-items.ts';
-import { type MergeType, typeOfField } from './merge-type.ts';
+import { cannotKey } from './list-problems.ts';
+import { FREE, type MergeType, typeOfField } from './merge-type.ts';
 import { fieldElement, printElement } from './path-element.ts';
 
-/** Returns one problem in a line, and several below a heading. */
-export function typedProblem(type: MergeType, value: unknown): string | undefined {
-  const problems: string[] = [];
-  check(type, value, '', problems);
+const DUPLICATE = 'duplicate entries for key';
+
+/** Returns one problem in a line, and several below a heading. Stored objects may have items with the same key. */
+export function typedProblem(type: MergeType, value: unknown, source: 'applied' | 'stored' = 'applied'): string | undefined {
+  const all: string[] = [];
+  check(type, value, '', all);
+  const problems = source === 'applied' ? all : all.filter((problem) => !problem.includes(`: ${DUPLICATE} `));
   if (problems.length === 0) return undefined;
   return problems.length === 1 ? problems[0] : ['errors:', ...problems.map((problem) => `  ${problem}`)].join('\n');
+}
+
+/** A fast test for a decoded object, whose parts with a Go type always fit. It skips the parts shared with `fitting`. */
+export function fitsType(type: MergeType, value: unknown, fitting?: unknown): boolean {
+  if (value === null || value === undefined || value === fitting) return true;
+  switch (type.form) {
+    case 'struct':
+    case 'map':
+      return true;
+    case 'whole':
+      return type.schema.form !== 'scalar' || scalarProblem(type.schema.scalar, value) === undefined;
+    case 'list':
+      return Array.isArray(value) && value.every((item) => cannotKey(type, item) === undefined && fitsType(type.item, item));
+    case 'atomic':
+      return type.isList ? Array.isArray(value) && value.every((item) => fitsType(type.inner, item)) : fitsType(type.inner, value);
+    case 'object':
+      if (type === FREE || !isPlainObject(value)) return type.isUntyped;
+      for (const name in value) {
+        const field = typeOfField(type, name);
+        if (value[name] === undefined) continue;
+        if (field === undefined || !fitsType(field, value[name], isPlainObject(fitting) ? fitting[name] : undefined)) return false;
+      }
+      return true;
+  }
 }
 
 function check(type: MergeType, value: unknown, path: string, problems: string[]): void {
@@ -53,7 +81,7 @@ function checkItems(type: MergeType & { readonly form: 'list' }, value: unknown,
     const element = elementOf(type, item);
     if (typeof element !== 'string') return report(problems, path, `element ${index}: ${element.problem}`);
     const printed = printElement(element);
-    if (seen.has(element)) report(problems, path, `duplicate entries for key ${printed}`);
+    if (seen.has(element)) report(problems, path, `${DUPLICATE} ${printed}`);
     seen.add(element);
     check(type.item, item, path + printed, problems);
   }
@@ -63,8 +91,10 @@ function checkItems(type: MergeType & { readonly form: 'list' }, value: unknown,
 function checkSchema(schema: ValueSchema, value: unknown, path: string, problems: string[]): void {
   if (value === null || value === undefined) return;
   switch (schema.form) {
-    case 'scalar':
-      return checkScalar(schema.scalar, value, path, problems);
+    case 'scalar': {
+      const problem = scalarProblem(schema.scalar, value);
+      return problem === undefined ? undefined : report(problems, path, problem);
+    }
     case 'struct': {
       if (!isPlainObject(value)) return report(problems, path, `expected map, got ${shown(value)}`);
       for (const name of Object.keys(value)) {
@@ -84,27 +114,24 @@ function checkSchema(schema: ValueSchema, value: unknown, path: string, problems
   }
 }
 
-function checkScalar(scalar: Scalar, value: unknown, path: string, problems: string[]): void {
+function scalarProblem(scalar: Scalar, value: unknown): string | undefined {
   switch (scalar) {
     case 'string':
     case 'bytes':
     case 'Time':
     case 'MicroTime':
-      if (typeof value !== 'string') report(problems, path, `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`);
-      return;
+      return typeof value === 'string' ? undefined : `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`;
     case 'bool':
-      if (typeof value !== 'boolean') report(problems, path, `expected boolean, got ${shown(value)}`);
-      return;
+      return typeof value === 'boolean' ? undefined : `expected boolean, got ${shown(value)}`;
     case 'int32':
     case 'int64':
     case 'double':
-      if (typeof value !== 'number') report(problems, path, `expected numeric (int or float), got ${goType(value)}`);
-      return;
+      return typeof value === 'number' ? undefined : `expected numeric (int or float), got ${goType(value)}`;
     case 'Quantity':
     case 'IntOrString':
-      if (typeof value === 'object') report(problems, path, `expected any scalar, got ${shown(value)}`);
-      return;
+      return typeof value === 'object' ? `expected any scalar, got ${shown(value)}` : undefined;
     case 'any':
+      return undefined;
   }
 }
 

@@ -7,6 +7,7 @@ import type { ResourceCall } from '../call.ts';
 import { managerName } from './manager-name.ts';
 import { mergeTypeOf } from './kind-type.ts';
 import { ownersAfterUpdate, ownersOfNew, type Writer } from './ownership.ts';
+import { fitsType } from './typed-problems.ts';
 
 export function writerOf(call: ResourceCall, query: WriteQuery, time: string): Writer {
   const { kind, subresource } = call.route;
@@ -20,7 +21,9 @@ export function writerOf(call: ResourceCall, query: WriteQuery, time: string): W
 /** The owners of a new object, before its strategy and admission add fields without an owner. */
 export function ownersOfCreated(kind: Kind, object: KubeObject, writer: Writer): ManagedFieldsList | undefined {
   const shown = kind.storedAs?.fromStored(object) ?? object;
-  return ownersOfNew(mergeTypeOf(kind), shown, writer, kind.subresources.includes('status') ? 'status' : undefined);
+  const type = mergeTypeOf(kind);
+  if (!fitsType(type, shown)) return undefined;
+  return ownersOfNew(type, shown, writer, kind.subresources.includes('status') ? 'status' : undefined);
 }
 
 /**

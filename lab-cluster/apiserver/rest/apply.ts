@@ -10,15 +10,17 @@ import { checkShape } from '../../api/shared/schema/schema.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import { asServed, asStored, storedKindOf } from '../../api/stored-version.ts';
 import type { Task } from '../../sim/sim.ts';
+import { finished } from '../../sim/task.ts';
 import type { ParsedText } from '../encoding/body-text.ts';
 import { asWarnings, conform, type Decoded, type DecodeFailure, readPatchBody } from '../encoding/decode.ts';
 import { jsonTypeName } from '../encoding/json-value.ts';
 import { applyConflict } from '../fields/apply-conflict.ts';
-import { applyConfiguration, type ApplyRequest } from '../fields/apply.ts';
+import { applyConfiguration, type ApplyOutcome, type ApplyRequest } from '../fields/apply.ts';
+import { applyToCustom, ownerVersionsOf } from '../fields/custom-owners.ts';
 import { conflictsBeyondLastApplied, withLastApplied } from '../fields/last-applied.ts';
 import { mergeTypeOf } from '../fields/kind-type.ts';
 import { resetFieldsOf } from '../fields/reset-fields.ts';
-import { typedProblem } from '../fields/typed-problems.ts';
+import { fitsType, typedProblem } from '../fields/typed-problems.ts';
 import { writerOf } from '../fields/write-owners.ts';
 import { parseWriteQuery, type WriteQuery } from './options.ts';
 import type { ResourceCall } from '../call.ts';
@@ -75,8 +77,8 @@ function* applyAny(
 ): Task<Result<Written & { readonly created: boolean }>> {
   const { kind, name = '', subresource } = call.route;
   for (let attempt = 1; ; attempt++) {
-    const want = (existing: KubeObject): Result<Wanted> => {
-      const applied = appliedState(call, server, query, config, existing);
+    const want = function* (existing: KubeObject): Task<Result<Wanted>> {
+      const applied = yield* appliedState(call, server, query, config, existing);
       if (!applied.ok) return applied;
       const patched = patchedObject(call, existing, applied.value.object);
       return patched.ok ? { ok: true, value: { ...patched.value, owners: applied.value.owners } } : patched;
@@ -96,7 +98,7 @@ function isAbsence(status: Status, kind: Kind, name: string): boolean {
 
 function* createApplied(call: ResourceCall, server: Server, query: WriteQuery, config: Configuration): Task<Result<Written>> {
   const { kind, namespace, name = '' } = call.route;
-  const applied = appliedState(call, server, query, config, undefined);
+  const applied = yield* appliedState(call, server, query, config, undefined);
   if (!applied.ok) return applied;
   const { object } = applied.value;
   const { uid = '' }: { readonly uid?: string } = object.metadata;
@@ -169,24 +171,34 @@ function groupVersionKind(apiVersion: unknown, kind: unknown): string {
   return `${version.includes('/') ? version : `/${version}`}, Kind=${typeof kind === 'string' ? kind : ''}`;
 }
 
-function appliedState(
+function* appliedState(
   call: ResourceCall,
   server: Server,
   query: WriteQuery,
   config: Configuration,
   existing: KubeObject | undefined,
-): Result<Required<Omit<Wanted, 'isRenewal'>>> {
+): Task<Result<Required<Pick<Wanted, 'object' | 'owners'>>>> {
   const { kind, subresource } = call.route;
   const writer = { ...writerOf(call, query, server.sim.clock.timestamp), operation: 'Apply' as const };
   const live = existing === undefined ? undefined : asServed(kind, existing);
   const type = mergeTypeOf(kind);
-  const request: ApplyRequest = { type, live, config: config.value, writer, reset: resetFieldsOf(kind, subresource), force: query.force };
-  let outcome = applyConfiguration(request);
-  if (outcome.type === 'conflicts' && live !== undefined) {
+  if (!fitsType(type, live)) {
+    const problem = typedProblem(type, live, 'stored');
+    return { ok: false, status: plainFailure(`failed to create typed live object (${subjectOf(kind, { ...live })}): ${problem}`) };
+  }
+  const merge = (force: boolean): Task<ApplyOutcome | string> => {
+    const request: ApplyRequest = { type, live, config: config.value, writer, reset: resetFieldsOf(kind, subresource), force };
+    return kind.custom === undefined
+      ? finished(applyConfiguration(request))
+      : applyToCustom(request, ownerVersionsOf(call, server, kind.custom));
+  };
+  let outcome = yield* merge(query.force);
+  if (typeof outcome !== 'string' && outcome.type === 'conflicts' && live !== undefined) {
     const conflicts = conflictsBeyondLastApplied(type, live, writer.manager, outcome.conflicts);
     if (conflicts.length > 0) return { ok: false, status: applyConflict(conflicts) };
-    outcome = applyConfiguration({ ...request, force: true });
+    outcome = yield* merge(true);
   }
+  if (typeof outcome === 'string') return { ok: false, status: plainFailure(outcome) };
   if (outcome.type === 'conflicts') return { ok: false, status: applyConflict(outcome.conflicts) };
   const merged = withLastApplied(outcome.object, config.value, writer.manager);
   const decoded = decodeApplied(kind, merged, live, config.value);

@@ -1,6 +1,8 @@
 // Steps of a write: record in `metadata.managedFields` who owns which fields.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../api/shared/object/object.ts';
+import type { Task } from '../../sim/sim.ts';
+import { ownersOfSent, ownerVersionsOf } from '../fields/custom-owners.ts';
 import { ownersOfChanged, ownersOfCreated, writerOf } from '../fields/write-owners.ts';
 import type { Change, Write } from './write.ts';
 
@@ -13,6 +15,23 @@ export function ownSentFields(write: Write): undefined {
   const metadata: { managedFields?: Owners } = object.metadata;
   if (owners === undefined || owners.length === 0) delete metadata.managedFields;
   else metadata.managedFields = owners;
+}
+
+/**
+ * The strategies of custom kinds and their definitions change fields that upstream does not exempt. So their owners come from the
+ * object as it was sent.
+ */
+export function decideCustomOwners(write: Change): Task<undefined> | undefined {
+  const { kind, wanted } = write;
+  if (wanted.owners !== undefined || (kind.custom === undefined && kind.group !== 'apiextensions.k8s.io')) return undefined;
+  return decide(write);
+}
+
+function* decide(write: Change): Task<undefined> {
+  const { call, server, kind, query, object, oldObject, wanted } = write;
+  const writer = writerOf(call, query, server.sim.clock.timestamp);
+  const owners = yield* ownersOfSent(kind, oldObject, object, writer, kind.custom && ownerVersionsOf(call, server, kind.custom));
+  write.wanted = { ...wanted, owners: owners ?? [] };
 }
 
 /** The client owns what it changed. */

@@ -17,7 +17,7 @@ import { admit, awaitPlugins, mutate, reserve } from './admit.ts';
 import { allocate } from './allocate.ts';
 import { checkDefinition } from './definition.ts';
 import { identify, keepIdentity, nameObject } from './identify.ts';
-import { ownChangedFields, ownSentFields } from './field-owners.ts';
+import { decideCustomOwners, ownChangedFields, ownSentFields } from './field-owners.ts';
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
 import { noteStorage, storeChange, storeNew } from './store.ts';
 import { checkSize, validate, validateRenewal } from './validate.ts';
@@ -40,7 +40,7 @@ const steps: readonly Row[] = [
   { create: once(setDefaults), change: setDefaults }, // fields that the client left out
   { create: nameObject }, // if the client sent only a prefix
   { create: checkDefinition }, // of a custom kind, which may be terminating
-  { create: once(ownSentFields) }, // metadata.managedFields
+  { create: once(ownSentFields), change: decideCustomOwners }, // metadata.managedFields
   { create: awaitPlugins }, // objects that plugins need and a controller creates
   { create: once(identify), change: keepIdentity }, // uid, creation time, version
   { create: mutate }, // admission plugins complete the object
@@ -110,14 +110,14 @@ export function* changeObject(
   call: ResourceCall,
   server: Server,
   query: WriteQuery,
-  want: (existing: KubeObject) => Result<Wanted>,
+  want: (existing: KubeObject) => Result<Wanted> | Task<Result<Wanted>>,
   shownAs?: WriteRequest['shownAs'],
 ): Task<Result<Written>> {
   const { namespace, name = '' } = call.route;
   const kind = storedKindOf(call.route.kind);
   const request: WriteRequest = { call, server, env: admissionEnv(server, call.ctx), query, shownAs };
-  const attempt = (existing: KubeObject): Task<Stored> => {
-    const wanted = want(existing);
+  const attempt = (existing: KubeObject, wanted = want(existing)): Task<Stored> => {
+    if ('next' in wanted) return attemptLater(existing, wanted);
     if (!wanted.ok) return finished({ type: 'refused', status: wanted.status });
     const { object, owners } = wanted.value;
     // If the request decides the owners of fields, the owners can change even if nothing else does.
@@ -125,6 +125,9 @@ export function* changeObject(
       return server.storage.replace(call.ctx, kind, existing, { type: 'write', object }, query);
     return takeSteps(newWrite(request, wanted.value, existing), wanted.value.isRenewal ? renewalSteps : changeSteps);
   };
+  function* attemptLater(existing: KubeObject, wanting: Task<Result<Wanted>>): Task<Stored> {
+    return yield* attempt(existing, yield* wanting);
+  }
   const result = yield* server.storage.retry(call.ctx, kind, namespace, name, attempt);
   noteStorage(call, registryKey(kind, namespace, name), result);
   return result;

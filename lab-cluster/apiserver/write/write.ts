@@ -39,7 +39,8 @@ export interface Write extends WriteRequest, AdmissionRequest {
   name: string;
   /** The kind as which the object is stored. `kind` is the version that the client uses. */
   readonly storedKind: Kind;
-  readonly wanted: Wanted;
+  /** Mutating webhooks may replace it. */
+  wanted: Wanted;
   /** The object without values that its storage allocates, which have no owner. Undefined if the storage allocates none. */
   unassigned: KubeObject | undefined;
   /** What the storage has allocated for the object, such as node ports. */

@@ -9,7 +9,14 @@ export function plainText(value: unknown): string {
     return `map[${sortedEntries(value)
       .map(([key, part]) => `${key}:${plainText(part)}`)
       .join(' ')}]`;
+  if (typeof value === 'number') return numberText(value);
   return typeof value === 'string' ? value : (JSON.stringify(value ?? undefined) ?? '<nil>');
+}
+
+/** Whole numbers are integers. Go prints others with an exponent if they are very small or very large. */
+export function numberText(value: number): string {
+  const isPlain = Number.isInteger(value) ? Math.abs(value) < 2 ** 63 : Math.abs(value) >= 1e-4;
+  return isPlain ? String(value) : value.toExponential().replace(/e([-+])(\d)$/, 'e$10$2');
 }
 
 /** `%#v`. */

@@ -1,6 +1,7 @@
 // Writes a plain value as YAML, character for character like Kubernetes: keys are sorted, and lists are not indented.
 // Models sigs.k8s.io/yaml.
 // Simplified: keys of more than 128 characters are written like any other.
+import { numberText } from '../go/go-values.ts';
 import { yamlScalar } from './yaml-scalar.ts';
 
 export function yamlText(value: unknown): string {
@@ -43,8 +44,7 @@ function entriesOf(value: object): readonly (readonly [string, unknown])[] {
 
 function scalar(value: unknown, indent: number, column: number): string {
   if (typeof value === 'string') return yamlScalar(value, { indent, column, isKey: false });
-  if (typeof value === 'number' && !Number.isInteger(value)) return String(value).replace(/e([-+])(\d)$/, 'e$10$2');
-  return String(value);
+  return typeof value === 'number' ? numberText(value) : String(value);
 }
 
 /** Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. */
