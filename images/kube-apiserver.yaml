@@ -1,6 +1,8 @@
 # The API server. It works only in the cluster's own static pod.
 image: registry.k8s.io/kube-apiserver
 aliases: [k8s.gcr.io/kube-apiserver]
+tags:
+  newest: [v1.34.9]
 sizeMB: 28
 component: kube-apiserver
 ports: [6443]

@@ -1,6 +1,8 @@
 # The controllers of Kubernetes. It works only in the cluster's own static pod.
 image: registry.k8s.io/kube-controller-manager
 aliases: [k8s.gcr.io/kube-controller-manager]
+tags:
+  newest: [v1.34.9]
 sizeMB: 23
 component: kube-controller-manager
 ports: [10257]

@@ -1,6 +1,8 @@
 # Writes the packet rules for Services on its node.
 image: registry.k8s.io/kube-proxy
 aliases: [k8s.gcr.io/kube-proxy]
+tags:
+  newest: [v1.34.9]
 sizeMB: 26
 component: kube-proxy
 ports: [10249, 10256]

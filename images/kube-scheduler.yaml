@@ -1,6 +1,8 @@
 # The scheduler. It works only in the cluster's own static pod.
 image: registry.k8s.io/kube-scheduler
 aliases: [k8s.gcr.io/kube-scheduler]
+tags:
+  newest: [v1.34.9]
 sizeMB: 17
 component: kube-scheduler
 ports: [10259]

@@ -59,6 +59,10 @@ describe('ImageCatalogue reports an image as missing', () => {
     },
   );
 
+  test.each(['kube-apiservr:v1.34.9', 'kube-apiserver:v1.99.0', 'kube-scheduler:1.34.9'])("when Kubernetes' registry has no %s", (name) => {
+    expect(describeResult(`registry.k8s.io/${name}`)).toMatch(/: not found$/);
+  });
+
   test('when its registry has a reserved host name', () => {
     expect(describeResult('registry.invalid:5000/shop/api:v1')).toMatch(
       /: failed to do request: Head "https:\/\/registry\.invalid:5000\/v2\/shop\/api\/manifests\/v1": dial tcp: lookup registry\.invalid: no such host$/,

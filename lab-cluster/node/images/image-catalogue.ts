@@ -1,4 +1,5 @@
 // Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
+import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { imageFiles } from '../generated/images.ts';
 import type { ImageDefinition } from './image-definition.ts';
 import { readImage } from './image-file.ts';
@@ -14,6 +15,7 @@ export type FoundImage = ImageReference &
 /** `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry. */
 export type MissingImage = 'repository' | 'tag' | 'host';
 
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
 /** Registries that mirror Docker Hub's official images under another path. */
 const MIRRORS = /^(?:public\.ecr\.aws\/docker|ecr-public\.aws\.com\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
 /** Names that no public DNS resolves (RFC 2606 and 6761). */
@@ -45,12 +47,19 @@ export class ImageCatalogue {
     if (definition === undefined) {
       const host = repository.slice(0, repository.indexOf('/')).replace(/:\d+$/, '');
       if (RESERVED_HOST.test(host)) return { ...reference, missing: 'host' };
+      if (isMisspeltComponent(canonical)) return { ...reference, missing: 'tag' };
       const official = /^docker\.io\/library\/(.+)$/.exec(canonical)?.[1];
       if (official !== undefined && !officialImages.has(official)) return { ...reference, missing: 'repository' };
     } else if (tag !== '' && definition.tags !== undefined && !hasTag(definition.tags, tag)) return { ...reference, missing: 'tag' };
     const found = definition ?? unlistedImage(canonical);
     return { ...reference, definition: /alpine/.test(tag) ? alpineVariant(found) : found, sizeBytes: sizeOf(found, tag) };
   }
+}
+
+/** Kubernetes' registry has no other image whose name is that close to one of its components. It answers "not found", as for a tag. */
+function isMisspeltComponent(repository: string): boolean {
+  const name = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/]+)$/.exec(repository)?.[1] ?? '';
+  return !/-(?:amd64|arm64|arm|ppc64le|s390x)$/.test(name) && name.startsWith('kub') && nearestName(name, COMPONENTS) !== undefined;
 }
 
 const alpineVariants = new Map<ImageDefinition, ImageDefinition>();
