@@ -30,3 +30,17 @@ describe('an ordered map', () => {
     expect(map.size).toBe(1);
   });
 });
+
+test('reads ranges in order after a large load, while keys are deleted and added again', () => {
+  const [map, present] = [new OrderedMap<string>(), new Set<string>()];
+  for (let step = 0; step < 4_000; step++) {
+    const key = `k${(step * step * 31 + step * 7919) % (step < 600 ? 100_003 : 1_009)}`;
+    const gone = step >= 600 && step % 2 === 0 ? [...present][(step * 13) % present.size] : undefined;
+    if (gone === undefined) map.set(key, key);
+    else map.delete(gone);
+    if (gone === undefined) present.add(key);
+    else present.delete(gone);
+    if (step < 600 || step % 37 !== 0) continue;
+    expect(keysIn(map, 'k2', 'k8')).toEqual([...present].filter((each) => each >= 'k2' && each < 'k8').sort());
+  }
+});

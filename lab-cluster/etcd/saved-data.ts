@@ -63,10 +63,15 @@ export function saveData(machines: readonly Machine[], since?: number): SavedDat
 export function stateFrom(saved: SavedData, stamp: Stamp, nowUs: Micros): StateMachine {
   const state = StateMachine.empty(stamp);
   const { store, lessor } = state;
-  const versions = saved.keys.filter(({ version }) => version > 0).map((key): KeyValue => ({ ...key, value: key.value, commit: PAST }));
+  const versions = saved.keys.filter(({ version }) => version > 0).map(loadedKey);
   store.load(versions, saved.revision, nowUs);
   lessor.load(saved.leases, versions, nowUs);
   return state;
+}
+
+/** It names each field, because a spread takes several times as long. */
+function loadedKey({ key, value, createRevision, modRevision, version, lease }: SavedKey): KeyValue {
+  return { key, value, createRevision, modRevision, version, lease, commit: PAST };
 }
 
 function savedKey(version: KeyValue): SavedKey {

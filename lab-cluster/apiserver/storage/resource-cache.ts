@@ -106,12 +106,14 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
 
   /** Replaces everything by a new list, because changes were missed. All watches end, so that clients list again. */
   replace(versions: readonly KeyValue[], revision: number, ctx: Context): void {
-    const remaining = new Map(this.#objects.entries());
+    const isObserved = this.#observers.length > 0;
+    const remaining = new Map(isObserved ? this.#objects.entries() : []);
     this.#objects.clear();
     this.#window = new WatchWindow(revision);
     for (const version of versions.filter(holdsObject)) {
       const object = version.value as T;
       this.#objects.set(version.key, object);
+      if (!isObserved) continue;
       this.#notify(createChange(revision, 0, object, remaining.get(version.key), ctx));
       remaining.delete(version.key);
     }
