@@ -15,5 +15,6 @@ export const killComponent = defineCommand({
     if (process === undefined) return;
     await app.lab.call('kill', { process });
     vscode.window.setStatusBarMessage(`$(debug-disconnect) ${process} is down`, 5000);
+    await (await import('../faults/short-forms.ts')).announceFault(app, 'kill', process, 'begun');
   },
 });

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { type Command, defineCommand, when } from './command.ts';
-import { objectTarget } from './targets.ts';
+import { objectTarget, pickObject } from './targets.ts';
 
 type Changes = LabMethods['changeMachine'];
 
@@ -14,7 +14,13 @@ interface MachineCommand {
   readonly order: number;
 }
 
-const anyNode = { plural: 'nodes', labelSelector: '' };
+/** The fault that each command begins or ends. */
+const faults = {
+  power: { fault: 'switch-off' },
+  network: { fault: 'unplug' },
+  disk: { fault: 'fill-disk', parameters: { free: '4%' } },
+} as const;
+const repairs: ReadonlySet<Changes['result']['change']> = new Set(['switchOn', 'plugIn', 'freeDisk']);
 
 const outcomes: Readonly<Record<Changes['result']['change'], string>> = {
   switchOff: 'is off. Its node is not ready after 50 s, and its pods move after 300 s more',
@@ -33,10 +39,14 @@ export function defineMachineCommand({ id, title, part, order }: MachineCommand)
     menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: `5_machine@${order}` }],
     async run(app, argument) {
       if (!(await app.ensureCluster())) return;
-      const node = await objectTarget(app, argument ?? anyNode, title);
+      const node = await (argument === undefined || argument === null
+        ? pickObject(app, title, ['nodes'], '', faults[part])
+        : objectTarget(app, argument, title));
       if (node === undefined) return;
       const { change } = await app.lab.call('changeMachine', { machine: node.name, part });
       vscode.window.setStatusBarMessage(`$(server) ${node.name} ${outcomes[change]}`, 8000);
+      const { announceFault } = await import('../faults/short-forms.ts');
+      await announceFault(app, faults[part].fault, node.name, repairs.has(change) ? 'ended' : 'begun');
     },
   });
 }

@@ -15,5 +15,6 @@ export const restartComponent = defineCommand({
     if (process === undefined) return;
     await app.lab.call('restart', { process });
     vscode.window.setStatusBarMessage(`$(debug-restart) ${process} is up again`, 5000);
+    await (await import('../faults/short-forms.ts')).announceFault(app, 'kill', process, 'ended');
   },
 });

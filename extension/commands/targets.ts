@@ -3,6 +3,7 @@
 import { vscode } from '../vscode.ts';
 import type { ComponentRow, KubeObject, ObjectList, ServiceRow } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
+import type { Order } from '../faults/short-forms.ts';
 import type { LensTarget } from '../editor/code-lens.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
 import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
@@ -56,6 +57,8 @@ export async function pickObject(
   title: string,
   plurals: readonly string[] = pickable,
   labelSelector = '',
+  /** The list shows the forecast of this fault for each object. */
+  order?: Order,
 ): Promise<ObjectRef | undefined> {
   const lists = await Promise.all(plurals.map((plural) => listAll(app, plural, labelSelector)));
   const objects = lists.flat();
@@ -70,7 +73,8 @@ export async function pickObject(
     detail: summarize(object).text,
     ref,
   }));
-  return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true, placeHolder: 'Which object?' }))?.ref;
+  const shown = order === undefined ? items : await (await import('../faults/short-forms.ts')).withForecasts(app, items, order);
+  return (await vscode.window.showQuickPick(shown, { title, matchOnDescription: true, placeHolder: 'Which object?' }))?.ref;
 }
 
 async function listAll(
@@ -101,7 +105,8 @@ export async function componentTarget(app: App, argument: unknown, up: boolean):
     return undefined;
   }
   const title = up ? 'Kill a component' : 'Restart a component';
-  return (await vscode.window.showQuickPick(items, { title, placeHolder: 'Which component?', matchOnDescription: true }))?.label;
+  const shown = up ? await (await import('../faults/short-forms.ts')).withForecasts(app, items, { fault: 'kill' }) : items;
+  return (await vscode.window.showQuickPick(shown, { title, placeHolder: 'Which component?', matchOnDescription: true }))?.label;
 }
 
 function itemOf(component: ComponentRow): vscode.QuickPickItem {

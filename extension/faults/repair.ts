@@ -9,11 +9,13 @@ const reportButton = 'Show What Happened';
 export async function repair(app: App, argument: unknown): Promise<void> {
   const fault = argument === 'all' ? argument : await faultOf(app, argument, 'Repair a fault', 'active');
   if (fault === undefined) return;
-  const { faults } = await app.lab.call('fault', { action: 'repair', fault: String(fault) });
+  const { faults, staying } = await app.lab.call('fault', { action: 'repair', fault: String(fault) });
   const last = faults.at(-1);
-  if (last === undefined) return void vscode.window.showInformationMessage('No fault is active.');
+  if (last === undefined) return void vscode.window.showInformationMessage(staying ?? 'No fault is active.');
   const text = faults.length === 1 ? `Fault ${last.id} is repaired after ${last.seconds} s.` : `${faults.length} faults are repaired.`;
-  void vscode.window.showInformationMessage(text, reportButton).then((picked) => picked && showReport(app, last.id));
+  void vscode.window
+    .showInformationMessage(staying === undefined ? text : `${text} ${staying}`, reportButton)
+    .then((picked) => picked && showReport(app, last.id));
 }
 
 export async function report(app: App, argument: unknown): Promise<void> {

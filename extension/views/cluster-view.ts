@@ -321,7 +321,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   async #call(id: number, method: ViewMethod, params: LabMethods[ViewMethod]['params']): Promise<void> {
     try {
       if (!allowed.has(method)) throw new Error(`The view may not call ${String(method)}.`);
-      this.#post({ type: 'result', id, result: await this.#lab.call(method, params) });
+      // These commands also show the forecast and the report.
+      const isShortForm = (method === 'kill' || method === 'restart') && params !== null && 'process' in params;
+      if (isShortForm) await vscode.commands.executeCommand(`kubelab.${method}Component`, params.process);
+      this.#post({ type: 'result', id, result: isShortForm ? this.#lab.state : await this.#lab.call(method, params) });
     } catch (error) {
       this.#post({ type: 'error', id, error: textOf(error) });
     }

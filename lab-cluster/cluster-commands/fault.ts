@@ -6,7 +6,7 @@ import { type Asking, call, type Printed } from './questions.ts';
 const MOST_TARGETS = 30;
 
 export function* fault({ request }: FaultArguments): Asking<Printed> {
-  const { kinds, faults, backup, note } = yield* call('setFault', request);
+  const { kinds, faults, backup, note, staying } = yield* call('setFault', request);
   if (backup !== undefined) {
     const { name, keys, revision } = backup;
     return {
@@ -20,7 +20,13 @@ export function* fault({ request }: FaultArguments): Asking<Printed> {
   const lines = request.action === 'list' ? listLines(request, kinds, faults, note) : faults.flatMap((row) => faultLines(request, row));
   const none =
     request.action === 'repair' ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.` : 'The cluster has had no fault.';
+  if (staying !== undefined) return { lines: [...lines, staying], exitCode: 0 };
   return { lines: lines.length === 0 ? [note ?? none] : lines, exitCode: 0 };
+}
+
+/** What a short form prints after its own line: the forecast of the fault that it began. */
+export function shortFormLines(row: FaultRow | undefined): readonly string[] {
+  return row === undefined ? [] : faultLines({ action: 'apply' }, row);
 }
 
 function faultLines({ action }: FaultRequest, { id, title, repair, state, seconds, forecast, report }: FaultRow): readonly string[] {

@@ -1,6 +1,7 @@
 // `kubelab machine`: switches a machine off, unplugs it or fills its disk, and undoes each of these.
 import type { MachineChange } from '../lab/faults.ts';
 import type { MachineArguments } from './arguments.ts';
+import { shortFormLines } from './fault.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 
 const STATES: Readonly<Record<MachineChange, readonly [state: string, next: string]>> = {
@@ -16,10 +17,13 @@ const STATES: Readonly<Record<MachineChange, readonly [state: string, next: stri
 const WITHOUT_KUBELET = /^(?:etcd-\d+|load-balancer)$/;
 
 export function* machine({ node, change }: MachineArguments): Asking<Printed> {
-  const { isChanged } = yield* call('setMachine', { machine: node, change });
+  const { isChanged, fault } = yield* call('setMachine', { machine: node, change });
   const [state, next] = STATES[change];
   return {
-    lines: [isChanged ? `${node} ${state}.${WITHOUT_KUBELET.test(node) ? '' : ` ${next}.`}` : `${node} ${state} already.`],
+    lines: [
+      isChanged ? `${node} ${state}.${WITHOUT_KUBELET.test(node) ? '' : ` ${next}.`}` : `${node} ${state} already.`,
+      ...shortFormLines(fault),
+    ],
     exitCode: 0,
   };
 }

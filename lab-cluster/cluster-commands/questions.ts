@@ -1,7 +1,7 @@
 // What a command asks of a cluster. Commands are generators that yield questions. So the same code runs in `kubelab`, which asks over
 // HTTPS, and in the simulated shell of the user's computer.
 import type { Status } from '../api/shared/errors/status.ts';
-import type { FaultAnswer, FaultRequest } from '../faults/requests.ts';
+import type { FaultAnswer, FaultRequest, FaultRow } from '../faults/requests.ts';
 import type { ComponentOutcome } from '../lab/components.ts';
 import type { MachineChange } from '../lab/faults.ts';
 import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
@@ -13,11 +13,14 @@ interface Methods {
   readonly packet: { readonly params: PacketOrder; readonly result: PacketWalk };
   readonly setMachine: {
     readonly params: { readonly machine: string; readonly change: MachineChange };
-    readonly result: { readonly isChanged: boolean };
+    readonly result: { readonly isChanged: boolean; readonly fault?: FaultRow };
   };
   readonly setFault: { readonly params: FaultRequest; readonly result: FaultAnswer };
   readonly changeControlPlane: { readonly params: { readonly remove?: string }; readonly result: { readonly node: string } };
-  readonly setComponent: { readonly params: { readonly process: string; readonly isRunning: boolean }; readonly result: ComponentOutcome };
+  readonly setComponent: {
+    readonly params: { readonly process: string; readonly isRunning: boolean };
+    readonly result: ComponentOutcome & { readonly fault?: FaultRow };
+  };
 }
 
 export type MethodCall = { [M in keyof Methods]: { readonly method: M; readonly params: Methods[M]['params'] } }[keyof Methods];

@@ -60,7 +60,7 @@ Breaks a part of the cluster and repairs it. Each fault says beforehand what wil
   forecast FAULT [TARGET]  says what would happen, and changes nothing
   apply FAULT [TARGET]     begins the fault, which gets a number. With --for 30s it repairs itself
   report [NUMBER]          says what has happened since the fault began (default: the newest; also FAULT [TARGET], or all)
-  repair NUMBER            ends the fault (also FAULT [TARGET], or all)
+  repair NUMBER            ends the fault (also FAULT [TARGET], or all; a restored backup stays with all)
   backup [NAME]            takes a backup of etcd, for the fault restore-backup
 ${CLUSTER_FLAGS}
 

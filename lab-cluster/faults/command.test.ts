@@ -95,3 +95,19 @@ test('a goal of a lesson tells whether a fault is active or repaired', () => {
   sh('kubelab fault repair unplug node-3');
   expect([verdict('unplug', 'node-3', 'repaired').holds, verdict('any', undefined, 'repaired').holds]).toEqual([true, true]);
 });
+
+test('a short form prints its own line, then the forecast, and has a report', () => {
+  expect(sh('kubelab machine node-3 unplug')).toMatch(
+    /^node-3 is unplugged\. Its .*\nFault \d+: .*What will happen:\n[^]*node-3 is NotReady/,
+  );
+  expect(sh('sleep 60; kubelab machine node-3 plug-in; kubelab fault report')).toMatch(/^node-3 is plugged in[^]*became NotReady/);
+  expect(sh('kubelab component kube-scheduler stop')).toMatch(/^kube-scheduler is stopped\. .*\nFault \d+: kube-scheduler is killed/);
+  expect(sh('kubelab component kube-scheduler stop')).toBe('kube-scheduler is stopped already.\n');
+  expect(sh('kubelab component kube-scheduler start')).toBe('kube-scheduler is started.\n');
+});
+
+test('"repair all" leaves a restored backup', () => {
+  sh('kubelab fault backup old; kubectl create configmap newer; kubelab fault apply restore-backup old; kubelab fault apply stop-registry');
+  expect(sh('sleep 20; kubelab fault repair all')).toMatch(/is repaired[^]*\nThe restored backup old stays\./);
+  expect(sh('sleep 20; kubectl get configmap newer')).toContain('NotFound');
+});

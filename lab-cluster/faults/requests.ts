@@ -44,6 +44,8 @@ export interface FaultAnswer {
   readonly faults: readonly FaultRow[];
   /** Says that a drill hides faults. */
   readonly note?: string;
+  /** Only for `repair all`: says that a restored backup stays. */
+  readonly staying?: string;
   /** Only for `backup`, whose request may have a name in `target`. */
   readonly backup?: { readonly name: string; readonly revision: number; readonly keys: number };
 }
@@ -64,10 +66,14 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
       return { kinds: [], faults: board.records.slice(-1).map((record) => rowOf(board, record)) };
     }
     case 'repair': {
-      const active = named(board, request).filter(({ endedUs }) => endedUs === undefined);
-      if (request.fault === 'all' && active.length > 0 && board.hiddenUpTo === 0) apply({ type: 'repair', id: 'all' });
+      const all = named(board, request).filter(({ endedUs }) => endedUs === undefined);
+      // The reverse of a restore drops every write since then, so the user must ask for it by name.
+      const staying = all.filter(({ kind }) => request.fault === 'all' && kind.target === 'backup');
+      const active = all.filter((record) => !staying.includes(record));
+      if (request.fault === 'all' && active.length > 0 && board.hiddenUpTo === 0 && staying.length === 0)
+        apply({ type: 'repair', id: 'all' });
       else for (const { id } of active.toReversed()) apply({ type: 'repair', id });
-      return { kinds: [], faults: active.map((record) => reported(board, record)), ...drillNote(board) };
+      return { kinds: [], faults: active.map((record) => reported(board, record)), ...drillNote(board), ...restoreNote(staying) };
     }
     case 'backup': {
       const name = request.target ?? `backup-${backupsOf(board.world).length + 1}`;
@@ -90,6 +96,12 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
 
 function drillNote({ hiddenUpTo }: FaultBoard): Pick<FaultAnswer, 'note'> {
   return hiddenUpTo === 0 ? {} : { note: DRILL_NOTE };
+}
+
+function restoreNote(staying: readonly FaultRecord[]): Pick<FaultAnswer, 'staying'> {
+  const last = staying.at(-1);
+  if (last === undefined) return {};
+  return { staying: `The restored backup ${last.target} stays. Only a repair of fault ${last.id} goes back to the content before it.` };
 }
 
 /** A hidden fault of a drill is found only by its name, together with its target if there is a choice. */
@@ -142,7 +154,7 @@ function plannedRow(planned: Planned, forecast = forecastOf(planned)): FaultRow 
   };
 }
 
-function rowOf({ world }: FaultBoard, record: FaultRecord): FaultRow {
+export function rowOf({ world }: FaultBoard, record: FaultRecord): FaultRow {
   const { id, beganUs, endedUs } = record;
   const seconds = Math.round(((endedUs ?? world.kernel.nowUs) - beganUs) / 1_000_000);
   return { ...plannedRow(record, record.forecast), id, state: endedUs === undefined ? 'active' : 'over', seconds };

@@ -3,6 +3,7 @@ import { FAULT_WORDS, isClusterCommand, MACHINE_ACTIONS, parseClusterCommand } f
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
+import { withFault } from '../../faults/short-form.ts';
 import { answerFaults } from '../../faults/requests.ts';
 import { faultKinds } from '../../faults/registry.ts';
 import { changeableMachines, checkMachineName, setComponent } from '../../lab/components.ts';
@@ -97,14 +98,14 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
     case 'why':
       return whyAnything(cluster, question.params.object);
     case 'setComponent':
-      return setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault));
+      return withFault(cluster.faults, () => setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault)));
     case 'setFault':
       return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
     case 'changeControlPlane':
       return changeControlPlane(cluster.parts, question.params.remove, (input) => link.applyFault(input));
     case 'setMachine':
       checkMachineName(cluster.parts, question.params.machine);
-      return { isChanged: link.applyFault({ type: 'machine', ...question.params }) };
+      return withFault(cluster.faults, () => ({ isChanged: link.applyFault({ type: 'machine', ...question.params }) }));
     case 'packet': {
       const done = new Promised<PacketWalk | Error>();
       link.act(packetAction(question.params), (walk) => done.settle(walk));

@@ -1,4 +1,5 @@
 // Stops or starts a component. It is for callers outside the editor, which reach the cluster through the port of its API server.
+import { withFault } from '../../faults/short-form.ts';
 import * as components from '../../lab/components.ts';
 import { portOwner } from '../../lab/control-plane-programs.ts';
 import { check, text } from './checks.ts';
@@ -10,6 +11,6 @@ export const setComponent = defineMethod({
   run(lab, params) {
     if (params.process === portOwner(lab.cluster.parts.machines) && !params.isRunning)
       throw new Error(`${params.process} keeps running: without its port, this command could not start it again`);
-    return components.setComponent(lab.cluster.parts, params, (fault) => lab.applyFault(fault));
+    return withFault(lab.cluster.faults, () => components.setComponent(lab.cluster.parts, params, (fault) => lab.applyFault(fault)));
   },
 });

@@ -1,5 +1,6 @@
 // Puts the machine of a node into a state: off or on, unplugged or plugged in, with a full or a free disk. It is for callers outside the
 // editor, which reach the cluster through the port of its API server.
+import { withFault } from '../../faults/short-form.ts';
 import { checkMachineName } from '../../lab/components.ts';
 import { type MachineChange, machineChanges } from '../../lab/faults.ts';
 import { check, text } from './checks.ts';
@@ -13,7 +14,7 @@ const change = check<MachineChange>(
 export const setMachine = defineMethod({
   name: 'setMachine',
   params: { machine: text, change },
-  run(lab, params): { readonly isChanged: boolean } {
+  run(lab, params) {
     const { parts } = lab.cluster;
     checkMachineName(parts, params.machine);
     const { loadBalancer, controlPlane } = parts.machines;
@@ -21,6 +22,8 @@ export const setMachine = defineMethod({
       throw new Error(
         `${params.machine} stays on: without its ${loadBalancer === undefined ? 'API server' : 'port'}, this command could not switch it on again`,
       );
-    return { isChanged: lab.applyFault({ type: 'machine', machine: params.machine, change: params.change }) };
+    return withFault(lab.cluster.faults, () => ({
+      isChanged: lab.applyFault({ type: 'machine', machine: params.machine, change: params.change }),
+    }));
   },
 });
