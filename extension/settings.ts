@@ -62,7 +62,7 @@ export const settings = {
     minimum: 16,
     maximum: 2048,
     description:
-      'Memory for the past of a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind runs again.',
+      'Memory for the past of a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind runs again. On disk, the bookmarks and timelines of a workspace may take as much again.',
   },
   'kubelab.namespace': { type: 'string', default: 'default', description: 'Namespace for manifests that do not name one.' },
   'kubelab.kubectl.serve': {

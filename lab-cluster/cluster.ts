@@ -93,7 +93,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       audit,
       computerCalls,
       signing,
-      compactionIntervalUs: (options.compactionIntervalMs ?? 0) * 1000,
+      compactionIntervalUs: options.compaction === false ? 0 : (options.compactionIntervalMs ?? 0) * 1000,
       etcdHistoryLimit,
       etcdQuotaBytes: options.etcdQuotaBytes,
       contest,

@@ -71,6 +71,7 @@ export class ClusterKeeper implements vscode.Disposable {
       void this.#warn(`This cluster is not saved, and ends with the window: ${result.problem}${advice}.`);
       return undefined;
     }
+    if (result.pastProblem !== undefined) void this.#warn(result.pastProblem);
     if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && window === this.#window)

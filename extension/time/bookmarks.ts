@@ -35,7 +35,8 @@ export async function useBookmark(app: App, argument?: unknown): Promise<void> {
   const bookmark = await bookmarkOf(app, argument, 'Continue from a bookmark');
   const result = bookmark && (await withReplay(app, 'Going to the bookmark', app.lab.call('goToBookmark', { id: bookmark.id })));
   if (bookmark === undefined || result === undefined) return;
-  announceFork(app, `The cluster continues from “${bookmark.name}”.`, result.left?.id === bookmark.id ? undefined : result.left);
+  const note = result.note === undefined ? '' : ` ${result.note}`;
+  announceFork(app, `The cluster continues from “${bookmark.name}”.${note}`, result.left?.id === bookmark.id ? undefined : result.left);
 }
 
 export async function changeBookmark(app: App, change: 'rename' | 'remove', argument?: unknown): Promise<void> {

@@ -13,15 +13,21 @@ const listedRequests = 30;
 export async function pointOf(app: App, argument: unknown, title: string, reach: 'kept' | 'replayed'): Promise<Point | undefined> {
   if (isMap(argument) && typeof argument['revision'] === 'number') return { revision: argument['revision'] };
   if (isMap(argument) && typeof argument['timeUs'] === 'number') return { timeUs: argument['timeUs'] };
-  const [episodes, { text }] = await Promise.all([app.lab.call('episodes', { limit: listedRequests }), app.lab.call('reach', {})]);
-  const marks = (app.lab.state?.past?.bookmarks ?? []).filter(({ isHere }) => isHere);
+  const [episodes, { text, rewindFromUs }] = await Promise.all([
+    app.lab.call('episodes', { limit: listedRequests }),
+    app.lab.call('reach', {}),
+  ]);
+  const marks = (app.lab.state?.past?.bookmarks ?? []).filter(
+    ({ isHere, isRestart, isExact, timeUs }) => isHere || (isRestart === true && isExact && timeUs === rewindFromUs),
+  );
   const points = [
     ...episodes.map(({ title: request, startUs }) => ({
       icon: 'history',
       description: `before: ${request}`,
       timeUs: Math.max(0, startUs - 1),
     })),
-    ...marks.map(({ name, timeUs }) => ({ icon: 'bookmark', description: name, timeUs })),
+    // The instant of a restart belongs to the timeline after it.
+    ...marks.map(({ name, timeUs, isHere }) => ({ icon: 'bookmark', description: name, timeUs: isHere ? timeUs : timeUs - 1 })),
   ].sort((a, b) => b.timeUs - a.timeUs);
   const items = [
     ...points.map(({ icon, description, timeUs }) => ({ label: `$(${icon}) ${clockText(timeUs, true)}`, description, point: { timeUs } })),

@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
-import { pointOf, pointText } from './pick-point.ts';
+import { type Point, pointOf, pointText } from './pick-point.ts';
 
 /** Shorter replays show no notification. */
 const noticeAfterMs = 700;
@@ -11,12 +11,20 @@ const noticeAfterMs = 700;
 export async function lookAt(app: App, argument?: unknown): Promise<void> {
   const point = await pointOf(app, argument, 'Look at the past', 'kept');
   if (point === undefined) return;
-  const { nearest, text } = await app.lab.call('reach', point);
+  const { nearest, text, isBeforeRestart } = await app.lab.call('reach', point);
+  if (isBeforeRestart) return void offerFork(app, point);
   if ('revision' in point && point.revision > (app.lab.state?.revision ?? 0))
     throw new Error(`Revision ${point.revision} is in the future.`);
   if ('revision' in point && nearest.revision !== point.revision)
     void vscode.window.showInformationMessage(`Revision ${point.revision} is no longer kept, so you see ${nearest.revision}. ${text[0]}`);
   app.clusterView.showPast('timeUs' in point ? point.timeUs : nearest.timeUs);
+}
+
+/** The past before a restart is on disk, and only a replay shows it. */
+async function offerFork(app: App, point: Point): Promise<void> {
+  const text = `The cluster was restarted after ${pointText(point)}. A fork runs that time again, and a bookmark keeps the present.`;
+  if ((await vscode.window.showInformationMessage(text, 'Fork from There')) !== undefined && app.lab.isRunning)
+    await vscode.commands.executeCommand('kubelab.fork', point);
 }
 
 export async function rewind(app: App, argument?: unknown): Promise<void> {

@@ -1,6 +1,7 @@
 // Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers questions, runs solutions.
 import { createCluster } from '../cluster.ts';
 import { type ScriptResult, ScriptRunner } from '../computer/script-runner.ts';
+import { historyLimits } from '../lab/time/history-limits.ts';
 import { createBootCheck } from '../lab/boot-check.ts';
 import type { Cluster, ClusterOptions } from '../lab/cluster-types.ts';
 import { readImageText } from '../node/images/image-file.ts';
@@ -27,7 +28,7 @@ export function optionsOf({
 
 /** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
 export function startHeadless(lesson: Lesson, files: Files = lesson.files): LessonRun {
-  const cluster = createCluster(optionsOf(lesson));
+  const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
   const isUp = createBootCheck(cluster);
   while (!isUp()) if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) throw new Error('the cluster did not start');
   return new LessonRun(prepare(lesson, cluster), files);

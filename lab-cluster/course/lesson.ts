@@ -38,6 +38,8 @@ export interface LessonCluster {
   readonly etcdMembers?: number;
   readonly etcdQuotaBytes?: number;
   readonly standby?: boolean;
+  /** False: the API server does not compact etcd, so old revisions stay however long the learner takes. */
+  readonly compaction?: boolean;
 }
 
 export interface LessonTask {

@@ -82,7 +82,7 @@ function clusterOf(cluster: FieldReader): LessonCluster {
   const etcdMembers = wholeNumber(cluster, 'etcdMembers', 1, 5);
   if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
   const etcdQuotaBytes = wholeNumber(cluster, 'etcdQuotaBytes', 1_000_000, 8_000_000_000);
-  const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby };
+  const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby, compaction: cluster.flag('compaction') };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 

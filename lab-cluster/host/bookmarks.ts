@@ -3,11 +3,12 @@ import type { Cluster, ClusterOptions, LoggedInput, Micros, ReplayEnd, SavedStat
 import type { BookmarkRow } from './lab-messages.ts';
 
 const MOST_NAMED = 100;
-/** A fork drops the oldest of its own bookmarks beyond this number. */
+/** A fork drops the oldest of its own bookmarks beyond this number, and so does a restart. */
 const MOST_FORKS = 30;
 
 export interface Bookmark extends BookmarkRow {
-  readonly options: ClusterOptions;
+  /** Absent, like the two fields below, while the bookmark is only on disk. */
+  readonly options?: ClusterOptions;
   /** Leads exactly to the point. Absent if the log of inputs was full. */
   readonly recording?: { readonly inputs: readonly LoggedInput[]; readonly end: ReplayEnd };
   /** The stored state, if there is no recording. */
@@ -18,6 +19,8 @@ export interface Bookmark extends BookmarkRow {
 export class Bookmarks {
   /** Replaced with each change, so that observers can compare it by identity. */
   rows: readonly BookmarkRow[] = [];
+  /** Called with each new bookmark, while its cluster still runs. */
+  onAdd: ((bookmark: Bookmark) => void) | undefined;
   #all: readonly Bookmark[] = [];
   #nextId = 1;
 
@@ -38,12 +41,27 @@ export class Bookmarks {
   }
 
   add(fields: Omit<Bookmark, 'id' | 'isExact'>): BookmarkRow {
-    const alike = this.#all.filter(({ isFork }) => isFork === fields.isFork);
+    const alike = this.#all.filter(({ isFork, isRestart }) => isFork === fields.isFork && isRestart !== true);
     if (!fields.isFork && this.room === 0) throw new Error(`there are ${MOST_NAMED} bookmarks already: remove one first`);
     const dropped = fields.isFork && alike.length >= MOST_FORKS ? alike[0] : undefined;
     const bookmark = { ...fields, id: this.#nextId++, isExact: fields.recording !== undefined };
     this.#set([...this.#all.filter((other) => other !== dropped), bookmark]);
+    this.onAdd?.(bookmark);
     return rowOf(bookmark);
+  }
+
+  /** Takes the bookmarks that are on disk, for a cluster that continues at `startUs`. */
+  adopt(kept: readonly Omit<Bookmark, 'isHere'>[], startUs: Micros): void {
+    const dropped = kept.filter(({ isFork, isRestart }) => isFork && isRestart === true).slice(0, -MOST_FORKS);
+    this.#nextId = Math.max(this.#nextId - 1, ...kept.map(({ id }) => id)) + 1;
+    const all = kept.filter((each) => !dropped.includes(each));
+    this.#set(all.map((each) => ({ ...each, isHere: false, leftUs: Math.min(each.timeUs, startUs) })));
+  }
+
+  /** Gives a bookmark the recording that was read from the disk. */
+  load(id: number, options: ClusterOptions, recording: NonNullable<Bookmark['recording']>): void {
+    const end = 'atUs' in recording.end && { timeUs: recording.end.atUs };
+    this.#set(this.#all.map((other) => (other.id === id ? { ...other, options, recording, ...end } : other)));
   }
 
   remove(id: number): void {
@@ -82,6 +100,7 @@ function rowOf({ options: _options, recording: _recording, state: _state, dateMs
 
 /** The instant up to which the timeline of a bookmark and that of the cluster are the same. A restore parts two timelines. */
 function partingUs({ options: own, recording, timeUs }: Bookmark, cluster: Cluster, options: ClusterOptions): Micros {
+  if (own === undefined) return Math.min(timeUs, options.resume?.timeUs ?? 0);
   if (own !== options) return Math.max(own.resume?.timeUs ?? 0, options.resume?.timeUs ?? 0);
   const inputs = recording?.inputs ?? [];
   const found = inputs.findIndex(({ input }, at) => input !== cluster.inputs[at]?.input);

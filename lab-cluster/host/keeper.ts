@@ -1,5 +1,7 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
 import { applyLasting, type Cluster, type ClusterOptions, type Progress } from '../index.ts';
+import type { Bookmarks } from './bookmarks.ts';
+import type { KeptPast } from './kept-past.ts';
 import { type KeptCluster, optionsToContinue, withNotes } from './kept-notes.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
@@ -20,6 +22,8 @@ export type KeepResult =
       readonly options?: LabOptions;
       /** The file was damaged, and has this name now. The cluster continues with its intact part, if there is one. */
       readonly damagedFile?: string;
+      /** A sentence about bookmarks that cannot be read. It names their folder. */
+      readonly pastProblem?: string;
     }
   /** `held`: another process uses the folder. `newer`: a newer release wrote the file. The cluster is not saved in these cases. */
   | { readonly outcome: 'held' | 'newer' | 'failed'; readonly problem: string };
@@ -35,13 +39,14 @@ export interface KeptFile extends Saver {
 export type OpenKept = (
   request: KeepRequest,
   report: (message: string) => void,
-) => Promise<{ readonly result: KeepResult; readonly file?: KeptFile; readonly kept?: KeptCluster }>;
+) => Promise<{ readonly result: KeepResult; readonly file?: KeptFile; readonly kept?: KeptCluster; readonly past?: KeptPast }>;
 
 export interface KeeperOwner {
   readonly open: OpenKept | undefined;
   readonly post: (message: LabMessage) => void;
   readonly isBooting: () => boolean;
   readonly progress: () => Progress | undefined;
+  readonly bookmarks: () => Bookmarks;
   /** Called after an answer that has waited for the disk. */
   readonly afterWait: () => void;
 }
@@ -50,6 +55,7 @@ export class Keeper implements Saver {
   readonly #owner: KeeperOwner;
   #file: KeptFile | undefined;
   #kept: KeptCluster | undefined;
+  #past: KeptPast | undefined;
   /** The faults of the kept cluster, until they are applied. */
   #faults: KeptCluster['faults'] = [];
   #lastState: LabState | undefined;
@@ -71,19 +77,25 @@ export class Keeper implements Saver {
     return this.#kept;
   }
 
+  get past(): KeptPast | undefined {
+    return this.#past;
+  }
+
   /** Keeps the clusters that start from now on. */
   async open(request: KeepRequest): Promise<KeepResult> {
     const { open, post } = this.#owner;
     if (open === undefined) return { outcome: 'failed', problem: 'a browser has no folder for a cluster' };
     await this.close();
-    const { result, file, kept } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
+    const { result, file, kept, past } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
     this.#file = file;
     this.#kept = kept;
+    this.#past = past;
     return result;
   }
 
   async close(): Promise<void> {
     const file = this.#file;
+    await this.#past?.close();
     await file?.close();
     if (this.#file === file) this.#file = undefined;
     this.#kept = undefined;
@@ -97,7 +109,9 @@ export class Keeper implements Saver {
 
   /** Call this with each new cluster, before it runs. */
   follow(cluster: Cluster, options: ClusterOptions): void {
-    const { isBooting, progress } = this.#owner;
+    const { isBooting, progress, bookmarks } = this.#owner;
+    const past = this.#past;
+    past?.follow(cluster, options, bookmarks());
     this.#faults = applyLasting(cluster, this.#faults);
     this.#kept = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
@@ -107,6 +121,7 @@ export class Keeper implements Saver {
       },
       save(since) {
         const state = isBooting() ? undefined : cluster.save(since);
+        if (state !== undefined) past?.save();
         return state && withNotes(state, cluster, options, progress());
       },
     };
@@ -133,10 +148,12 @@ export class Keeper implements Saver {
     this.#file?.touch();
   }
 
-  /** Saves everything, also the clock and the volumes. Resolves with the problem if that fails. */
-  save(): Promise<string | undefined> {
+  /** Saves everything, also the clock, the volumes and the bookmarks. Resolves with the problem if that fails. */
+  async save(): Promise<string | undefined> {
     this.touch();
-    return new Promise((resolve) => this.afterSave(resolve));
+    const problem = await new Promise<string | undefined>((resolve) => this.afterSave(resolve));
+    await this.#past?.saved;
+    return problem;
   }
 
   /** Call this with each message of the worker. Some follow changes that no answer waits for, such as a command that wrote to a volume. */

@@ -24,12 +24,32 @@ export interface KeptCluster extends Omit<Notes, 'version'> {
 export function withNotes(state: SavedState, cluster: Cluster, options: ClusterOptions, progress: Progress | undefined): SavedState {
   const notes: Notes = {
     version: VERSION,
-    options: Object.fromEntries(Object.entries(options).filter(([name]) => Object.hasOwn(params, name) && !OF_THE_WINDOW.has(name))),
+    options: ownOptions(options),
     calendarMs: Math.round(cluster.dateMs - cluster.nowUs / 1000),
     faults: lastingFaults(cluster),
     ...(progress !== undefined && { lesson: progress.save() }),
   };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
+}
+
+/** For the stored state of a bookmark, which starts without faults. */
+export function withOptions(state: SavedState, options: ClusterOptions | LabOptions): SavedState {
+  const notes: Notes = { version: VERSION, options: ownOptions(options), calendarMs: 0, faults: [] };
+  return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
+}
+
+/** The options of the running cluster, with those that belong to the cluster replaced by the kept ones. */
+export function withOptionsOf(kept: KeptCluster, running: ClusterOptions): ClusterOptions {
+  const others = Object.entries(running).filter(([name]) => !isOwn(name));
+  return Object.fromEntries([...others, ...Object.entries(kept.options)]);
+}
+
+function ownOptions(options: ClusterOptions | LabOptions): LabOptions {
+  return Object.fromEntries(Object.entries(options).filter(([name]) => isOwn(name)));
+}
+
+function isOwn(option: string): boolean {
+  return Object.hasOwn(params, option) && !OF_THE_WINDOW.has(option);
 }
 
 /** Returns a text that names the unknown part if a newer release wrote the notes. `options` are for a state without notes. */

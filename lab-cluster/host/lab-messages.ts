@@ -43,6 +43,8 @@ export interface BookmarkRow {
   readonly leftUs?: Micros;
   /** Whether a fork has set it. */
   readonly isFork: boolean;
+  /** Whether it marks where the cluster ended before it continued from its saved state. `isFork` is true, too. */
+  readonly isRestart?: boolean;
   /** Whether a replay reaches it. Otherwise it has only the stored state, and every process starts again. */
   readonly isExact: boolean;
 }

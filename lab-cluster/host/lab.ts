@@ -1,5 +1,14 @@
 // Holds the running cluster with its speed control, its observers and its HTTPS server. The lab methods call it.
-import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, type Input, type SavedState } from '../index.ts';
+import {
+  type Action,
+  createBootCheck,
+  type Cluster,
+  type ClusterOptions,
+  createCluster,
+  historyLimits,
+  type Input,
+  type SavedState,
+} from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
 import { type CallLoopback, ComputerCaller } from './computer-caller.ts';
@@ -17,7 +26,6 @@ import { ServicePorts } from './service-ports.ts';
 import { SessionFeed } from './session-feed.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
-import { historyLimits } from './history-limits.ts';
 import { closeLeftClients, TimeTravel } from './time-travel.ts';
 import type { UserFiles } from './user-files.ts';
 
@@ -63,7 +71,7 @@ export class Lab {
   readonly time: TimeTravel;
   readonly keeper: Keeper;
   readonly debugger = new Debugger(this);
-  /** Grows with each input and rewind. The answer to such a request waits until a kept cluster is saved. */
+  /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
   readonly #packets: PacketFeed;
   readonly #caller: ComputerCaller;
@@ -90,7 +98,7 @@ export class Lab {
     this.#extras = extras;
     this.#resume = extras.resume;
     const [isBooting, progress, afterWait] = [() => this.#isBooting, () => this.lesson.running, () => this.terminals.update()];
-    this.keeper = new Keeper({ open: extras.openKept, post, isBooting, progress, afterWait });
+    this.keeper = new Keeper({ open: extras.openKept, post, isBooting, progress, afterWait, bookmarks: () => this.time.bookmarks });
     this.#gateway = new ClusterGateway(
       { current: () => this.#currentCluster(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
       extras.saver ?? (extras.openKept && this.keeper),
@@ -174,6 +182,7 @@ export class Lab {
       ...(options.images === undefined ? {} : { images: options.images }),
       ...(this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority }),
       ...(resume === undefined ? {} : { resume }),
+      ...(options.compaction === undefined ? {} : { compaction: options.compaction }),
       ...(this.#extras.historyLimits ?? historyLimits(options.historyMegabytes)),
       ...(this.#extras.processes === undefined ? {} : { processes: this.#extras.processes }),
     };

@@ -15,15 +15,16 @@ import {
   type SavedState,
   stateAtRevision,
 } from '../index.ts';
+import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
+import { arriveAtKept, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
+import type { KeptPast } from './kept-past.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { Pace, Platform } from './pace.ts';
 
 const SLICE_MS = 40;
 /** A restored control plane may be unable to start. The cluster then continues after this time, and shows why. */
 const RESTART_LIMIT_US = 30_000_000;
-
-export type Goal = { readonly timeUs: Micros } | { readonly revision: number };
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
 type Cause = 'fork' | 'restore' | 'return' | 'opening';
@@ -33,21 +34,9 @@ export interface TravellingLab {
   readonly options: ClusterOptions;
   readonly pace: Pace;
   readonly isBooting: boolean;
+  readonly keeper: { readonly past: KeptPast | undefined };
   replaceCluster(cluster: Cluster, options: ClusterOptions): void;
   letOthersRun(): Promise<void>;
-}
-
-/** A cluster that can replace the running one. */
-export interface Arrival {
-  readonly cluster: Cluster;
-  readonly options: ClusterOptions;
-}
-
-/** The user has stopped a replay. */
-export class Cancelled extends Error {
-  constructor() {
-    super('the replay was cancelled; the cluster has not changed');
-  }
 }
 
 export class TimeTravel {
@@ -57,7 +46,6 @@ export class TimeTravel {
   #past: Past = { timeline: 0, bookmarks: this.bookmarks.rows };
   #isTravelling = false;
   #isCancelled = false;
-  #forks = 0;
 
   constructor(lab: TravellingLab, platform: Platform) {
     this.#lab = lab;
@@ -83,6 +71,9 @@ export class TimeTravel {
   /** Runs the logged inputs again up to the goal, and drops the later ones. With `fork`, a bookmark keeps them. */
   async rewind(goal: Goal | { readonly eventCount: number }, { fork = false } = {}): Promise<BookmarkRow | undefined> {
     const { cluster, options } = this.#started();
+    const earlier = 'eventCount' in goal ? undefined : this.#earlier(goal);
+    // The later timelines cannot be dropped: their bookmarks are on disk.
+    if (earlier !== undefined) return this.travel(earlier, 'fork');
     const end = this.#endOf(goal);
     const problem = this.#whyNoRewind(end);
     if (problem !== undefined) throw new Error(problem);
@@ -92,33 +83,52 @@ export class TimeTravel {
   /** Starts every process again, with etcd's keys of a revision. Disks and clock stay as they are. */
   async restore(goal: Goal, { fork = true } = {}): Promise<BookmarkRow | undefined> {
     const { cluster, options } = this.#started();
-    const state = this.#stateAt('revision' in goal ? goal.revision : cluster.parts.store.revisionAt(goal.timeUs));
-    return this.travel(() => this.#restart(options, state, cluster.dateMs), fork ? 'restore' : undefined);
+    const earlier = this.#earlier(goal);
+    const state = this.#stateAt(
+      earlier !== undefined ? cluster.revision : 'revision' in goal ? goal.revision : cluster.parts.store.revisionAt(goal.timeUs),
+    );
+    const build = async (): Promise<Arrival> => {
+      const etcd = earlier && (await earlier()).cluster.save()?.etcd;
+      return this.#restart(options, etcd === undefined ? state : { ...state, etcd }, cluster.dateMs);
+    };
+    return this.travel(build, fork ? 'restore' : undefined);
   }
 
   /** A rewind if the log reaches the goal, otherwise a restore. */
   async fork(goal: Goal): Promise<{ readonly isExact: boolean; readonly bookmark: BookmarkRow | undefined }> {
     this.#started();
-    const isExact = this.#whyNoRewind(this.#endOf(goal)) === undefined;
+    const isExact = this.isBeforeRestart(goal) || this.#whyNoRewind(this.#endOf(goal)) === undefined;
     return { isExact, bookmark: await (isExact ? this.rewind(goal, { fork: true }) : this.restore(goal)) };
   }
 
-  /** The present timeline gets a bookmark, too. */
-  async goTo(id: number): Promise<BookmarkRow | undefined> {
+  /** The present timeline gets a bookmark, too. `note` says why a bookmark from the disk has lost its history. */
+  async goTo(id: number): Promise<{ readonly left: BookmarkRow | undefined; readonly note: string | undefined }> {
     this.#started();
-    const { options, recording, state, dateMs } = this.bookmarks.get(id);
-    return this.travel(
-      () =>
-        recording === undefined
-          ? this.#restart(options, state as SavedState, dateMs)
-          : this.replay(options, recording.inputs, recording.end),
-      'return',
-    );
+    const bookmark = this.bookmarks.get(id);
+    const { options, recording, state, dateMs } = bookmark;
+    let note: string | undefined;
+    const build = async (): Promise<Arrival> => {
+      if (options !== undefined && recording !== undefined) return this.replay(options, recording.inputs, recording.end);
+      if (options !== undefined) return this.#restart(options, state as SavedState, dateMs);
+      const around = this.#surroundings();
+      if (around === undefined) throw new Error('the folder of this bookmark is no longer open');
+      const arrival = await arriveAtKept(around, bookmark);
+      note = arrival.note;
+      return arrival;
+    };
+    const left = await this.travel(build, 'return');
+    return { left, note };
+  }
+
+  /** Whether the goal is in a timeline that ran before the cluster continued from its saved state. */
+  isBeforeRestart(goal: Goal): boolean {
+    return this.#earlier(goal) !== undefined;
   }
 
   /** Marks the present, or an earlier instant. */
   addBookmark(name: string | undefined, timeUs: Micros | undefined): BookmarkRow {
     const { cluster } = this.#started();
+    if (this.#lab.keeper.past?.isFull === true) throw new Error('the bookmarks fill the disk space for the past: remove one first');
     const mark = this.#mark(timeUs === undefined || timeUs >= cluster.nowUs ? undefined : this.#instant(timeUs));
     return this.bookmarks.add({ ...mark, name: name ?? `Revision ${mark.revision}`, isFork: false });
   }
@@ -187,6 +197,18 @@ export class TimeTravel {
     }
   }
 
+  #surroundings(): Surroundings | undefined {
+    const { keeper, options, cluster } = this.#lab;
+    return keeper.past && { time: this, past: keeper.past, options, eventCount: cluster.eventCount };
+  }
+
+  /** Builds the cluster at a goal that is before a restart. Undefined for other goals. */
+  #earlier(goal: Goal): (() => Promise<Arrival>) | undefined {
+    const around = this.#surroundings();
+    const restart = around && restartAfter(around, goal);
+    return around && restart && (() => arriveBefore(around, restart, goal));
+  }
+
   #started(): TravellingLab {
     if (this.#lab.isBooting) throw new Error('the cluster is still starting: there is nothing to go back to yet');
     return this.#lab;
@@ -243,8 +265,9 @@ export class TimeTravel {
     const mark = this.#mark(undefined);
     const isSame = ({ isHere, timeUs, revision, recording }: Bookmark): boolean =>
       isHere && timeUs === mark.timeUs && revision === mark.revision && recording?.inputs.length === mark.recording?.inputs.length;
-    const name = (): string => `Before ${cause} ${++this.#forks}`;
-    return this.bookmarks.all.find(isSame) ?? this.bookmarks.add({ ...mark, name: name(), isFork: true });
+    const numbers = this.bookmarks.all.map((each) => Number(/^Before (?:fork|restore|return|opening) (\d+)$/.exec(each.name)?.[1] ?? 0));
+    const name = `Before ${cause} ${Math.max(0, ...numbers) + 1}`;
+    return this.bookmarks.all.find(isSame) ?? this.bookmarks.add({ ...mark, name, isFork: true });
   }
 }
 

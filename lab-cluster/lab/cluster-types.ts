@@ -54,9 +54,11 @@ export interface ClusterOptions {
   readonly traceLimit?: number;
   /**
    * How often the API server compacts etcd, as with --etcd-compaction-interval. Compaction removes versions that were replaced longer
-   * ago than this. Default 0: never, so that users can look at every earlier instant.
+   * ago than this. Default 0: never, so that tests can look at every earlier instant without an archive.
    */
   readonly compactionIntervalMs?: number;
+  /** False turns that compaction off, for a lesson in which the learner reads old revisions. */
+  readonly compaction?: boolean;
   /** How many revisions etcd keeps before it compacts by itself, as with --auto-compaction-retention. Default 200,000. */
   readonly etcdHistoryLimit?: number;
   /** The memory for old revisions that observers can read after etcd has compacted them. Default: there is no such archive. */

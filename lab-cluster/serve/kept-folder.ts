@@ -2,15 +2,18 @@
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { KeepRequest, KeptFile, OpenKept } from '../host/keeper.ts';
-import { type KeptCluster, readNotes } from '../host/kept-notes.ts';
+import type { KeptCluster } from '../host/kept-notes.ts';
 import { STATE_FILE, writePrivate } from './data-directory.ts';
 import { DirectoryHeld, holdDirectory, isHeld } from './directory-lock.ts';
+import { keptIn, readIndex, removeOwnFiles } from './past-files.ts';
+import { PastFolder, type PastFolderOptions } from './past-folder.ts';
 import { NewerFile, readIntactPart } from './read-state-file.ts';
+import { damagedName } from './saved-warnings.ts';
 import { StateFile } from './state-file.ts';
-import type { SavedCluster } from './state-lines.ts';
 
 /** The cluster before the last reset. */
 const EARLIER_FILE = 'state.before-reset.jsonl';
+const PAST_FOLDER = 'past';
 /** Interval for changes that no answer waits for, such as heartbeats. */
 const SAVE_EVERY_MS = 10_000;
 
@@ -22,8 +25,11 @@ export function openKeptFolder(request: KeepRequest, report: (message: string) =
     release = holdDirectory(request.dir, request.holder);
     const file = path.join(request.dir, STATE_FILE);
     const { kept, damagedFile } = existsSync(file) ? readKept(file, request) : {};
+    const continued = kept && { kept, ...(damagedFile === undefined && { file }) };
+    const { past, ...problem } = openPast(request, { continued, report, isHeld: () => isHeld(request.dir, request.holder) });
     return {
-      result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }) },
+      result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }), ...problem },
+      ...(past && { past }),
       file: createKeptFile(file, request, report, release),
       ...(kept && { kept }),
     };
@@ -43,23 +49,31 @@ function readKept(file: string, { afresh = false }: KeepRequest): { readonly kep
     if (afresh) renameSync(file, path.join(path.dirname(file), EARLIER_FILE));
     return continued ? { kept } : {};
   }
-  const damagedFile = freeName(path.dirname(file));
+  const damagedFile = damagedName(file);
   // The file stays until the first save replaces it, so that a crash before that loses nothing.
   if (continued) writePrivate(damagedFile, content);
   else renameSync(file, damagedFile);
   return { damagedFile, ...(continued && { kept }) };
 }
 
-function keptIn(file: string, { state, nodes, ...options }: SavedCluster): KeptCluster {
-  const kept = readNotes(state, { workers: nodes, ...options });
-  if (typeof kept === 'string') throw new NewerFile(file, kept);
-  return kept;
-}
-
-function freeName(dir: string): string {
-  for (let number = 1; ; number++) {
-    const file = path.join(dir, `state.damaged-${number}.jsonl`);
-    if (!existsSync(file)) return file;
+/** The cluster starts also if its past cannot be read. */
+function openPast(
+  { dir: parent, afresh = false }: KeepRequest,
+  options: Omit<PastFolderOptions, 'index'>,
+): { readonly past?: PastFolder; readonly pastProblem?: string } {
+  const dir = path.join(parent, PAST_FOLDER);
+  try {
+    const index = readIndex(dir);
+    if (index === 'damaged') {
+      const aside = damagedName(dir);
+      renameSync(dir, aside);
+      const pastProblem = `The list of bookmarks is damaged. It is kept in ${aside}, with their stored states.`;
+      return { past: new PastFolder(dir, { ...options, index: undefined }), pastProblem };
+    }
+    if (afresh && index !== undefined) removeOwnFiles(dir);
+    return { past: new PastFolder(dir, { ...options, index: afresh ? undefined : index }) };
+  } catch (error) {
+    return { pastProblem: `Bookmarks and the past end with this window: ${error instanceof Error ? error.message : String(error)}.` };
   }
 }
 

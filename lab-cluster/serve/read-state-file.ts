@@ -1,6 +1,6 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync, readFileSync } from 'node:fs';
-import { isRuntimeName, type SavedState } from '../index.ts';
+import { isRuntimeName } from '../index.ts';
 import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts';
 import { readHead1, readState1 } from './state-format-1.ts';
 import { damaged, incomplete, type SavedCluster, type Line, linesOf, StateSum } from './state-lines.ts';
@@ -25,6 +25,7 @@ export function readIntactPart(file: string, content: Buffer): { readonly saved?
   let end = content.length;
   // Every record names its batch, so lines that were removed, doubled or swapped are damage, too.
   let batch = 1;
+  const records = new Map<number, unknown>();
   for (const { number, offset, bytes } of linesOf(content)) {
     const record = decodeLine(bytes) as (Partial<StateRecord> & Partial<HeadRecord>) | undefined;
     if (number === 1 && record?.kubelab !== undefined && record.kubelab !== 2)
@@ -35,13 +36,16 @@ export function readIntactPart(file: string, content: Buffer): { readonly saved?
       end = offset;
       break;
     }
+    records.set(number, record);
     if (number > 1 && record.more !== true) batch++;
   }
-  const saved = batch > 1 ? readContent(file, content.subarray(0, end)) : undefined;
+  const saved = batch > 1 ? readContent(file, content.subarray(0, end), ({ number }) => records.get(number)) : undefined;
   return saved === undefined ? { isWhole: false } : { saved, isWhole: end === content.length };
 }
 
-function readContent(file: string, content: Buffer): SavedCluster | undefined {
+type Decode = (line: Line) => unknown;
+
+function readContent(file: string, content: Buffer, decode: Decode = ({ bytes }) => decodeLine(bytes)): SavedCluster | undefined {
   // After a power failure, a file can have the right length but contain only zero bytes.
   if (content.every((byte) => byte === 0)) return undefined;
   const lines = linesOf(content);
@@ -58,18 +62,19 @@ function readContent(file: string, content: Buffer): SavedCluster | undefined {
   const { seed, nodes, preset, runtime } = head;
   if (runtime !== undefined && !isRuntimeName(runtime)) throw new NewerFile(file, `container runtime ${String(runtime)}`);
   const choices = { ...(preset === undefined ? {} : { preset }), ...(runtime === undefined ? {} : { runtime }) };
-  return { seed, nodes, ...choices, state: readState(file, first, lines) };
+  return { seed, nodes, ...choices, ...readState(file, content.length, first, lines, decode) };
 }
 
-function readState(file: string, head: Line, lines: Iterable<Line>): SavedState {
+function readState(file: string, length: number, head: Line, lines: Iterable<Line>, decode: Decode): Omit<SavedCluster, 'seed' | 'nodes'> {
   const sum = new StateSum();
   let parts: StateRecord[] = [];
   let last: StateRecord | undefined;
   let leases: StateRecord['leases'];
   let files: StateRecord['files'];
   let torn: Line | undefined;
+  let [firstBytes, bytes] = [0, 0];
   for (const line of lines) {
-    const record = decodeLine(line.bytes) as StateRecord | undefined;
+    const record = decode(line) as StateRecord | undefined;
     const batch = (last?.batch ?? 0) + 1;
     // A batch is written only when the one before is on disk. So a gap before this record is damage, not an unfinished flush.
     if (record !== undefined && record.batch !== batch) throw damaged(file, torn ?? line);
@@ -83,10 +88,16 @@ function readState(file: string, head: Line, lines: Iterable<Line>): SavedState 
       files = record.files ?? files;
       last = record;
       parts = [];
+      bytes = line.offset + line.bytes.length + 1;
+      firstBytes ||= bytes;
     }
   }
   // The first batch was on disk before the file got its final name, so it cannot be missing.
   if (last === undefined || leases === undefined || files === undefined) throw incomplete(file, torn ?? head);
   const { term, index, revision, timeUs, starts } = last;
-  return { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present } };
+  return {
+    state: { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present } },
+    ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.offset + torn.bytes.length === length } }),
+    ...(bytes === length && { end: { bytes, firstBytes, batches: last.batch, revision } }),
+  };
 }

@@ -5,6 +5,7 @@ import {
   createBootCheck,
   type Cluster,
   createCluster,
+  historyLimits,
   findKind,
   type ImageDefinition,
   type KubeObject,
@@ -59,6 +60,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     preset: args.preset,
     runtime: args.runtime,
     images,
+    ...historyLimits(),
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   });

@@ -1,5 +1,5 @@
 // `kubelab serve`: runs a cluster behind HTTPS until a signal or a failure ends it.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { LabCalls } from '../host/lab-calls.ts';
@@ -7,7 +7,7 @@ import type { LabExtras } from '../host/lab.ts';
 import { LabHost } from '../host/lab-host.ts';
 import { nodePlatform } from '../host/node-platform.ts';
 import type { LabMethod, LabMethods, LabState, ServicePort } from '../host/protocol.ts';
-import { DEFAULT_PRESET, DEFAULT_RUNTIME } from '../index.ts';
+import { COMPACTION_INTERVAL_MS, DEFAULT_PRESET, DEFAULT_RUNTIME } from '../index.ts';
 import type { ServeArguments } from './arguments.ts';
 import { AuditFile } from './audit-file.ts';
 import { flushCertificates, STATE_FILE } from './data-directory.ts';
@@ -19,6 +19,7 @@ import type { Output } from './run.ts';
 import { listenLocally } from './local-port.ts';
 import { callLoopback } from './loopback-call.ts';
 import { savedDate, withDate } from './saved-date.ts';
+import { warningsAbout } from './saved-warnings.ts';
 import { serveHeldDirectory } from './serve-directory.ts';
 import { createServiceLines } from './service-lines.ts';
 import { readStateFile } from './read-state-file.ts';
@@ -28,9 +29,9 @@ import type { SavedCluster } from './state-lines.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
 import { readStartFiles } from './session-commands.ts';
 
-/** A served cluster logs its inputs only for `kubelab save`. etcd compacts as often as with upstream's --etcd-compaction-interval. */
+/** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
-  return { inputLimit: { count: megabytes * 4096, bytes: megabytes * 1024 * 1024 }, compactionIntervalMs: 300_000 };
+  return { inputLimit: { count: megabytes * 4096, bytes: megabytes * 1024 * 1024 }, compactionIntervalMs: COMPACTION_INTERVAL_MS };
 }
 
 /** Resolves with the exit code when a signal or a failure has ended the server. */
@@ -91,10 +92,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   const release = holdDirectory(dir);
   try {
     const saved = readStateFile(stateFile);
-    if (saved === undefined && existsSync(stateFile)) complain(`${stateFile} is empty: a new cluster starts`);
-    if (saved !== undefined && args.session !== undefined)
-      throw new Error(`${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`);
     const settings = settingsOf(args, saved, dir);
+    for (const warning of warningsAbout(stateFile, saved, args.etcdMembers)) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
@@ -117,8 +116,10 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       onCluster: (cluster, options) => {
         audit?.follow(cluster);
         // The cluster of a session replaces the first one, which is not saved.
+        const isFirst = ++clusters === 1;
         if (args.session === undefined) state?.follow(withDate(cluster));
-        else if (++clusters > 1) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
+        else if (!isFirst) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
+        if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
       onState: ({ failure }) => {
         if (failure === '') return;
@@ -170,6 +171,8 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
 
 /** For a saved cluster, throws if the arguments ask for other values. */
 function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: string): Required<StateHead> {
+  if (saved !== undefined && args.session !== undefined)
+    throw new Error(`${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`);
   const seed = args.seed ?? saved?.seed ?? 1;
   const nodes = args.nodes ?? saved?.nodes ?? 3;
   const savedPreset = saved?.preset ?? DEFAULT_PRESET.name;

@@ -4,6 +4,7 @@ import type { Saver, StateSource } from '../host/saver.ts';
 import type { SavedState } from '../index.ts';
 import { errorCode } from './error-code.ts';
 import type { StateHead } from './state-format.ts';
+import type { LogEnd } from './state-lines.ts';
 import { StateLog } from './state-log.ts';
 
 interface StateFileOptions extends StateHead {
@@ -66,6 +67,19 @@ export class StateFile implements Saver {
     // Revisions of the earlier cluster mean nothing in this one.
     if (this.#waiting.length > 0) this.touch();
     for (const waiting of this.#waiting) Object.assign(waiting, { revision: 0, touches: this.#touches });
+  }
+
+  /** Call this after `follow`, for a cluster that continues from the file. Its changes are then added, which is faster than a new file. */
+  continueAt(end: LogEnd): void {
+    try {
+      rmSync(this.#draftPath, { force: true });
+      this.#log = StateLog.reopen(this.#path, end, this.#cluster?.save(end.revision)?.etcd.generation);
+    } catch {
+      // The first save writes a new file, or reports why it cannot.
+    }
+    this.#logged = this.#cluster;
+    // The file may not be flushed yet, and it lacks this start.
+    this.touch();
   }
 
   /** Makes the next `afterSave` save the cluster, also if its revision is the same. */

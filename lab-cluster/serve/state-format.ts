@@ -1,5 +1,6 @@
 // The lines of a state file in format 2. Each line is a JSON array of a checksum and a record; docs/data-directory.md describes
 // both.
+import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import type { RuntimeName, SavedState } from '../index.ts';
 
@@ -71,13 +72,13 @@ export function* encodeBatch(about: Omit<StateRecord, 'type' | 'more' | 'keys'>,
 }
 
 /** Decodes the record of a line. Undefined if the line is incomplete or damaged. */
-export function decodeLine(line: Buffer): unknown {
+export function decodeLine(line: Buffer, parse: (text: string) => unknown = JSON.parse): unknown {
   const content = line.subarray(CONTENT_START, -1);
   if (line.toString('latin1', 0, CONTENT_START) !== `["${checksum(content)}",` || line.at(-1) !== 0x5d) return undefined;
-  return JSON.parse(content.toString()) as unknown;
+  return parse(content.toString(isAscii(content) ? 'latin1' : 'utf8'));
 }
 
-function encodeLine(content: string): Buffer {
+export function encodeLine(content: string): Buffer {
   return Buffer.from(`["${checksum(content)}",${content}]\n`);
 }
 

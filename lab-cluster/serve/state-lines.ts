@@ -4,6 +4,18 @@ import type { SavedKey, StateHead } from './state-format.ts';
 
 export interface SavedCluster extends StateHead {
   readonly state: SavedState;
+  /** The first damaged line of the last batch, which was ignored. `isUnfinished`: the file ends in it, as after a killed write. */
+  readonly ignored?: Pick<Line, 'number' | 'offset'> & { readonly isUnfinished: boolean };
+  /** Present if more batches can be added to the file. */
+  readonly end?: LogEnd;
+}
+
+export interface LogEnd {
+  readonly bytes: number;
+  /** The size of the head and the first batch. */
+  readonly firstBytes: number;
+  readonly batches: number;
+  readonly revision: number;
 }
 
 export interface Line {

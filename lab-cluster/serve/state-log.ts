@@ -1,11 +1,12 @@
 // A file with the state of a cluster: the first batch has everything, and every flush adds a batch with the changes.
-import { closeSync, fdatasync, fstatSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, constants, fdatasync, fstatSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { SavedState } from '../index.ts';
 import { flushDirectory } from './durable-files.ts';
 import { encodeBatch, encodeHead, type StateHead } from './state-format.ts';
+import type { LogEnd } from './state-lines.ts';
 
 const REWRITE_FROM_BYTES = 8 * 1024 * 1024;
 const flush = promisify(fdatasync);
@@ -25,7 +26,9 @@ export class StateLog {
 
   /** Resolves when the whole state is on disk. The simulation continues in the meantime. */
   static async create(file: string, head: StateHead, state: SavedState): Promise<StateLog> {
-    const log = new StateLog(file);
+    // Always create a new file, because another log may still write to the old one.
+    rmSync(file, { force: true });
+    const log = new StateLog(file, 'wx');
     try {
       log.#write(encodeHead(head));
       for (const line of log.#encode(state)) {
@@ -43,11 +46,25 @@ export class StateLog {
     return log;
   }
 
-  private constructor(file: string) {
+  /** Adds to the file that was read up to `end`. Undefined if that is not safe: the file has changed, or others can see it. */
+  static reopen(file: string, end: LogEnd, generation: number | undefined): StateLog | undefined {
+    const log = new StateLog(file, constants.O_WRONLY | constants.O_APPEND | constants.O_NOFOLLOW);
+    const { size, nlink, mode } = fstatSync(log.#file);
+    if (size !== end.bytes || nlink !== 1 || (process.platform !== 'win32' && (mode & 0o077) !== 0)) {
+      log.close();
+      return undefined;
+    }
+    log.#bytes = end.bytes;
+    log.#firstBytes = end.firstBytes;
+    log.#batches = end.batches;
+    log.#revision = end.revision;
+    log.#generation = generation;
+    return log;
+  }
+
+  private constructor(file: string, flags: string | number) {
     this.#path = file;
-    // Always create a new file, because another log may still write to the old one.
-    rmSync(file, { force: true });
-    this.#file = openSync(file, 'wx', 0o600);
+    this.#file = openSync(file, flags, 0o600);
   }
 
   /** All changes up to this etcd revision are on disk. */

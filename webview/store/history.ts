@@ -30,7 +30,8 @@ export async function continueFromHere(history: History, way: 'fork' | 'restore'
 }
 
 export async function goToBookmark(history: History, { id, name }: BookmarkRow): Promise<void> {
-  arrive(history, `The cluster continues from ${name}.`, await history.host.call('goToBookmark', { id }));
+  const result = await history.host.call('goToBookmark', { id });
+  arrive(history, `The cluster continues from ${name}.${result.note === undefined ? '' : ` ${result.note}`}`, result);
 }
 
 function arrive(

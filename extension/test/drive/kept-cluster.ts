@@ -43,6 +43,40 @@ export const keptLesson: readonly Step[] = [
   },
 ];
 
+export const keptPast: readonly Step[] = [
+  {
+    name: 'a bookmark and the time before a reload can be opened after it',
+    async act({ page, folder }) {
+      await runCommand(page, 'Kubelab: Add Bookmark');
+      await page.locator('.quick-input-widget:visible').filter({ hasText: 'The name of the bookmark' }).waitFor();
+      await page.locator('.quick-input-widget:visible input').first().fill('without extra');
+      await page.keyboard.press('Enter');
+      writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
+      const ready = codeLens(page, '1/1 ready').first();
+      await openFile(page, 'extra.yaml');
+      await clickLens(page, 'Apply', (timeout) => ready.waitFor({ timeout }));
+      await reload(page);
+      await ready.waitFor();
+      await continueFrom(page, 'without extra');
+      await ready.waitFor({ state: 'hidden' });
+      await continueFrom(page, 'Before restart');
+      await ready.waitFor();
+    },
+  },
+];
+
+/** Takes the newest bookmark with that name, and expects a replay. */
+async function continueFrom(page: Page, name: string): Promise<void> {
+  await runCommand(page, 'Continue from a Bookmark');
+  await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: name }).first().click();
+  const message = page
+    .locator('.notification-list-item-message')
+    .filter({ hasText: `continues from “${name}` })
+    .first();
+  const text = await message.innerText();
+  if (text.includes('stored state')) throw new Error(text);
+}
+
 async function reload(page: Page): Promise<void> {
   const loaded = page.waitForEvent('load');
   await runCommand(page, 'Developer: Reload Window');

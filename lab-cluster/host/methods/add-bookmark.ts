@@ -6,5 +6,8 @@ import { bookmarkName } from './time-checks.ts';
 export const addBookmark = defineMethod({
   name: 'addBookmark',
   params: { name: optional(bookmarkName), timeUs: optional(number) },
-  run: ({ time }, { name, timeUs }) => time.addBookmark(name?.trim(), timeUs),
+  run(lab, { name, timeUs }) {
+    lab.changeCount++;
+    return lab.time.addBookmark(name?.trim(), timeUs);
+  },
 });

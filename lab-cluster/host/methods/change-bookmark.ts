@@ -7,6 +7,7 @@ export const changeBookmark = defineMethod({
   name: 'changeBookmark',
   params: { id: whole, name: optional(bookmarkName) },
   run(lab, { id, name }) {
+    lab.changeCount++;
     if (name === undefined) lab.time.bookmarks.remove(id);
     else lab.time.bookmarks.rename(id, name.trim());
     return lab.state();

@@ -5,5 +5,5 @@ import { defineMethod } from './method.ts';
 export const goToBookmark = defineMethod({
   name: 'goToBookmark',
   params: { id: whole },
-  run: async (lab, { id }) => ({ left: await lab.time.goTo(id), state: lab.state() }),
+  run: async (lab, { id }) => ({ ...(await lab.time.goTo(id)), state: lab.state() }),
 });

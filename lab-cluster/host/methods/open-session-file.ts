@@ -2,8 +2,8 @@
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
 import type { ClusterOptions } from '../../index.ts';
 import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../lab/time/session-format.ts';
+import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
-import { type Arrival, Cancelled } from '../time-travel.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { params } from './start-options.ts';

@@ -11,6 +11,9 @@ export const reach = defineMethod({
     const wanted = revision ?? cluster.parts.store.revisionAt(timeUs);
     const segment = timeUs === undefined ? archive?.holding(wanted) : archive?.at(timeUs);
     const nearest = segment?.nearest(wanted) ?? { revision: cluster.revision, timeUs: cluster.nowUs };
-    return { ...time.reach, text: reachText(time.reach), nearest };
+    const isBeforeRestart = time.isBeforeRestart(timeUs === undefined ? { revision: wanted } : { timeUs });
+    const [kept, replayed] = reachText(time.reach);
+    const earlier = time.isBeforeRestart({ timeUs: time.reach.rewindFromUs - 1 }) ? ' It also reaches the time before the restart.' : '';
+    return { ...time.reach, text: [kept, replayed + earlier] as const, nearest, isBeforeRestart };
   },
 });

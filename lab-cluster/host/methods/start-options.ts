@@ -29,6 +29,8 @@ export const params = {
   etcdQuotaBytes: optional(numberFrom(1, 1e12, 'a number of bytes')),
   /** Members of etcd on machines of their own. Default: as the preset has them. */
   etcdMembers: optional(etcdMembers),
+  /** False: the API server does not compact etcd. */
+  compaction: optional(flag),
   preset: optional(preset),
   /** The container runtime of the workers. */
   runtime: optional(runtime),

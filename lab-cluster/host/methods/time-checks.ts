@@ -1,5 +1,5 @@
 // Checks for the parameters of the methods that work with the history of a cluster.
-import type { Goal } from '../time-travel.ts';
+import type { Goal } from '../arrival.ts';
 import { check, isText, number, optional, type ParamsOf, wholeFrom } from './checks.ts';
 
 export const revision = wholeFrom(1, Number.MAX_SAFE_INTEGER, 'a whole number of 1 or more');

@@ -64,21 +64,26 @@ export function hostOptionsOf({ inputLimit, archiveBytes, traceLimit, processes 
   return Object.fromEntries(Object.entries({ inputLimit, archiveBytes, traceLimit, processes }).filter(([, value]) => value !== undefined));
 }
 
-export function writeSession(cluster: Cluster, { resume, ...all }: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
+/** The options that a replay needs besides the state from which the cluster began. */
+export function historyOptionsOf({ resume: _, ...all }: ClusterOptions): ClusterOptions {
+  const own = hostOptionsOf(all);
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !(name in own)));
+}
+
+export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
   const state = cluster.save();
   if (state === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
-  const own = hostOptionsOf(all);
-  const options = Object.fromEntries(Object.entries(all).filter(([name]) => !(name in own)));
+  const options = historyOptionsOf(all);
   const textWith = (recording: unknown): string =>
     taggedJson({ kubelab: 'session', format: FORMAT, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
   const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };
-  const inputs = cluster.inputs.map(({ eventCount, atUs, input }) => [eventCount, atUs, plainInput(input)]);
+  const inputs = cluster.inputs.map(inputEntry);
   let whyNoInputs = 'the inputs take too much room';
   if (cluster.inputsEndUs !== undefined) whyNoInputs = 'the log of inputs was full';
-  else if (inputs.some(([, , input]) => input === undefined)) whyNoInputs = 'one of the inputs is code, which no file can hold';
+  else if (inputs.includes(undefined)) whyNoInputs = 'one of the inputs is code, which no file can hold';
   else {
     const end = { eventCount: cluster.eventCount, atUs: cluster.nowUs };
-    const text = textWith({ start: resume, inputs, end, hash: facts.hash, bookmarks });
+    const text = textWith({ start: all.resume, inputs, end, hash: facts.hash, bookmarks });
     if (fits(text)) return { ...facts, text, inputs: inputs.length };
   }
   const text = textWith(whyNoInputs);
@@ -94,9 +99,10 @@ function fits(text: string): boolean {
   return bytes <= MOST_SESSION_BYTES;
 }
 
-function plainInput(input: Input): object | undefined {
-  if (input.type !== 'action') return input;
-  return input.packet && { type: 'packet', order: input.packet };
+/** An input as plain data. Undefined if it is code. */
+export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly unknown[] | undefined {
+  if (input.type !== 'action') return [eventCount, atUs, input];
+  return input.packet && [eventCount, atUs, { type: 'packet', order: input.packet }];
 }
 
 /** Throws an error with a sentence for users. It reads the recording only if this release wrote it. */
@@ -139,7 +145,7 @@ function recordingIn(recording: unknown): Recording {
   };
 }
 
-function inputIn(entry: unknown, index: number): LoggedInput {
+export function inputIn(entry: unknown, index: number): LoggedInput {
   const [eventCount, atUs, input] = Array.isArray(entry) ? (entry as unknown[]) : [];
   const isInput = isPlainObject(input) && typeof input['type'] === 'string' && input['type'] !== 'action';
   need(isWhole(eventCount) && isInstant(atUs) && isInput, `recording.inputs[${index}]`, 'a number of events, an instant and an input');

@@ -1,0 +1,17 @@
+// The goal of a move through history, and its outcomes.
+import type { Cluster, ClusterOptions, Micros } from '../index.ts';
+
+export type Goal = { readonly timeUs: Micros } | { readonly revision: number };
+
+/** A cluster that can replace the running one. */
+export interface Arrival {
+  readonly cluster: Cluster;
+  readonly options: ClusterOptions;
+}
+
+/** The user has stopped a replay. */
+export class Cancelled extends Error {
+  constructor() {
+    super('the replay was cancelled; the cluster has not changed');
+  }
+}

@@ -1,0 +1,92 @@
+// Builds clusters from the kept past: the timelines that ran before the cluster was last restarted from its saved state.
+import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, type ReplayEnd, type SavedState } from '../index.ts';
+import { type Arrival, Cancelled, type Goal } from './arrival.ts';
+import type { Bookmark, Bookmarks } from './bookmarks.ts';
+import { withOptionsOf } from './kept-notes.ts';
+import type { KeptPast, KeptRecording } from './kept-past.ts';
+
+export interface Surroundings {
+  readonly time: {
+    readonly bookmarks: Bookmarks;
+    replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival>;
+    startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival>;
+  };
+  readonly past: KeptPast;
+  /** Those of the running cluster. */
+  readonly options: ClusterOptions;
+  readonly eventCount: number;
+}
+
+/** Replays the bookmark's timeline if it can. Otherwise it starts from the stored state, and `note` says why. */
+export async function arriveAtKept(around: Surroundings, bookmark: Bookmark): Promise<Arrival & { readonly note?: string }> {
+  const { time, past, options, eventCount } = around;
+  let reason: string;
+  try {
+    return await replayKept(around, bookmark);
+  } catch (error) {
+    if (error instanceof Cancelled) throw error;
+    reason = error instanceof Error ? error.message : String(error);
+  }
+  const kept = past.readState(bookmark.id);
+  const arrival = await time.startFrom({ ...withOptionsOf(kept, options), eventsBefore: eventCount }, kept.state, bookmark.dateMs);
+  return { ...arrival, note: `Its stored state was opened without its history, because ${reason}.` };
+}
+
+/** The bookmark of the restart that ended the timeline with the goal. Undefined if the goal is in the running timeline. */
+export function restartAfter({ time, past }: Surroundings, goal: Goal): Bookmark | undefined {
+  const isBefore = ({ timeUs, revision }: Bookmark): boolean => ('timeUs' in goal ? goal.timeUs < timeUs : goal.revision < revision);
+  const restarts = past.restarts.map((id) => time.bookmarks.get(id));
+  const later = restarts.findIndex((restart) => !isBefore(restart));
+  return later < 0 ? restarts.at(-1) : restarts[later - 1];
+}
+
+/** Replays the timeline that `restart` ended, up to the goal. */
+export async function arriveBefore(around: Surroundings, restart: Bookmark, goal: Goal): Promise<Arrival> {
+  let recording: KeptRecording;
+  try {
+    recording = recordingOf(around, restart.id);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new Error(`that time cannot run again, because ${reason}. The bookmark “${restart.name}” has its last state`);
+  }
+  const { options, inputs, last } = recording;
+  if ('timeUs' in goal && goal.timeUs > last.atUs && !restart.isExact)
+    throw new Error(`the log of inputs ends before that instant. The bookmark “${restart.name}” has the last state before the restart`);
+  const fromUs = options.resume?.timeUs ?? 0;
+  const end = 'timeUs' in goal ? { timeUs: Math.max(fromUs, Math.round(goal.timeUs)) } : { ...goal, fromUs, toUs: last.atUs };
+  const arrival = await around.time.replay(options, inputs, end);
+  if ('revision' in goal && goal.revision < (options.resume?.etcd.revision ?? 0))
+    throw new Error(`revision ${goal.revision} is no longer kept: the oldest one is ${options.resume?.etcd.revision}`);
+  loadBookmarks(around, recording);
+  return arrival;
+}
+
+async function replayKept(around: Surroundings, { id, revision }: Bookmark): Promise<Arrival> {
+  const recording = recordingOf(around, id);
+  const point = recording.points.get(id);
+  if (point === undefined) throw new Error('the log of inputs ends earlier');
+  const { options } = recording;
+  const arrival = await around.time.replay(options, recording.inputs.slice(0, point.inputs), point.end).catch((error: unknown) => {
+    throw error instanceof Cancelled ? error : new Error(`its inputs do not run (${oneLine(String(error))})`);
+  });
+  const { cluster } = arrival;
+  if (point.hash === undefined ? cluster.revision !== revision : cluster.traceHash !== point.hash)
+    throw new Error('its inputs lead to another history');
+  loadBookmarks(around, recording);
+  return arrival;
+}
+
+/** Timelines with a common past share their options and first inputs, because `Bookmarks` compares these by identity. */
+function recordingOf({ past, time, options }: Surroundings, bookmark: number): KeptRecording {
+  const read = past.readRecording(bookmark);
+  const loaded = time.bookmarks.all.filter(({ id, recording }) => read.points.has(id) && recording !== undefined);
+  const [common] = loaded.sort((a, b) => (b.recording?.inputs.length ?? 0) - (a.recording?.inputs.length ?? 0));
+  const first = common?.recording?.inputs ?? [];
+  const inputs = [...first, ...read.inputs.slice(first.length)];
+  return { ...read, inputs, options: common?.options ?? { ...hostOptionsOf(options), ...read.options } };
+}
+
+/** Gives the bookmarks of the timeline their recordings, so that they are found in the past of the new cluster. */
+function loadBookmarks({ time }: Surroundings, { options, inputs, points }: KeptRecording): void {
+  for (const [id, { inputs: count, end }] of points) time.bookmarks.load(id, options, { inputs: inputs.slice(0, count), end });
+}
