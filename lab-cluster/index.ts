@@ -74,7 +74,7 @@ export {
   STDOUT,
   STREAM_WINDOW_BYTES,
 } from './api/shared/requests/session.ts';
-export { isTypedList, listHead, objectText, typeText } from './api/shared/go/json-text.ts';
+export { isCustomList, isTypedList, listHead, objectText, typeText } from './api/shared/go/json-text.ts';
 export type { AuditEvent } from './apiserver/audit/audit-record.ts';
 export { storesObjects } from './apiserver/request/stores-objects.ts';
 export type { Result, Status, StatusCause } from './api/shared/errors/status.ts';

@@ -2,9 +2,11 @@
 // is cached as text first, and as bytes once a list contains the object.
 import {
   type ApiResponse,
+  isCustomList,
   isTypedList,
   type KubeObject,
   listHead,
+  type ObjectList,
   objectText,
   type StreamFrame,
   typeText,
@@ -28,10 +30,20 @@ export function bodyContent(body: NonNullable<ApiResponse['body']>): string | re
     const json = objectJson(body);
     return typeof json === 'string' ? `${json}\n` : [json, Buffer.from('\n')];
   }
+  if (isCustomList(body)) return customListContent(body);
   if (!isTypedList(body)) return `${objectText(body)}\n`;
   const pieces: Buffer[] = [Buffer.from(`${listHead(body)}[`)];
   for (const item of body.items) pieces.push(pieces.length === 1 ? FIRST : NEXT, itemBytes(item));
   pieces.push(END);
+  return pieces;
+}
+
+/** The keys of such a list are sorted, so its items come second. */
+function customListContent(list: ObjectList): readonly Buffer[] {
+  const [head = '', tail = ''] = objectText({ ...list, items: [] }).split('"items":[]');
+  const pieces: Buffer[] = [Buffer.from(`${head}"items":[`)];
+  for (const item of list.items) pieces.push(pieces.length === 1 ? FIRST : NEXT, objectBytes(item).subarray(1));
+  pieces.push(Buffer.from(`]${tail}\n`));
   return pieces;
 }
 
@@ -66,10 +78,14 @@ function objectJson(object: KubeObject): string | Buffer {
 
 /** Items of a typed list have no apiVersion and kind. An object's JSON begins with these, so its first bytes are cut off. */
 function itemBytes(item: KubeObject): Buffer {
+  return objectBytes(item).subarray(typeText(item).length);
+}
+
+function objectBytes(item: KubeObject): Buffer {
   let bytes = objectJson(item);
   if (typeof bytes === 'string') {
     bytes = Buffer.from(bytes);
     objects.set(item, bytes);
   }
-  return bytes.subarray(typeText(item).length);
+  return bytes;
 }

@@ -23,10 +23,10 @@ export function nextChange(
   definition: CustomResourceDefinition,
   group: () => readonly CustomResourceDefinition[],
 ): StatusChange | undefined {
-  const named = waitsForNames(definition) ? namesChange(definition, group()) : undefined;
-  if (named !== undefined) return named;
   const approval = approvalOf(definition);
   if (approval !== undefined && !isReported(definition, approval)) return { findings: [approval] };
+  const named = waitsForNames(definition) ? namesChange(definition, group()) : undefined;
+  if (named !== undefined) return named;
   if (!hasCondition(definition, 'NamesAccepted') || hasCondition(definition, 'Established')) return undefined;
   return { findings: [{ type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: ACCEPTED }] };
 }

@@ -181,9 +181,12 @@ function checkType(kind: Kind, value: Readonly<Record<string, unknown>>): Failed
     return apiVersion === '' && name === ''
       ? undefined
       : checkType(kind, { apiVersion: apiVersion || kind.apiVersion, kind: name || kind.kind });
-  const written = kindOf(apiVersion, name);
+  // Definitions have a server of their own, which knows no other kinds.
+  const isExtension = kind.group === 'apiextensions.k8s.io';
+  const written = isExtension ? undefined : kindOf(apiVersion, name);
   if (written === undefined) {
-    const why = `no kind ${JSON.stringify(name)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;
+    const scheme = isExtension ? 'pkg/apiserver/apiserver.go:55' : 'pkg/api/legacyscheme/scheme.go:30';
+    const why = `no kind ${JSON.stringify(name)} is registered for version ${JSON.stringify(apiVersion)} in scheme "${scheme}"`;
     return failed({ kind: kind.kind, version: versionOf(apiVersion) }, 'types', why, name);
   }
   if (storedKindOf(written) === storedKindOf(kind)) {

@@ -48,7 +48,11 @@ export class WatchCache {
     this.#sim = sim;
     this.#etcd = etcd;
     for (const kind of kinds) this.#byPrefix.set(registryPrefix(kind), new ResourceCache(kind, 0));
-    this.of(customResourceDefinitions).observe(() => (this.#catalog = undefined));
+    this.of(customResourceDefinitions).observe(({ object, revision }) => {
+      this.#catalog = undefined;
+      // As upstream, a watch cannot begin before its resource existed.
+      if (object !== undefined && this.ofCustom(object.metadata.name) === undefined) this.#addCustom(object.metadata.name, revision);
+    });
   }
 
   /** The kinds that the server serves now. */
@@ -79,7 +83,7 @@ export class WatchCache {
     return cache as unknown as ResourceCache<T>;
   }
 
-  /** Undefined until the resource has an object or a reader. */
+  /** Undefined if the resource has had neither a definition nor an object. */
   ofCustom(resource: string): ResourceCache | undefined {
     return this.#byPrefix.get(customPrefix(resource) ?? '');
   }
@@ -219,11 +223,11 @@ export class WatchCache {
   }
 
   /** The cache of a custom resource holds objects as they are stored. So it needs no definition, and outlives its changes. */
-  #addCustom(resource: string): ResourceCache {
+  #addCustom(resource: string, since = this.#listedAt): ResourceCache {
     const dot = resource.indexOf('.');
     const names = { group: resource.slice(dot + 1), plural: resource.slice(0, dot), version: '', kind: '', singular: '' };
     const kind = defineKind({ ...names, isCustom: true, namespaced: true, shortNames: [], categories: [], subresources: [], columns: [] });
-    const cache = new ResourceCache(kind, this.#listedAt);
+    const cache = new ResourceCache(kind, since);
     this.#byPrefix.set(registryPrefix(kind), cache);
     return cache;
   }

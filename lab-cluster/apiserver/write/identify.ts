@@ -36,7 +36,10 @@ export function identify(write: Write): undefined {
   const metadata: DraftMeta = write.object.metadata;
   // An update or apply that creates the object may name a version. In a dry run the version is never checked.
   write.isVersioned = write.call.route.verb === 'create' && !write.dryRun && isVersion(metadata.resourceVersion);
+  const { resourceVersion } = metadata;
   for (const field in metadata) if (SERVER_FIELDS.has(field)) delete metadata[field as keyof DraftMeta];
+  // Only etcd would replace it.
+  if (write.dryRun && resourceVersion) metadata.resourceVersion = resourceVersion;
   if (!kind.namespaced) delete metadata.namespace;
   metadata.uid = server.sim.rng.uuid();
   metadata.creationTimestamp = server.sim.clock.timestamp;

@@ -1,5 +1,13 @@
 // The reasons for known differences from the recordings, by entry.
 
+const AFTER_SCALE_APPLY = 'the apply to /scale before it succeeded here';
+
 export const EXPLAINED: Readonly<Record<string, string>> = {
+  'status-scale/scale-apply': 'the real server answers 500 by accident; ours applies the Scale',
+  'status-scale/scale-table': AFTER_SCALE_APPLY,
+  'status-scale/managed-fields': AFTER_SCALE_APPLY,
+  'status-scale/replicas-removed': AFTER_SCALE_APPLY,
+  'status-scale/scale-wrong-kind': 'both reject the body with 400; the real message names a line of its own source',
+  'object-errors/wrong-version': 'the real server first prunes the body by the schema of a version that does not exist, and warns of that',
   'object-errors/protobuf': 'the real server panics and closes the connection; ours answers with an error',
 };

@@ -17,12 +17,15 @@ type Form =
   | { readonly is: 'nullable'; readonly list: Form }
   /** A schema of a CustomResourceDefinition, or another form of its field. */
   | { readonly is: 'union'; readonly schema: ValueSchema }
+  /** A part of a custom object. Go holds it in maps, whose keys it sorts. */
+  | { readonly is: 'sorted' }
   /** An object with its own kind and apiVersion. */
   | { readonly is: 'object' }
   /** An item of a list that states kind and apiVersion for all items, so they are omitted here. */
   | { readonly is: 'item' };
 
 const ANY: Form = { is: 'any' };
+const SORTED: Form = { is: 'sorted' };
 const OBJECT: Form = { is: 'object' };
 
 class Fields {
@@ -113,7 +116,7 @@ function formOfKind(apiVersion: string, kind: string): Form {
     return form;
   }
   const isList = kind.endsWith('List') && structOfKind({ apiVersion, kind: kind.slice(0, -'List'.length) }) !== undefined;
-  return isList ? LIST : (DOCUMENTS[kind] ?? ANY);
+  return isList ? LIST : ((Object.hasOwn(DOCUMENTS, kind) ? DOCUMENTS[kind] : undefined) ?? ANY);
 }
 
 /** Writes an object in the form of its kind. */
@@ -152,9 +155,24 @@ export function indentedText(object: object): string {
   });
 }
 
-function printObject(object: { readonly apiVersion?: unknown; readonly kind?: unknown }): string {
+function printObject(object: Partial<Pick<KubeObject, 'metadata'>> & { readonly apiVersion?: unknown; readonly kind?: unknown }): string {
   const { apiVersion, kind } = object;
-  return print(object, typeof apiVersion === 'string' && typeof kind === 'string' ? formOfKind(apiVersion, kind) : ANY);
+  if (typeof apiVersion !== 'string' || typeof kind !== 'string') return print(object, ANY);
+  return print(object, kinds.get(`${apiVersion}/${kind}`) ?? (isCustom(object, apiVersion, kind) ? SORTED : formOfKind(apiVersion, kind)));
+}
+
+/** Whether it is a custom object or a list of them. Other documents without a Go type here, such as reviews, have no version. */
+function isCustom(object: { readonly metadata?: Partial<KubeObject['metadata']> }, apiVersion: string, kind: string): boolean {
+  if (!apiVersion.includes('.') || apiVersion.startsWith('meta.k8s.io/')) return false;
+  const isStored = object.metadata?.resourceVersion !== undefined || object.metadata?.uid !== undefined;
+  return isStored && structOfKind({ apiVersion, kind }) === undefined && formOfKind(apiVersion, kind) !== LIST;
+}
+
+/** Whether the body is a list of custom objects. Its items keep their kind and apiVersion. */
+export function isCustomList(body: NonNullable<ApiResponse['body']>): body is ObjectList {
+  return (
+    'items' in body && Array.isArray(body.items) && body.metadata?.continue !== undefined && isCustom(body, body.apiVersion, body.kind)
+  );
 }
 
 function printItem(item: object): string {
@@ -177,6 +195,8 @@ function print(value: unknown, form: Form): string {
       return Array.isArray(value) && value.length === 0 ? 'null' : print(value, form.list);
     case 'union':
       return print(value, formOf(unionFormOf(form.schema, value)?.schema));
+    case 'sorted':
+      return Array.isArray(value) ? printList(value, form) : printMap(value as Json, form);
     case 'object':
       return printObject(value);
     case 'item':
