@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
+import { measureCustom } from './bench/custom.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
@@ -23,6 +24,7 @@ Measures this version of kubelab, and prints a table.
                   webernetes  the same pods in webernetes, another simulator
                   idle        a cluster without work
                   etcd        three members beside one: CPU time, and writes per second
+                  custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   growth      memory over many hours and writes
                   time        old revisions, replays, and the start with 10,000 saved objects
                   https       kubelab serve: start, memory, lists, writes, watches
@@ -53,6 +55,7 @@ const parts = {
   webernetes: () => measureWebernetes({ quick, say }),
   idle: () => measureIdle({ quick, say, other }),
   etcd: () => measureEtcd({ quick, say }),
+  custom: () => measureCustom({ quick, say }),
   growth: () => measureGrowth({ say }),
   time: () => measureTime({ quick, say }),
   https: () => measureHttps({ quick, say }),

@@ -1,6 +1,7 @@
 // Decodes and validates objects without a server: types, defaults, rules. API server and editor both use these functions, so their
 // results always agree.
 import { coerceObject } from './custom/schema/coerce.ts';
+import { claimedSchema } from './custom/versions.ts';
 import type { Kind } from './kind.ts';
 import { deprecationOf, warningsOf } from './object-warnings.ts';
 import { prepareForCreate } from './prepare-object.ts';
@@ -34,7 +35,8 @@ export type ConformResult = { readonly ok: true; readonly value: ConformedObject
 
 /** Converts a decoded value to an object of this kind, or returns the decoder's error. Changes `value`, so callers must pass their own copy. */
 export function conformToKind(kind: Kind, value: Readonly<Record<string, unknown>>, reader?: ShapeReader): ConformResult {
-  const problems = kind.custom === undefined ? conformShape(kind, value, reader) : coerceObject(kind.custom.schema, value);
+  const problems =
+    kind.custom === undefined ? conformShape(kind, value, reader) : coerceObject(claimedSchema(kind, kind.custom, value), value);
   const broken = decodeProblem(problems);
   if (broken !== undefined) return { ok: false, problem: broken.message };
   return { ok: true, value: { object: value as unknown as KubeObject, unknown: problems.map((problem) => problem.message) } };

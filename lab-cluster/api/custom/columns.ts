@@ -3,6 +3,7 @@
 import type { CustomResourceColumnDefinition, CustomResourceDefinitionVersion } from '../apiextensions/custom-resource-definition/types.ts';
 import type { Column } from '../kind.ts';
 import { nameColumn } from '../shared/columns.ts';
+import { goFloat } from '../shared/go/go-float.ts';
 import { plainText } from '../shared/go/go-values.ts';
 import { unlessFailing } from '../shared/jsonpath/jsonpath-error.ts';
 import { type JsonPath, parseJsonPath } from '../shared/jsonpath/jsonpath-parse.ts';
@@ -58,6 +59,7 @@ function cellOf(type: CustomResourceColumnDefinition['type'], value: unknown, da
   if (value === undefined) return null;
   switch (type) {
     case 'string':
+      if (typeof value === 'number' && !Number.isInteger(value)) return goFloat(value);
       return value === null ? '<no value>' : resultText(value);
     case 'integer':
       return typeof value === 'number' ? Math.trunc(value) : null;

@@ -85,7 +85,7 @@ function hasOtherContent(next: object, previous: object): boolean {
 function typeErrors(object: KubeObject, apiVersion: string, kind: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (object.kind !== kind) errors.push(invalid('kind', object.kind, `must be ${kind}`));
-  if (object.apiVersion !== apiVersion) errors.push(invalid('apiVersion', object.apiVersion, `must be ${apiVersion}`));
+  if (object.apiVersion !== apiVersion) errors.push(invalid('apiVersion', object.apiVersion ?? '', `must be ${apiVersion}`));
   return errors;
 }
 

@@ -5,7 +5,7 @@ import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
 } from '../apiextensions/custom-resource-definition/types.ts';
-import type { Kind } from '../kind.ts';
+import type { CustomKind, Kind } from '../kind.ts';
 import { cloneValue } from '../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../shared/object/object.ts';
 import { coerceObject } from './schema/coerce.ts';
@@ -23,6 +23,16 @@ export function versionNamed(
   apiVersion: string,
 ): CustomResourceDefinitionVersion | undefined {
   return versions.find(({ name }) => apiVersion === `${group}/${name}`);
+}
+
+const NO_FIELDS: JSONSchemaProps = { type: 'object' };
+
+/** A body is pruned by the version that it names, and not at all if it names another kind. Later steps reject both. */
+export function claimedSchema(kind: Kind, { spec, schema }: CustomKind, body: Readonly<Record<string, unknown>>): JSONSchemaProps {
+  const { apiVersion = kind.apiVersion, kind: name = kind.kind } = body;
+  if (apiVersion === kind.apiVersion && name === kind.kind) return schema;
+  if (name !== kind.kind || typeof apiVersion !== 'string' || !apiVersion.startsWith(`${kind.group}/`)) return ANYTHING;
+  return versionNamed(spec, apiVersion)?.schema?.openAPIV3Schema ?? NO_FIELDS;
 }
 
 export function storageApiVersion({ group, versions }: CustomResourceDefinitionSpec): string {

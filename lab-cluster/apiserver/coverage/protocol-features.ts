@@ -51,6 +51,13 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified: 'Answers are protobuf only if the client accepts nothing else.',
     test: `${here}/protobuf/encode-frame.test.ts`,
   },
+  {
+    name: 'Custom resources: versions, status, scale, tables, selectable fields, discovery, deletion',
+    simplified:
+      'A create does not wait two seconds after its definition was established. Where a real server panics or answers 500 by accident, ' +
+      'this one answers properly: 415 for a body in protobuf, 406 for a single object as a list, and an apply to /scale succeeds.',
+    test: `${here}/custom/custom-resources.test.ts`,
+  },
   { name: 'Tokens of service accounts (RS256), published keys', test: `${here}/authn/authentication.test.ts` },
   { name: 'Bootstrap tokens of joining machines', test: `${here}/authn/bootstrap-token.test.ts` },
   { name: 'Client certificates, impersonation, anonymous users', test: `${here}/authn/authentication.test.ts` },

@@ -1,5 +1,6 @@
 // Answers requests for discovery and other documents, whose paths name no resource.
 import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
+import { isServed } from '../../api/registry.ts';
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
 import { aggregatedDocument, isAggregated } from './aggregated.ts';
 import { type Issuer, openIdDocument } from './openid.ts';
@@ -40,7 +41,12 @@ export function discover(
 
 /** Whether upstream's router of resources serves the document. The others accept every method, and choose the format themselves. */
 export function isRouted(path: string): boolean {
-  return path === 'version' || path === 'api' || path.startsWith('api/') || /^apis\/[^/]+\/[^/]+$/.test(path);
+  return (
+    path === 'version' ||
+    path === 'api' ||
+    path.startsWith('api/') ||
+    (/^apis\/[^/]+\/[^/]+$/.test(path) && isServed(path.slice('apis/'.length)))
+  );
 }
 
 function answer(document: object): ApiResponse {

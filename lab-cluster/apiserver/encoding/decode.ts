@@ -8,7 +8,7 @@ import type { ShapeReader } from '../../api/shared/schema/schema.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { kindOf } from '../../api/registry.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
-import type { Result, Status } from '../../api/shared/errors/status.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
 import { asStored, internalTypeName, storedKindOf } from '../../api/stored-version.ts';
 import { mediaTypeOf, type ParsedText, parseBody, parseBytes, parseText, type ReadBody, shownBody, unrecognised } from './body-text.ts';
 import { copyJson, jsonTypeName } from './json-value.ts';
@@ -67,8 +67,11 @@ export function contentTypeOf(request: ApiRequest): string {
   return typeof header === 'string' ? header : '';
 }
 
+/** A custom object of another version is rejected only after it was decoded, so its failure has warnings. */
+type DecodeResult = { readonly ok: true; readonly value: Decoded } | (FailedDecode & { readonly warnings?: readonly string[] });
+
 /** Returns the object in the version in which its kind is stored. */
-export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation): Result<Decoded> {
+export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation): DecodeResult {
   const body = readBody(request, kind);
   if (!body.ok) return body;
   if (isMissing(request)) {
@@ -90,6 +93,8 @@ export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValida
     return { ok: false, status: unrecognised(kind, `Object 'Kind' is missing in '${text}'`, shownValue(request.body)) };
   }
   const decoded = conform(kind, value ?? {}, level, body.value);
+  if (decoded.ok && kind.custom !== undefined && decoded.value.object.apiVersion !== kind.apiVersion)
+    return { ok: false, status: otherVersion(kind, decoded.value.object.apiVersion ?? ''), warnings: decoded.value.warnings };
   if (!decoded.ok || kind.storedAs === undefined) return decoded;
   return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object) } };
 }
@@ -189,24 +194,21 @@ function checkType(kind: Kind, value: Readonly<Record<string, unknown>>): Failed
     const why = `no kind ${JSON.stringify(name)} is registered for version ${JSON.stringify(apiVersion)} in scheme "${scheme}"`;
     return failed({ kind: kind.kind, version: versionOf(apiVersion) }, 'types', why, name);
   }
-  if (storedKindOf(written) === storedKindOf(kind)) {
-    const why = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
-    return { ok: false, status: badRequest(why) };
-  }
+  if (storedKindOf(written) === storedKindOf(kind)) return { ok: false, status: otherVersion(kind, apiVersion) };
   const { version } = written;
   const why = `converting (${version}.${name}) to (${internalTypeName(kind)}): unknown conversion`;
   return failed({ kind: kind.kind, version }, 'types', why, name);
 }
 
-/** A custom object gets no type from the URL. Validation reports another kind. */
+/** A custom object gets no type from the URL. Validation reports another one. */
 function checkCustomType(kind: Kind, value: Readonly<Record<string, unknown>>): FailedDecode | undefined {
   const problem = typeMetaProblem(value);
   if (problem !== undefined) return failed(kind, 'types', `couldn't get version/kind; json parse error: ${problem}`);
-  if (!value['kind']) return failed(kind, 'types', `Object 'Kind' is missing in '${JSON.stringify(value)}'`);
-  const apiVersion = (value['apiVersion'] ?? '') as string;
-  if (apiVersion === kind.apiVersion) return undefined;
-  const why = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
-  return { ok: false, status: badRequest(why) };
+  return value['kind'] ? undefined : failed(kind, 'types', `Object 'Kind' is missing in '${JSON.stringify(value)}'`);
+}
+
+function otherVersion(kind: Kind, apiVersion: string): Status {
+  return badRequest(`the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`);
 }
 
 /** The error for a value whose apiVersion or kind is not a string. */

@@ -4,7 +4,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { structOfKind, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
-import { valueText } from '../../api/shared/go/json-text.ts';
+import { objectText, valueText } from '../../api/shared/go/json-text.ts';
 
 type Lazy =
   | { readonly form: 'stored'; readonly value: unknown; readonly schema: ValueSchema | undefined }
@@ -34,6 +34,7 @@ export function jsonPatchedText(kind: Kind, object: unknown, operations: readonl
 }
 
 function storedRoot(kind: Kind, value: unknown): Lazy {
+  if (kind.custom !== undefined) return { form: 'stored', value: JSON.parse(objectText(value as object)), schema: undefined };
   const struct = structOfKind(kind);
   return { form: 'stored', value, schema: struct === undefined ? undefined : { form: 'struct', struct, goType: struct.goName } };
 }

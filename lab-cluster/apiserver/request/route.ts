@@ -69,8 +69,11 @@ export function route(request: ApiRequest, catalog: Catalog = builtInCatalog): R
   if ('status' in found) return refused(request, found);
   if ('plain' in found) return { type: 'nonResource', verb: String(request.method).toLowerCase(), path: found.plain };
   const verb = verbOfMethod(request, found);
-  if (verb === undefined) return refused(request, methodNotAllowed(undefined));
-  const { kind, namespace, name, subresource, object } = found;
+  if (verb === undefined)
+    return refused(request, found.kind.custom === undefined ? methodNotAllowed(undefined) : unsupported(found.kind, ''));
+  const { kind, namespace, subresource, object } = found;
+  // A new custom object has its name from the body, even if the path has one.
+  const name = kind.custom !== undefined && verb === 'create' && subresource === undefined ? undefined : found.name;
   const exact = found.watched === true ? watchVerb(verb) : verbOf(verb, name, subresource, isSet(request.query, 'watch'));
   const everywhere = kind.namespaced && namespace === undefined;
   const problem = kind.custom === undefined ? undefined : customProblem(found, exact ?? verb);
@@ -83,16 +86,19 @@ export function route(request: ApiRequest, catalog: Catalog = builtInCatalog): R
 function customProblem({ kind, namespace, name, subresource }: Place, verb: Verb): Status | undefined {
   if (kind.namespaced && namespace === undefined && verb !== 'list' && verb !== 'watch') return plainNotFound();
   if (subresource === undefined)
-    return name === undefined && (verb === 'update' || verb === 'patch') ? badRequest('Name parameter required.') : undefined;
+    return name === undefined && (verb === 'update' || verb === 'patch') ? badRequest('name must be provided') : undefined;
   if (!kind.subresources.includes(subresource)) return notFoundStatus(kind, name ?? '');
-  if (verb !== 'create' && verb !== 'delete') return undefined;
+  return verb === 'create' || verb === 'delete' ? unsupported(kind, verb) : undefined;
+}
+
+function unsupported(kind: Kind, verb: string): Status {
   return { ...methodNotAllowed(kind), message: `${verb} is not supported on resources of kind "${kind.resource}"` };
 }
 
-/** Undefined for unknown methods. Only a proxy accepts HEAD, because kube-apiserver's own resources do not. */
-function verbOfMethod(request: ApiRequest, { subresource }: Place): MethodVerb | undefined {
+/** Undefined for unknown methods. Only proxies and custom resources accept HEAD. */
+function verbOfMethod(request: ApiRequest, { kind, subresource }: Place): MethodVerb | undefined {
   const method = String(request.method);
-  if (method === 'HEAD' && subresource === 'proxy') return 'get';
+  if (method === 'HEAD' && (subresource === 'proxy' || kind.custom !== undefined)) return 'get';
   return Object.hasOwn(METHOD_VERBS, method) ? METHOD_VERBS[request.method] : undefined;
 }
 

@@ -20,8 +20,8 @@ export function* create(call: ResourceCall, server: Server): Task<Answer> {
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
   const decoded = decodeObject(kind, call.request, query.value.fieldValidation);
+  for (const text of (decoded.ok ? decoded.value : decoded).warnings ?? []) warn(call, text);
   if (!decoded.ok) return refusal(call, decoded.status);
-  for (const text of decoded.value.warnings) warn(call, text);
   const { object } = decoded.value;
   noteRequestObject(call, kind, object);
   const elsewhere = matchNamespace(kind, object, namespace);

@@ -48,7 +48,8 @@ export function negotiate(request: ApiRequest, expected?: Expected): Result<Repr
 function negotiateAmong(request: ApiRequest, allows: typeof allowsConversion, expected?: Expected): Result<Representation> {
   const accept = headerOf(request, 'accept');
   if (accept === '') return { ok: true, value: PLAIN };
-  const refused = unroutable(accept, expected?.shape === 'list' || expected?.shape === 'stream');
+  const refused =
+    expected?.kind.custom !== undefined ? undefined : unroutable(accept, expected?.shape === 'list' || expected?.shape === 'stream');
   if (refused !== undefined) return { ok: false, status: refused };
   const form = chooseServedForm(accept, allows);
   if (form === undefined) return { ok: false, status: notAcceptable() };

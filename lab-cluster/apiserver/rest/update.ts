@@ -38,8 +38,8 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
     return change(call, server, query.value, (existing) => ({ ok: true, value: renew(existing) }));
   }
   const decoded = decodeObject(kind, request, query.value.fieldValidation);
+  for (const text of (decoded.ok ? decoded.value : decoded).warnings ?? []) warn(call, text);
   if (!decoded.ok) return finished(refusal(call, decoded.status));
-  for (const text of decoded.value.warnings) warn(call, text);
   const { object } = decoded.value;
   if (request === call.request) noteRequestObject(call, kind, object);
   else noteSentObject(call);

@@ -33,7 +33,12 @@ function checkRules(write: Write): Status | undefined {
   const errors = served === kind ? brokenRules(write) : [...brokenRules(write), ...versionRules(write)];
   if (errors.length === 0) return undefined;
   // The strategies of some kinds set the name of an object without one.
-  return invalidStatus(kind, object.metadata.name || name, withZeroValues(kind, errors));
+  // The error of a custom object names the kind that it claims to have.
+  return invalidStatus(
+    kind.custom === undefined ? kind : { group: kind.group, kind: object.kind },
+    object.metadata.name || name,
+    withZeroValues(kind, errors),
+  );
 }
 
 function brokenRules({ storedKind: kind, object, oldObject, subresource }: Write): readonly FieldError[] {
@@ -50,12 +55,16 @@ function versionRules({ kind, object, oldObject }: Write): readonly FieldError[]
 
 /** The largest request that etcd accepts. */
 const MAX_STORED_BYTES = 1.5 * 1024 * 1024;
+/** The largest request that etcd's client sends. */
+const MAX_SENT_BYTES = 2 * 1024 * 1024;
 /** Only a long body can make an object too large, so other objects are not measured. */
 const SUSPICIOUS_LENGTH = 1024 * 1024;
 
-export function checkSize({ call, object }: Write): Status | undefined {
+export function checkSize({ call, object, dryRun }: Write): Status | undefined {
   const { body } = call.request;
   const length = typeof body === 'string' || body instanceof Uint8Array ? body.length : 0;
-  if (length <= SUSPICIOUS_LENGTH || JSON.stringify(object).length <= MAX_STORED_BYTES) return undefined;
-  return noteStep(call, 'storage', etcdFailure('etcdserver: request is too large'));
+  const bytes = dryRun || length <= SUSPICIOUS_LENGTH ? 0 : JSON.stringify(object).length;
+  if (bytes <= MAX_STORED_BYTES) return undefined;
+  const unsent = `rpc error: code = ResourceExhausted desc = trying to send message larger than max (${bytes} vs. ${MAX_SENT_BYTES})`;
+  return noteStep(call, 'storage', etcdFailure(bytes > MAX_SENT_BYTES ? unsent : 'etcdserver: request is too large'));
 }

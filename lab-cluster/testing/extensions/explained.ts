@@ -8,6 +8,5 @@ export const EXPLAINED: Readonly<Record<string, string>> = {
   'status-scale/managed-fields': AFTER_SCALE_APPLY,
   'status-scale/replicas-removed': AFTER_SCALE_APPLY,
   'status-scale/scale-wrong-kind': 'both reject the body with 400; the real message names a line of its own source',
-  'object-errors/wrong-version': 'the real server first prunes the body by the schema of a version that does not exist, and warns of that',
   'object-errors/protobuf': 'the real server panics and closes the connection; ours answers with an error',
 };

@@ -1,6 +1,7 @@
 // Writes answers as JSON, character for character like Go's encoder: fields in the order of their type, sorted map keys, and
 // escapes for HTML characters. Inside the lab objects keep the order in which they were sent.
 // Models encoding/json, and the list items of apimachinery/pkg/runtime/serializer/json.
+import { ManagedFieldsList } from '../object/managed-fields.ts';
 import { isPlainObject } from '../object/plain-object.ts';
 import type { KubeObject } from '../object/object.ts';
 import type { ApiResponse, ObjectList } from '../requests/request.ts';
@@ -84,6 +85,8 @@ function listOf(item: Form): Form {
 
 const LIST = listOf({ is: 'item' });
 const ROW = document('cells conditions object', { object: OBJECT });
+/** The server keeps its own sets of fields sorted. */
+const SORTED_OWNER = document('apiVersion fieldsType fieldsV1 manager operation subresource time', {});
 const USER = named('UserInfo');
 
 /** Documents in answers or in the audit log that belong to no kind. */
@@ -196,7 +199,7 @@ function print(value: unknown, form: Form): string {
     case 'union':
       return print(value, formOf(unionFormOf(form.schema, value)?.schema));
     case 'sorted':
-      return Array.isArray(value) ? printList(value, form) : printMap(value as Json, form);
+      return Array.isArray(value) ? printList(value, value instanceof ManagedFieldsList ? SORTED_OWNER : form) : printSorted(value as Json);
     case 'object':
       return printObject(value);
     case 'item':
@@ -259,6 +262,45 @@ function printMap(value: Json, item: Form): string {
   let text = '';
   for (const key of keys) {
     if (value[key] !== undefined) text += `${text === '' ? '{' : ','}${printString(key)}:${print(value[key], item)}`;
+  }
+  return text === '' ? '{}' : `${text}}`;
+}
+
+/** The keys of an object lead through a tree to their sorted order. Objects of a kind repeat few sequences, so most need no sorting. */
+interface KeySequence {
+  readonly next: Map<string, KeySequence>;
+  sorted?: readonly { readonly name: string; readonly label: string }[];
+}
+
+const MAX_SEQUENCES = 10_000;
+/** Larger objects are maps, whose keys seldom repeat. */
+const MAX_SEQUENCE_LENGTH = 40;
+const noKeys: KeySequence = { next: new Map() };
+let sequenceCount = 0;
+
+function printSorted(value: Json): string {
+  if (sequenceCount > MAX_SEQUENCES) {
+    noKeys.next.clear();
+    sequenceCount = 0;
+  }
+  let sequence = noKeys;
+  let length = 0;
+  for (const key in value) {
+    if (++length > MAX_SEQUENCE_LENGTH || key.length > SHORT) return printMap(value, SORTED);
+    let next = sequence.next.get(key);
+    if (next === undefined) {
+      sequence.next.set(key, (next = { next: new Map() }));
+      sequenceCount++;
+    }
+    sequence = next;
+  }
+  sequence.sorted ??= Object.keys(value)
+    .sort()
+    .map((name) => ({ name, label: `${printString(name)}:` }));
+  let text = '';
+  for (const { name, label } of sequence.sorted) {
+    const part = value[name];
+    if (part !== undefined) text += (text === '' ? '{' : ',') + label + print(part, SORTED);
   }
   return text === '' ? '{}' : `${text}}`;
 }
