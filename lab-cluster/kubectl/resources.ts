@@ -108,6 +108,11 @@ export function resourceByKind(apiVersion: string, kind: string): Resource | und
   return byKind.get(`${apiVersion}/${kind}`);
 }
 
+/** A stock kubectl has the types of built-in kinds, except those of the servers for extensions. */
+export function hasGoType({ apiVersion, kind }: { readonly apiVersion: string; readonly kind: string }): boolean {
+  return resourceByKind(apiVersion, kind) !== undefined && kind !== 'CustomResourceDefinition' && kind !== 'APIService';
+}
+
 /** `deployments.apps`, as kubectl names resources. For the core group, only the name. */
 export function qualified(name: string, resource: Resource): string {
   return resource.group === '' ? name : `${name}.${resource.group}`;

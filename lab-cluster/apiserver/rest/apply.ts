@@ -216,11 +216,27 @@ function* appliedState(
 
 export function decodeApplied(kind: Kind, merged: Json, live: KubeObject | undefined, config: Json): Result<Decoded> {
   if (merged === (live as unknown)) return { ok: true, value: { object: live as KubeObject, warnings: [] } };
-  // A new object must be a private copy, because later steps write into it.
-  const value = live === undefined ? (cloneValue(merged) as Json) : merged;
+  // A new object must be a private copy, because later steps write into it. Decoding changes a custom one, whose nulls are still needed.
+  const value = live === undefined || kind.custom !== undefined ? (cloneValue(merged) as Json) : merged;
   const decoded = conform(kind, value, 'Ignore', { duplicates: [], isYaml: false, reader: 'converter' }, live);
+  if (decoded.ok && kind.custom !== undefined)
+    return { ok: true, value: { ...decoded.value, object: withNulls(decoded.value.object, merged) } };
   if (decoded.ok || decoded.failure === undefined) return decoded;
   return { ok: false, status: unreadableResult(kind, config, decoded.failure) };
+}
+
+/** Decoding drops the nulls of a custom object. Upstream does not decode what an apply has merged, so its validation rejects them. */
+function withNulls<T>(decoded: T, merged: unknown): T {
+  if (decoded === merged) return decoded;
+  if (Array.isArray(decoded) && Array.isArray(merged)) return decoded.map((item: unknown, at) => withNulls(item, merged[at])) as T;
+  if (!isPlainObject(decoded) || !isPlainObject(merged)) return decoded;
+  const result: Record<string, unknown> = { ...decoded };
+  for (const [name, value] of Object.entries(merged)) {
+    if (name === 'metadata' && 'apiVersion' in merged) continue;
+    if (value === null) result[name] = null;
+    else if (Object.hasOwn(decoded, name)) result[name] = withNulls(decoded[name], value);
+  }
+  return result as T;
 }
 
 /** Upstream checks formats like times and quantities when it converts the merged object, and reports a failed conversion as its own error. */

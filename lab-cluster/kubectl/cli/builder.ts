@@ -8,7 +8,7 @@ import { parseLabelSelector } from '../../api/shared/selectors/label-selector-te
 import { matchesRequirements } from '../../api/shared/selectors/selector.ts';
 import type { Task } from '../../sim/sim.ts';
 import { kustomized } from '../kustomize/build.ts';
-import { apiVersionOf, collectionPath, objectPath } from '../resources.ts';
+import { apiVersionOf, collectionPath, hasGoType, objectPath } from '../resources.ts';
 import { isMap, type JsonMap, sortedJson, stringAt } from '../values.ts';
 import { type Context, statusOf } from './context.ts';
 import { type ApiResource, resolveResource, resolveResources, resourceOfKind } from './discovery.ts';
@@ -46,6 +46,8 @@ export interface Selection {
   readonly 'all-namespaces'?: boolean;
   /** A type without names means all its objects, as in `kubectl get pods`. */
   readonly listsByDefault?: boolean;
+  /** The command works with Go's types, which custom kinds lack. */
+  readonly isTyped?: boolean;
   /** Manifests that the command has read or generated itself, in addition to `filename`. */
   readonly files?: readonly ManifestFile[];
 }
@@ -97,8 +99,11 @@ export function* findObjects(ctx: Context, selection: Selection): Task<Found> {
     try {
       if (query instanceof KubectlError) throw query;
       const body = yield* fetchQuery(ctx, query, requestOf(query, selection));
-      for (const object of itemsOf(query, body))
+      for (const object of itemsOf(query, body)) {
+        if (selection.isTyped === true && !hasGoType(object))
+          fail(`no kind "${object.kind}" is registered for version "${object.apiVersion}" in scheme "pkg/scheme/scheme.go:28"`);
         targets.push({ ...query, namespace: object.metadata.namespace, name: object.metadata.name, object });
+      }
     } catch (error) {
       errors.push(caught(error));
     }

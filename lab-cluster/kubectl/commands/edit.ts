@@ -12,11 +12,10 @@ import type { CommandLine } from '../cli/flags.ts';
 import { objectsOfFile } from '../cli/manifest-files.ts';
 import { jsonText } from '../../api/shared/go/go-values.ts';
 import { mergePatchBetween } from '../json-merge-patch.ts';
-import { qualified } from '../resources.ts';
+import { hasGoType, qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson, valueAt } from '../values.ts';
 import { runWithPaths, temporaryPath } from '../write/temporary-files.ts';
-import { hasGoType } from '../write/typed-object.ts';
 import { createWriter, managerFlag, recordFlag, saveConfigFlag, subpath, validateFlag, type Writer } from '../write/writer.ts';
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,

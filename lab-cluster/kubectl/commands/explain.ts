@@ -70,7 +70,7 @@ kubectl explain deployment.spec.strategy --recursive`,
     yield* ctx.print(`${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n\n`);
     for (const name of path) {
       const { properties = {} } = layersOf(schemas, schema).at(-1) ?? {};
-      schema = (Object.hasOwn(properties, name) ? properties[name] : undefined) ?? fail(`field "${name}" does not exist`);
+      schema = (Object.hasOwn(properties, name) ? properties[name] : undefined) ?? fail(`field "${path.at(-1)}" does not exist`);
     }
     const values = schema.enum === undefined ? '' : `ENUM:${schema.enum.map((value) => `\n    ${enumText(value)}`).join('')}`;
     const title = path.length === 0 ? '' : `FIELD: ${path.at(-1)} <${typeOf(schemas, schema)}>\n${values}\n\n`;

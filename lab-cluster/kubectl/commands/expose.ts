@@ -49,7 +49,7 @@ export const expose = defineCommand({
   *run(ctx, line) {
     const { args, flags } = line;
     const writer = yield* createWriter(ctx, line, 'kubectl-expose');
-    const { targets, errors } = yield* findTargets(ctx, { ...flags, selector: '', args });
+    const { targets, errors } = yield* findTargets(ctx, { ...flags, isTyped: true, selector: '', args });
     yield* forEach(targets, errors, function* ({ object, resource, namespace = ctx.namespace }) {
       if (!KINDS.includes(object.kind)) fail(`cannot expose a ${qualified(object.kind, resource)}`);
       const change = (service: JsonMap): JsonMap => overridden(service, flags);

@@ -71,7 +71,10 @@ kubectl logs -l app=web --prefix`,
 
 function* findPods(ctx: Context, name: string | undefined, flags: LogFlags): Task<readonly Pod[]> {
   const { selector } = flags;
-  const { targets, errors } = yield* findObjects(ctx, name === undefined ? { args: ['pods'], selector } : { args: [withPodType(name)] });
+  const { targets, errors } = yield* findObjects(
+    ctx,
+    name === undefined ? { args: ['pods'], selector } : { args: [withPodType(name)], isTyped: true },
+  );
   const [error] = errors;
   if (error?.status?.reason === 'NotFound') fail(`error from server (NotFound): ${error.message} in namespace "${ctx.namespace}"`);
   failIfAny(errors);

@@ -6,7 +6,7 @@ import type { Context } from '../cli/context.ts';
 import { isEqual, type JsonMap, typeText } from '../values.ts';
 import { PATCH_TYPES, patchLocally } from '../write/local-patch.ts';
 import { findTargets, forEach, localFlag } from '../write/targets.ts';
-import { hasGoType } from '../write/typed-object.ts';
+import { hasGoType } from '../resources.ts';
 import { fileFlags } from '../cli/builder.ts';
 import { createWriter, subpath, writeFlags } from '../write/writer.ts';
 import { readDocument } from '../yaml-documents.ts';

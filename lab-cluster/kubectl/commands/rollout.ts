@@ -152,7 +152,7 @@ function definePatch(
 
 function* findWorkloads(ctx: Context, selection: Selection): Task<Found> {
   if (selection.args?.length === 0 && !hasFiles(selection)) fail('required resource not specified');
-  const found = yield* findObjects(ctx, { ...selection, listsByDefault: true });
+  const found = yield* findObjects(ctx, { ...selection, listsByDefault: true, isTyped: true });
   if (found.targets.length + found.errors.length === 0) yield* ctx.complain(`No resources found in ${ctx.namespace} namespace.\n`);
   return found;
 }

@@ -9,7 +9,7 @@ import { printFlags } from '../print/printer.ts';
 import { valueAt } from '../values.ts';
 import { followObject } from '../write/follow-object.ts';
 import { findTargets } from '../write/targets.ts';
-import { hasGoType } from '../write/typed-object.ts';
+import { hasGoType } from '../resources.ts';
 import { allFlag, CHANGE_CAUSE, createWriter, dryRunFlag, recordFlag, subpath, type Writer } from '../write/writer.ts';
 
 export const scale = defineCommand({

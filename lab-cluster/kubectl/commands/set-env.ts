@@ -48,7 +48,7 @@ export const setEnv = defineCommand({
     const { added, removed } = yield* readChanges(ctx, [...flags.env, ...args.filter(isChange)]);
     if (flags.from !== '') added.push(...(yield* referencesTo(ctx, flags.from, flags.keys)));
     const variables = added.map((variable) => ({ ...variable, name: `${flags.prefix}${variable.name}` }));
-    const found = yield* findTargets(ctx, { ...flags, args: objects });
+    const found = yield* findTargets(ctx, { ...flags, isTyped: true, args: objects });
     for (const target of found.targets)
       if (containersNamed(podSpecIn(target.object, target), flags.containers).length === 0)
         yield* ctx.warn(`${target.object.kind}/${target.name} does not have any containers matching ${JSON.stringify(flags.containers)}`);

@@ -24,7 +24,7 @@ const image = defineCommand({
     const writer = yield* createWriter(ctx, line, MANAGER);
     const { objects, changes } = splitChanges(line.args, 'image');
     const images = new Map(changes.map((text) => (text.includes('=') ? cut(text, '=') : fail(`invalid image format: ${text}`))));
-    const found = yield* findTargets(ctx, { ...line.flags, args: objects });
+    const found = yield* findTargets(ctx, { ...line.flags, isTyped: true, args: objects });
     if (found.errors.length === 0 && images.size === 0) fail('at least one image update is required');
     if (images.size > 1 && images.has('*'))
       fail('all containers are already specified by *, but saw more than one container_name=container_image pairs');
@@ -60,7 +60,7 @@ const resources = defineCommand({
       .filter((side) => flags[side] !== '')
       .map((side) => [side, quantitiesOf(flags[side])] as const);
     if (given.length === 0) fail('you must specify an update to requests or limits (in the form of --requests/--limits)');
-    yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, args }), {
+    yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, isTyped: true, args }), {
       operation: 'resource requirements updated',
       errorPrefix: 'failed to patch resources update to pod template ',
       edit(copy, target) {
@@ -84,7 +84,7 @@ const serviceAccount = defineCommand({
   *run(ctx, line) {
     const writer = yield* createWriter(ctx, line, MANAGER);
     const serviceAccountName = line.args.at(-1) ?? fail('serviceaccount is required');
-    const found = yield* findTargets(ctx, { ...line.flags, args: line.args.slice(0, -1) });
+    const found = yield* findTargets(ctx, { ...line.flags, isTyped: true, args: line.args.slice(0, -1) });
     yield* changeObjects(writer, found, {
       operation: 'serviceaccount updated',
       errorPrefix: 'failed to patch ServiceAccountName ',
@@ -105,7 +105,7 @@ const selector = defineCommand({
     const writer = yield* createWriter(ctx, line, MANAGER);
     const { matchLabels, matchExpressions = [] } = selectorOf(line.args.at(-1) ?? fail('one selector is required'));
     const expressions = matchExpressions.map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`);
-    yield* changeObjects(writer, yield* findTargets(ctx, { ...line.flags, args: line.args.slice(0, -1) }), {
+    yield* changeObjects(writer, yield* findTargets(ctx, { ...line.flags, isTyped: true, args: line.args.slice(0, -1) }), {
       operation: 'selector updated',
       errorPrefix: '',
       reportsUnchanged: true,
@@ -130,7 +130,7 @@ const subject = defineCommand({
     const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
     const added = subjectsOf({ user: sorted(flags.user), group: sorted(flags.group), serviceaccount: sorted(flags.serviceaccount) });
     if (added.length === 0) fail('you must specify at least one value of user, group or serviceaccount');
-    yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, args }), {
+    yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, isTyped: true, args }), {
       operation: 'subjects updated',
       errorPrefix: 'failed to patch subjects to rolebinding: ',
       edit(copy, { resource, name }) {

@@ -38,7 +38,7 @@ export function withPodType(name: string): string {
 }
 
 export function* findObject(ctx: Context, selection: Selection): Task<KubeObject> {
-  const { targets, errors } = yield* findObjects(ctx, selection);
+  const { targets, errors } = yield* findObjects(ctx, { ...selection, isTyped: true });
   failIfAny(errors);
   const [first] = targets;
   return first !== undefined && targets.length === 1 ? first.object : fail('expected a single resource');

@@ -1,14 +1,7 @@
 // Prints an object as Go's types do: empty optional fields vanish, and structs and required fields appear even when they are empty.
-import type { KubeObject } from '../../api/shared/object/object.ts';
 import { canonicalQuantity } from '../../api/shared/quantities/quantity.ts';
 import { emptyOf, type FieldSchema, type StructSchema, structOfKind, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
-import { resourceByKind } from '../resources.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
-
-/** A stock kubectl has the types of built-in kinds, except those of the servers for extensions. */
-export function hasGoType({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): boolean {
-  return resourceByKind(apiVersion, kind) !== undefined && kind !== 'CustomResourceDefinition' && kind !== 'APIService';
-}
 
 /** An object of an unknown kind stays as it is. */
 export function typed(object: JsonMap): JsonMap {

@@ -113,7 +113,7 @@ commands: |
   kubectl explain boat.spec.port
   kubectl explain boat.spec.cargo.x
   kubectl explain boat --api-version=harbor.example/v1beta1
-  kubectl explain services.harbor.example.spec
+  kubectl explain services.harbor.example.spec # differs: stock kubectl ignores the group if a built-in kind has the name
   kubectl explain service.spec --api-version=harbor.example/v1
   kubectl explain crd.spec.names --recursive
   kubectl apply -f boat.yaml -f service.yaml
@@ -153,8 +153,8 @@ commands: |
   kubectl autoscale bo ada --min=1 --max=3 --dry-run=client -o yaml
   kubectl wait bo/ada --for=condition=Moored
   kubectl wait bo --all --for=jsonpath='{.spec.crew}'=4
-  KUBE_EDITOR='sed -i s/red/blue/' kubectl edit bo ada --output-patch | cut -c1-40
-  KUBE_EDITOR='sed -i s/-.bo$/-\ bt/' kubectl edit crd boats.harbor.example
+  KUBE_EDITOR='sed -i s/color:.red/color:\ blue/' kubectl edit bo ada --output-patch
+  KUBE_EDITOR='sed -i s/The.number/Number/' kubectl edit crd boats.harbor.example
   kubectl label bo ada pier=b --overwrite
   kubectl annotate bo --all note=x
   kubectl get bo ada -o yaml | kubectl replace -f -
@@ -183,4 +183,4 @@ commands: |
   kubectl describe apiservice v1.tides.example | grep -v 'Resource Version'
   kubectl api-resources --api-group=harbor.example
   kubectl delete -f api.yaml -f hook.yaml -f crds.yaml
-  kubectl get boats
+  kubectl get boats # differs: stock kubectl still has the kind in its cache on disk
