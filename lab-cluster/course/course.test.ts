@@ -238,3 +238,18 @@ test('a recorded lesson has goals from what its commands changed, and passes its
   expect(text).toContain('image: nginx:1.28');
   expect(problemsOf(lesson)).toEqual([]);
 });
+
+test('goals name a custom kind like its CRD, also one without namespaces that the cluster gets later', () => {
+  const schema = { openAPIV3Schema: { type: 'object', properties: { size: { type: 'integer' } } } };
+  const versions = [{ name: 'v1', served: true, storage: true, schema }];
+  const spec = { group: 'lab.example', scope: 'Cluster', names: { kind: 'Dock', plural: 'docks' }, versions };
+  const crd = { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata: { name: 'docks.lab.example' }, spec };
+  const dock = { apiVersion: 'lab.example/v1', kind: 'Dock', metadata: { name: 'east' }, size: 2 };
+  const script = [crd, dock].map((object) => `echo '${JSON.stringify(object)}' | kubectl create -f -; sleep 1`).join('\n');
+  const steps = [script, 'kubectl get docks'].map((each) => ({ title: 'A', script: each }));
+  const text = draftLesson({ title: 'T', steps });
+  expect(text).toMatch(/object: docks\.lab\.example\/east\n.*resource: docks\.lab\.example\n/s);
+  const run = startHeadless(lessonOf(text));
+  expect(run.progress.state().tasks[0]?.goals[1]?.found).toBe('The cluster does not serve docks.lab.example.');
+  expect([run.solve(), run.solve()]).toEqual([undefined, undefined]);
+});

@@ -1,6 +1,7 @@
 // Writes the first version of a lesson from a recording: runs the teacher's commands, and turns what they changed into goals.
 import { stringify } from 'yaml';
-import { findKind } from '../api/registry.ts';
+import type { Catalog } from '../api/catalog.ts';
+import { isServedGroup } from '../api/registry.ts';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import { controllerOf, type KubeObject } from '../api/shared/object/object.ts';
 import { isPlainObject } from '../api/shared/object/plain-object.ts';
@@ -67,9 +68,10 @@ function goalsOf(run: LessonRun, script: string): readonly Draft[] {
   run.wait(1_000);
   endAudit();
   const writes = requests.filter(({ verb }) => !READS.has(verb));
-  const byObject = new Map(writes.map((write) => [pathOf(write), write]));
+  const { catalog } = cluster.parts.store;
+  const byObject = new Map(writes.map((write) => [pathOf(write, catalog), write]));
   const goals = [...byObject.keys()].flatMap((path) => {
-    const first = writes.find((write) => pathOf(write) === path) as AuditEvent;
+    const first = writes.find((write) => pathOf(write, catalog) === path) as AuditEvent;
     const goal = goalOf(first, cluster.objectAt(path, beforeUs), cluster.objectAt(path));
     return goal === undefined ? [] : [goal];
   });
@@ -79,9 +81,16 @@ function goalsOf(run: LessonRun, script: string): readonly Draft[] {
   return last === undefined ? [{ title: 'You sent a request', sent: 'any' }] : [requestGoal(last)];
 }
 
-function pathOf({ objectRef }: AuditEvent): string {
-  const { resource = '', namespace = '', name } = objectRef ?? {};
-  return findKind(resource)?.namespaced === true ? `${resource}/${namespace}/${name}` : `${resource}/${name}`;
+function pathOf(request: AuditEvent, catalog: Catalog): string {
+  const { namespace = '', name } = request.objectRef ?? {};
+  const collection = collectionOf(request);
+  return catalog.kindOfCollection(collection)?.namespaced === true ? `${collection}/${namespace}/${name}` : `${collection}/${name}`;
+}
+
+/** The plural, or the name of a custom kind's CRD. */
+function collectionOf({ objectRef }: AuditEvent): string {
+  const { resource = '', apiGroup = '' } = objectRef ?? {};
+  return isServedGroup(apiGroup) ? resource : `${resource}.${apiGroup}`;
 }
 
 function goalOf(request: AuditEvent, before: KubeObject | undefined, after: KubeObject | undefined): Draft | undefined {
@@ -91,7 +100,7 @@ function goalOf(request: AuditEvent, before: KubeObject | undefined, after: Kube
   if (controllerOf(known) !== undefined) return requestGoal(request);
   const { kind, metadata } = known;
   const place = {
-    object: `${kind.toLowerCase()}/${metadata.name}`,
+    object: `${collectionOf(request).includes('.') ? collectionOf(request) : kind.toLowerCase()}/${metadata.name}`,
     ...((metadata.namespace ?? 'default') !== 'default' && { namespace: metadata.namespace }),
   };
   const name = `The ${kind} ${metadata.name}`;
@@ -106,8 +115,9 @@ function goalOf(request: AuditEvent, before: KubeObject | undefined, after: Kube
   return { title: `${name} ${before === undefined ? 'exists' : 'is changed'}`, ...place, ...(Object.keys(has).length > 0 && { has }) };
 }
 
-function requestGoal({ verb, objectRef }: AuditEvent): Draft {
-  const resource = [objectRef?.resource, objectRef?.subresource].filter((part) => part !== undefined).join('/');
+function requestGoal(request: AuditEvent): Draft {
+  const { verb, objectRef } = request;
+  const resource = [collectionOf(request), objectRef?.subresource].filter((part) => part !== undefined).join('/');
   return { title: `You sent a request to ${verb} ${resource}`, requested: verb, resource };
 }
 

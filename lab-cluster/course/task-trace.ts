@@ -1,5 +1,5 @@
 // The causal trace that explains a task: the steps that led to the newest change of its objects.
-import { findKind } from '../api/registry.ts';
+import type { Catalog } from '../api/catalog.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { registryKey } from '../apiserver/storage/registry-key.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
@@ -33,9 +33,10 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
     kind === 'drill' ? problemOf(object) !== undefined : object.metadata.deletionTimestamp === undefined;
   const object = newestFirst.find(isTelling) ?? newestFirst[0];
   const { trace } = cluster.parts.kernel;
-  const write = object && newestWrite(trace, object);
+  const { catalog } = cluster.parts.store;
+  const write = object && newestWrite(trace, catalog, object);
   if (object === undefined || write === undefined) return [];
-  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, 'You'), newestFirst.filter(isTelling), trace);
+  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, 'You'), newestFirst.filter(isTelling), trace, catalog);
   // The learner did not make the starting state of a drill.
   const steps = stepsTo(write, trace, 'A colleague');
   const problem = problemOf(object);
@@ -43,18 +44,23 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
 }
 
 /** If one request leads to several objects in the same way, the cluster view follows the first. The lesson tells of the same one. */
-function firstOfRequest(newest: readonly TraceStep[], objects: readonly KubeObject[], trace: TraceReader): readonly TraceStep[] {
+function firstOfRequest(
+  newest: readonly TraceStep[],
+  objects: readonly KubeObject[],
+  trace: TraceReader,
+  catalog: Catalog,
+): readonly TraceStep[] {
   const startOf = (step: TraceStep | undefined): number => storedRow(trace, step?.span ?? 0)?.startUs ?? 0;
   return objects.slice(0, MOST_COMPARED).reduce((first, object) => {
-    const write = newestWrite(trace, object);
+    const write = newestWrite(trace, catalog, object);
     const steps = write === undefined ? [] : stepsTo(write, trace, 'You');
     const fork = steps.findIndex(({ span }, at) => span !== first[at]?.span);
     return steps.length === first.length && fork > 0 && startOf(steps[fork]) < startOf(first[fork]) ? steps : first;
   }, newest);
 }
 
-function newestWrite(trace: TraceReader, { kind: name, metadata }: KubeObject): SpanRow | undefined {
-  const kind = findKind(name);
+function newestWrite(trace: TraceReader, catalog: Catalog, { apiVersion, kind: name, metadata }: KubeObject): SpanRow | undefined {
+  const kind = catalog.kindOf(apiVersion, name) ?? catalog.findKind(name);
   const key = kind && registryKey(kind, metadata.namespace, metadata.name);
   const writes = [false, true].flatMap((isBackground) => {
     for (const record of trace.newestFirst(isBackground)) if (record.kind === 'commit' && record.object === key) return [spanRow(record)];

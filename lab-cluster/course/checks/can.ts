@@ -1,19 +1,18 @@
 // `can`: RBAC allows a user to do something.
 import type { PolicyRule } from '../../api/rbac/rules-and-subjects.ts';
-import { findKind } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { allows } from '../../apiserver/authz/rules.ts';
 import type { Binding } from '../../apiserver/authz/subject-index.ts';
 import type { Cluster } from '../../lab/cluster-types.ts';
 import { defineCheck } from '../check.ts';
-import { unknownKind } from '../selection.ts';
+import { namedKind, unknownKind } from '../selection.ts';
 
 export const can = defineCheck({
   key: 'can',
   read(reader) {
     const verb = reader.requiredText('can') ?? '';
     const [word = '', subresource = ''] = (reader.requiredText('resource') ?? 'pods').split('/');
-    const kind = findKind(word);
+    const kind = namedKind(word);
     if (kind === undefined) reader.addProblem('resource', unknownKind(word));
     const name = reader.requiredText('as') ?? '';
     const account = /^system:serviceaccount:([^:]+):/.exec(name)?.[1];
@@ -24,9 +23,11 @@ export const can = defineCheck({
     const target = { group: kind?.group ?? '', resource: kind?.plural ?? '', subresource, namespace, name: reader.text('name') ?? '' };
     return { user, verb, isResource: true, ...target, path: '', fieldSelector: '' };
   },
-  test(access, { cluster }) {
-    const { user, verb, resource, subresource, namespace } = access;
+  test(written, { cluster }) {
     const { store } = cluster.parts;
+    const isClusterWide = store.catalog.kindOfCollection(`${written.resource}.${written.group}`)?.namespaced === false;
+    const access = isClusterWide ? { ...written, namespace: '' } : written;
+    const { user, verb, resource, subresource, namespace } = access;
     const local = store.listAt<Binding>('rolebindings').filter(({ metadata }) => metadata.namespace === namespace);
     const own = [...store.listAt<Binding>('clusterrolebindings'), ...local].filter(({ metadata, subjects = [] }) =>
       subjects.some(({ kind, name, namespace: home = metadata.namespace }) =>

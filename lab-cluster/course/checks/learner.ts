@@ -1,7 +1,6 @@
 // `requested`, `printed` and `sent`: the learner has done something during the task.
-import { findKind } from '../../api/registry.ts';
 import { defineCheck } from '../check.ts';
-import { unknownKind } from '../selection.ts';
+import { namedKind, unknownKind } from '../selection.ts';
 import { isMatch, readPattern } from '../pattern.ts';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'read', 'any'] as const;
@@ -11,7 +10,7 @@ export const requested = defineCheck({
   key: 'requested',
   read(reader) {
     const [word = '', ...subresource] = (reader.requiredText('resource') ?? 'pods').split('/');
-    const kind = findKind(word);
+    const kind = namedKind(word);
     if (kind === undefined) reader.addProblem('resource', unknownKind(word));
     const resource = [kind?.plural, ...subresource].join('/');
     return { verb: reader.choice('requested', VERBS), resource, name: reader.text('name'), code: reader.number('code', 100, 599) };

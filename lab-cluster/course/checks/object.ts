@@ -11,7 +11,7 @@ import { objectTexts } from '../../view/object-texts.ts';
 import { type CountedWorkload, workloadCounts } from '../../view/workload-counts.ts';
 import { dateOf } from '../../sim/calendar.ts';
 import { defineCheck, type Verdict } from '../check.ts';
-import { noneText, readSelection, type Selection, selected } from '../selection.ts';
+import { inCluster, noneText, readSelection, type Selection, selected } from '../selection.ts';
 import { differenceOf } from '../subset.ts';
 
 interface ObjectCheck {
@@ -48,7 +48,8 @@ export const object = defineCheck<ObjectCheck>({
     const countsDeleted = JSON.stringify([has, where]).includes('deletionTimestamp');
     return { selection, has, condition, where, together, countsDeleted, ...readCount(reader) };
   },
-  test(check, { cluster }): Verdict {
+  test(written, { cluster }): Verdict {
+    const check = { ...written, selection: inCluster(cluster, written.selection) };
     const { selection, least, most, together } = check;
     const all = selected(cluster, selection).filter(({ metadata }) => check.countsDeleted || metadata.deletionTimestamp === undefined);
     const flaws = all.map((each) => flawOf(each, check));
