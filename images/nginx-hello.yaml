@@ -1,7 +1,6 @@
 # Shows which pod has answered. Many exercises about Services and Ingresses use it.
 # Simplified: all tags answer in plain text, as `plain-text` does.
 image: nginxdemos/hello
-aliases: [nginxdemos/nginx-hello]
 sizeMB: 20
 server: [nginx]
 ports: [80]

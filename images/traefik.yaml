@@ -1,4 +1,4 @@
-# The reverse proxy. Its options name the ports.
+# The reverse proxy. Its options name the ports. Simplified: it routes only as Gateways say, and ignores Ingresses and its own CRDs.
 image: traefik
 aliases: [ghcr.io/traefik/traefik]
 tags:
@@ -36,6 +36,9 @@ tags:
       vacherin,
     ]
 sizeMB: 45
+onlyWith: --providers.kubernetesgateway
+server: [gateway-proxy, --flavour=traefik]
+component: gateway-controller
 ports: [80, 8080]
 configuredBy: [/etc/traefik]
 startTime: 300ms

@@ -32,6 +32,14 @@ export const lazyBundles = [
     ownModules: new RegExp(`^lab-cluster/(etcd-api|${UNIX_PROGRAMS})/`),
   }),
   lazyBundle({
+    what: 'The controller of Gateways',
+    entry: 'lab-cluster/network/gateway/program.ts',
+    file: 'gateway/controller.cjs',
+    loaderFile: /[\\/]gateway[\\/]load-controller\.ts$/,
+    names: { load: 'loadGatewayController', exported: 'runGatewayController' },
+    ownModules: /^lab-cluster\/(network|unix\/servers)\/gateway\//,
+  }),
+  lazyBundle({
     what: 'gRPC',
     entry: 'lab-cluster/serve/etcd/ports.ts',
     file: 'serve/grpc.cjs',

@@ -23,6 +23,7 @@ import { fillMachine } from './fill-machine.ts';
 import { followLogs } from './follow-logs.ts';
 import { forwardPort } from './forward-port.ts';
 import { importProgress } from './import-progress.ts';
+import { installGatewayApi } from './install-gateway-api.ts';
 import { killComponent } from './kill-component.ts';
 import { newLesson } from './new-lesson.ts';
 import { openClusterView } from './open-cluster-view.ts';
@@ -157,6 +158,7 @@ export const commands: readonly Command[] = [
   unserve,
   showCoverage,
   openSample,
+  installGatewayApi,
   openLesson,
   openLessonText,
   resetLesson,

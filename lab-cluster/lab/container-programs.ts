@@ -4,6 +4,7 @@ import type { UserInfo } from '../api/shared/requests/request.ts';
 import { createNetTransport } from '../client/net-transport.ts';
 import { loadComputer } from '../computer/load-computer.ts';
 import { type Forward, startCoreDns } from '../network/coredns.ts';
+import { loadGatewayController } from '../network/gateway/load-controller.ts';
 import { startMetalLbController } from '../network/metallb/controller.ts';
 import type { MetalLbOptions } from '../network/metallb/program.ts';
 import { startSpeaker } from '../network/metallb/speaker.ts';
@@ -13,7 +14,7 @@ import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import type { CriSandbox } from '../node/runtime/cri.ts';
 import { runOperator } from '../operators/run-operator.ts';
 import type { Sim } from '../sim/sim.ts';
-import type { NetworkSources } from './cluster-network.ts';
+import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
 import type { ContainerPrograms } from './component-host.ts';
 import type { ControlPlanePrograms } from './control-plane-programs.ts';
 import { podNetwork } from './pod-network.ts';
@@ -43,13 +44,21 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
     run: (sim, { sandbox }) => startMetricsServer(sim, sandbox.ip),
   },
   operator: { processName: ({ config }) => `operator/${config.podName}`, isNumbered: true, run: startOperator },
+  'gateway-controller': {
+    processName: ({ config }) => `gateway-controller/${config.podName}`,
+    run: (sim, container) => {
+      const { ip: address, config } = container.sandbox;
+      const pod = { key: `${config.namespace}/${config.podName}`, address };
+      sim.spawn(loadGatewayController()(sim, { ...container, ...podOptions(sim, container), pod, network: () => clusterNetwork(sources) }));
+    },
+  },
   'metallb-controller': {
     processName: ({ config }) => `metallb-controller/${config.podName}`,
-    run: (sim, container) => startMetalLbController(sim, metalLbOptions(sim, container)),
+    run: (sim, container) => startMetalLbController(sim, podOptions(sim, container)),
   },
   'metallb-speaker': {
     processName: (_, machine) => `metallb-speaker/${machine.name}`,
-    run: (sim, container) => startSpeaker(sim, metalLbOptions(sim, container)),
+    run: (sim, container) => startSpeaker(sim, podOptions(sim, container)),
   },
 });
 
@@ -81,7 +90,7 @@ function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, var
   if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });
 }
 
-function metalLbOptions(sim: Sim, { sandbox, print, readFile, variable }: ComponentContainer): MetalLbOptions {
+function podOptions(sim: Sim, { sandbox, print, readFile, variable }: ComponentContainer): MetalLbOptions {
   const token = readFile(TOKEN_FILE) ?? '';
   return { transport: createNetTransport(sim), user: accountOf(token), namespace: sandbox.config.namespace, variable, print };
 }

@@ -3,25 +3,9 @@ import { expect, test } from 'vitest';
 import type { Cluster } from '../lab/cluster-types.ts';
 import { applySample } from '../testing/apply-sample.ts';
 import { bootedCluster } from '../testing/boot.ts';
+import { CERTIFICATE } from '../testing/certificate.ts';
 import { ClusterClient } from '../testing/cluster-client.ts';
 import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
-
-/** For tls.example and its subdomains, signed by itself. */
-const CERTIFICATE = [
-  '-----BEGIN CERTIFICATE-----',
-  'MIIB7TCCAZOgAwIBAgIUeZGDPEoSz9/dti2FgZr6g8nQ3HEwCgYIKoZIzj0EAwIw',
-  'NTELMAkGA1UEBhMCREUxEDAOBgNVBAoMB0V4YW1wbGUxFDASBgNVBAMMC3Rscy5l',
-  'eGFtcGxlMB4XDTI2MTIyNDA1MDEzN1oXDTM2MTIyMTA1MDEzN1owNTELMAkGA1UE',
-  'BhMCREUxEDAOBgNVBAoMB0V4YW1wbGUxFDASBgNVBAMMC3Rscy5leGFtcGxlMFkw',
-  'EwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE39ep8YE5h15BxIUNtf8LH0jZNtWQMIrK',
-  'xDKkXD+NCFDwG1ujNdJkn1I4Jv2TjTd3MuJPChi/2TtGwGLp6MYF9aOBgDB+MB0G',
-  'A1UdDgQWBBRICcptScFXftWeLfhdq5sqUIBhkzAfBgNVHSMEGDAWgBRICcptScFX',
-  'ftWeLfhdq5sqUIBhkzAPBgNVHRMBAf8EBTADAQH/MCsGA1UdEQQkMCKCC3Rscy5l',
-  'eGFtcGxlgg0qLnRscy5leGFtcGxlhwQKAAABMAoGCCqGSM49BAMCA0gAMEUCIQDH',
-  'zQe+1Ew7rMPrnBJkcYA/zG/GbEwQW7u+brEfuGbsMgIgJfXtj7w8l5zOxvM53tQU',
-  'm3UkYM+UOyZktM50l0modKg=',
-  '-----END CERTIFICATE-----',
-].join('\n');
 
 const core = '/api/v1/namespaces/default';
 const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';

@@ -69,6 +69,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'A specialist whom the contractor has hired for one type of job.',
     'A worker who reads one type of order in the record, and writes down what that order needs.',
   ],
+  'gateway-controller': [
+    'The planner who puts a porter at each site entrance, with a list of which visitor goes to which crew.',
+    'A worker who reads the entrances and routes in the record, and hands each doorkeeper a fresh list.',
+  ],
   'metallb-controller': [
     'The clerk who assigns the contractor’s own street numbers when no rental firm provides any.',
     'A worker who reads in the record which public numbers are taken, and writes a free one beside each request.',

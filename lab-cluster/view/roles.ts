@@ -101,6 +101,11 @@ const processes: Readonly<Record<string, Role>> = {
     port: 'A specialist firm in the port that looks after one type of cargo.',
     office: 'An outside expert who looks after one type of order.',
   },
+  'gateway-controller': {
+    plain: 'The gateway controller runs a proxy for each Gateway, and tells it which requests the HTTPRoutes send to which pods.',
+    port: 'The planner who builds a gate, and hands its guard the list of quays.',
+    office: 'The manager who staffs a reception desk, and keeps its directory up to date.',
+  },
   'metallb-controller': {
     plain: 'MetalLB’s controller gives Services of type LoadBalancer an address from its pools, in clusters without a cloud provider.',
     port: 'The clerk who hands out the port’s own gate numbers.',

@@ -15,6 +15,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   'persistent-volume-binder': 'Volume binder',
   coredns: 'CoreDNS',
   'metrics-server': 'Metrics server',
+  'gateway-controller': 'Gateway controller',
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
   operator: 'Simulated operator',
@@ -32,7 +33,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
 };
 
 /** Their processes have the names of pods, all others those of nodes. */
-const IN_PODS: ReadonlySet<string> = new Set(['coredns', 'metrics-server', 'metallb-controller', 'operator']);
+const IN_PODS: ReadonlySet<string> = new Set(['coredns', 'metrics-server', 'gateway-controller', 'metallb-controller', 'operator']);
 
 const CONTROLLERS: Readonly<Record<string, string>> = {
   replicaset: 'ReplicaSet',

@@ -40,6 +40,7 @@ const agents: Readonly<Record<string, { readonly kind: PlaceKind; readonly title
 const inPods: Readonly<Record<string, string>> = {
   coredns: 'CoreDNS',
   'metrics-server': 'Metrics server',
+  'gateway-controller': 'Gateway controller',
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
   operator: 'Simulated operator',

@@ -21,6 +21,7 @@ const WITHOUT: Readonly<Record<string, Prediction>> = {
   'csi-controller': { text: 'New claims get no disk, and no disk is attached to another node.', concerns: ['storage'] },
   'cluster-autoscaler': { text: 'The cluster keeps its number of nodes, also when pods find no room.', concerns: ['scheduling'] },
   'metrics-server': { text: '"kubectl top" fails, and HorizontalPodAutoscalers keep their number of replicas.' },
+  'gateway-controller': { text: 'The proxies of Gateways keep their routes, and learn of no change.', concerns: ['traffic'] },
   'metallb-controller': { text: 'New Services of type LoadBalancer get no address.', concerns: ['traffic'] },
   cloud: { text: "The provider's API does not answer: no new load balancers, disks or machines.", concerns: ['traffic', 'storage'] },
   router: { text: 'The router accepts no BGP sessions, so it learns no routes to load balancers.', concerns: ['traffic'] },

@@ -5,6 +5,7 @@ import type { OperatorDefinition } from '../../operators/operator-definition.ts'
 export const COMPONENTS = [
   'coredns',
   'etcd',
+  'gateway-controller',
   'kube-apiserver',
   'kube-controller-manager',
   'kube-proxy',
@@ -39,6 +40,8 @@ export interface ImageDefinition {
   readonly component?: ComponentName;
   /** What the program does through the Kubernetes API. */
   readonly operator?: OperatorDefinition;
+  /** An option such as `--providers.kubernetesgateway`. With it, `server` and `component` both run. Without it, neither does. */
+  readonly onlyWith?: string;
   /** The response to `GET /`. The program replaces `{pod}`, `{image}`, `{version}`, `{path}`, `{ip}`, `{client}` and `{services}`. */
   readonly page?: string;
   readonly routes: readonly ImageRoute[];

@@ -49,6 +49,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const server = file.has('server') ? file.requiredTexts('server') : undefined;
   const component = file.choice('component', COMPONENTS);
   const operator = file.group('operator', operatorOf);
+  const onlyWith = file.text('onlyWith');
   const command = file.has('command') ? file.requiredTexts('command') : undefined;
   const exit = file.group('exit', exitOf);
   const requiredEnv = file.group('requiredEnv', (group) => ({
@@ -86,6 +87,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(server === undefined ? {} : { server }),
     ...(component === undefined ? {} : { component }),
     ...(operator === undefined ? {} : { operator }),
+    ...(onlyWith === undefined ? {} : { onlyWith }),
     ...(command === undefined ? {} : { command }),
     ...(workingDir === undefined ? {} : { workingDir }),
     ...(exit === undefined ? {} : { exit }),

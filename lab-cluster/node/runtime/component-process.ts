@@ -9,7 +9,7 @@ import type { ComponentName, ImageDefinition } from '../images/image-definition.
 import { podVolumes } from '../pod-volumes.ts';
 import type { ComponentContainer, ComponentProcess } from './component-types.ts';
 import { type ContainerRecord, logOf } from './container-table.ts';
-import type { CriSandbox } from './cri.ts';
+import type { ContainerConfig, CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { isWithin } from './image-program.ts';
 
@@ -31,7 +31,17 @@ function componentsIn({ definition: { component, operator }, argv }: ContainerRe
 }
 
 /** As the cluster's own component, the program is not the image's server. */
-export function definitionFor({ components }: Daemon, image: ImageDefinition, sandbox: CriSandbox): ImageDefinition {
+export function definitionFor(
+  { components }: Daemon,
+  image: ImageDefinition,
+  sandbox: CriSandbox,
+  config: ContainerConfig,
+): ImageDefinition {
+  if (image.onlyWith !== undefined) {
+    const forms = new Set([image.onlyWith, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
+    const { server: _, component: __, ...plain } = image;
+    return [...config.command, ...config.args].some((word) => forms.has(word.toLowerCase())) ? image : plain;
+  }
   if (image.server === undefined || image.component === undefined || components?.isNeeded(image.component, sandbox) !== true) return image;
   const { server: _, ...rest } = image;
   return rest;
@@ -39,9 +49,9 @@ export function definitionFor({ components }: Daemon, image: ImageDefinition, sa
 
 /** Call this when the container runs. */
 export function startComponent(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, cause: Context): void {
-  const { operator, startMs } = container.definition;
+  const { operator, startMs, onlyWith } = container.definition;
   const components = componentsIn(container);
-  if (components.length === 0 || container.isProcess || daemon.components === undefined) return;
+  if (components.length === 0 || (container.isProcess && onlyWith === undefined) || daemon.components === undefined) return;
   const place: ComponentContainer = {
     sandbox,
     cause,

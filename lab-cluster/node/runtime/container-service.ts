@@ -36,7 +36,7 @@ export function createContainer(
     return done({ ok: false, error: { code: 'NotFound', message: `image "${config.image}": not found` } }, ctx);
   }
   const span = sim.trace.start('runtime', ctx, { verb: 'create', object: nameOf(sandbox, config.name) });
-  const definition = definitionFor(daemon, found.definition, sandbox);
+  const definition = definitionFor(daemon, found.definition, sandbox, config);
   const rivals = serversOnSamePort(daemon, sandbox, definition);
   // They have their ports before this container starts.
   for (const { id } of rivals) openSystem(daemon, id);

@@ -1,7 +1,9 @@
 // The server programs that images can contain. Unlike the tools, no image has all of them.
 import type { Tool } from '../tool.ts';
 import { agnhost } from './agnhost.ts';
+import { echoBasic } from './echo-basic.ts';
 import { etcd } from './etcd.ts';
+import { gatewayProxy } from './gateway/proxy.ts';
 import { goStress } from './go-stress.ts';
 import { webhookCertgen } from './ingress/certgen.ts';
 import { ingressController } from './ingress/controller.ts';
@@ -25,7 +27,9 @@ import { wordpress } from './wordpress.ts';
 
 export const servers: readonly Tool[] = [
   agnhost,
+  echoBasic,
   etcd,
+  gatewayProxy,
   goStress,
   httpEcho,
   httpd,

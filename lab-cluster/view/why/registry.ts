@@ -4,6 +4,7 @@ import { claimPending } from './claim-pending.ts';
 import { containerFailing } from './container-failing.ts';
 import { cronJobIdle } from './cron-job-idle.ts';
 import { forbidden } from './forbidden.ts';
+import { gatewayNotProgrammed } from './gateway-not-programmed.ts';
 import { ingressWithoutBackend } from './ingress-without-backend.ts';
 import { jobFailed } from './job-failed.ts';
 import { namespaceTerminating } from './namespace-terminating.ts';
@@ -15,6 +16,7 @@ import { podNotStarted } from './pod-not-started.ts';
 import { podRestarted } from './pod-restarted.ts';
 import { podUnscheduled } from './pod-unscheduled.ts';
 import type { Question } from './question.ts';
+import { routeNotServed } from './route-not-served.ts';
 import { servicePortUndeclared } from './service-port-undeclared.ts';
 import { serviceWithoutAddress } from './service-without-address.ts';
 import { serviceWithoutEndpoints } from './service-without-endpoints.ts';
@@ -40,6 +42,8 @@ export const questions: readonly Question[] = [
   packetLost,
   servicePortUndeclared,
   ingressWithoutBackend,
+  gatewayNotProgrammed,
+  routeNotServed,
   claimPending,
   nodeNotReady,
 ];

@@ -8,11 +8,12 @@ import { defineServer } from '../../tool.ts';
 import { runHttpServer } from '../http-program.ts';
 import { commonLogTime } from '../log-time.ts';
 import { passOn } from '../nginx/proxy.ts';
-import { nginxReasons, titleOf } from '../nginx/reasons.ts';
+import { nginxReasons } from '../nginx/reasons.ts';
 import { optionValue } from '../option-values.ts';
 import { type Certificate, certificateDate } from '../../sockets/certificate.ts';
 import { ApiClient } from './api-client.ts';
 import { certificateFor, fakeCertificate } from './certificates.ts';
+import { errorPage } from './error-page.ts';
 import { type IngressState, keyOf } from './objects.ts';
 import { annotation, findRoute, isRedirected, type Route } from './routes.ts';
 import { type ClassOptions, endpointsOf, readState } from './state.ts';
@@ -162,12 +163,6 @@ function forwarded({ client }: HttpRequest, host: Bytes, isPlain: boolean, { sys
     ['X-Forwarded-Scheme', scheme],
     ['X-Scheme', scheme],
   ];
-}
-
-function errorPage(status: number): HttpResponse {
-  const title = titleOf(status);
-  const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`;
-  return { status, headers: [['Content-Type', 'text/html']], body };
 }
 
 function* logged(worker: Process, request: HttpRequest, backend: Bytes, target: Bytes, response: HttpResponse): Task<HttpResponse> {

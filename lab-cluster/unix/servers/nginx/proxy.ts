@@ -20,6 +20,9 @@ export interface ProxyTarget {
   readonly query: Bytes;
   /** `proxy_set_header` */
   readonly headers: Headers;
+  /** The path is passed on as it is, with its percent signs. */
+  readonly isEncoded?: boolean;
+  readonly timeoutMs?: number | undefined;
 }
 
 const TIMEOUT_MS = 60_000;
@@ -37,11 +40,12 @@ const OF_CONNECTION = new Set([
 ]);
 
 export function* passOn(worker: Process, request: HttpRequest, target: ProxyTarget): Task<HttpResponse> {
+  const { timeoutMs = TIMEOUT_MS } = target;
   const url = parseUrl(target.url);
   if (url === undefined) return { status: 500 };
   const found = yield* resolveHost(worker, url.host);
   if (!found.ok) return { status: 502 };
-  const opened = yield* withDeadline(worker.system, TIMEOUT_MS, openConnection(worker, found.address, url.port));
+  const opened = yield* withDeadline(worker.system, timeoutMs, openConnection(worker, found.address, url.port));
   if (opened === undefined) return { status: 504 };
   if (!opened.ok) return { status: 502 };
   const { connection, close } = opened.value;
@@ -50,11 +54,11 @@ export function* passOn(worker: Process, request: HttpRequest, target: ProxyTarg
   const path = hasPath ? url.target + target.path.slice(target.prefix.length) : target.path;
   const sent = {
     method: request.method,
-    target: encodePath(path) + (target.query === '' ? '' : `?${target.query}`),
+    target: (target.isEncoded === true ? path : encodePath(path)) + (target.query === '' ? '' : `?${target.query}`),
     headers: headersFor(request, target.headers, hostWithPort(url)),
     body: request.body,
   };
-  const reply = yield* withDeadline(worker.system, TIMEOUT_MS, exchange(connection, sent));
+  const reply = yield* withDeadline(worker.system, timeoutMs, exchange(connection, sent));
   close();
   if (reply === undefined) return { status: 504 };
   if (!reply.ok) return { status: 502 };

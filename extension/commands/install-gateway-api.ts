@@ -1,0 +1,19 @@
+// Installs a controller for the Gateway API, and the CRDs unless the cluster has them.
+import { vscode } from '../vscode.ts';
+import { applyText } from './apply-run.ts';
+import { defineCommand } from './command.ts';
+
+export const installGatewayApi = defineCommand({
+  id: 'kubelab.installGatewayApi',
+  title: 'Install the Gateway API',
+  async run(app) {
+    if (!(await app.ensureCluster())) return;
+    const path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/gateways.gateway.networking.k8s.io';
+    // The short CRDs must not replace the complete ones.
+    const hasCrds = (await app.api.request({ method: 'GET', path })).code === 200;
+    const folder = vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', 'gateway-api');
+    const files = hasCrds ? ['controller.yaml'] : ['crds.yaml', 'controller.yaml'];
+    const contents = await Promise.all(files.map(async (file) => await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, file))));
+    await applyText(app, { text: contents.map((bytes) => new TextDecoder().decode(bytes)).join('---\n'), source: 'gateway-api' });
+  },
+});

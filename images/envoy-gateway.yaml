@@ -1,0 +1,12 @@
+# The controller of Envoy Gateway, and its job certgen. Simplified: its own policies have no effect.
+image: envoyproxy/gateway
+aliases: [envoyproxy/gateway-dev]
+sizeMB: 70
+component: gateway-controller
+ports: [8081]
+startTime: 300ms
+memory: 40Mi
+stop: { after: 50ms }
+contents: none
+executables: [envoy-gateway]
+user: "65532:65532"

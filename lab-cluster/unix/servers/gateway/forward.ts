@@ -1,0 +1,117 @@
+// Answers the requests to a proxy's listeners, as its routing table says.
+import type { Task } from '../../../sim/sim.ts';
+import { headerOf, type Headers } from '../../http/message.ts';
+import type { HttpRequest, HttpResponse } from '../../http/server.ts';
+import type { Process } from '../../program.ts';
+import { commonLogTime } from '../log-time.ts';
+import { passOn } from '../nginx/proxy.ts';
+import { filteredRequest, filteredResponse, ownAnswer } from './filters.ts';
+import type { Flavour } from './flavours.ts';
+import { type Asked, entryFor, listenerFor } from './matching.ts';
+import type { RoutingTable, TableBackend, TableEntry, TableListener } from './table.ts';
+
+interface Handled {
+  readonly response: HttpResponse;
+  readonly route?: string;
+  readonly endpoint?: string;
+}
+
+export class Forwarder {
+  table: RoutingTable = { listeners: [] };
+  readonly #flavour: Flavour;
+  /** How many requests each backend is owed. */
+  readonly #credits = new WeakMap<TableBackend, number>();
+  readonly #turns = new WeakMap<TableBackend, number>();
+
+  constructor(flavour: Flavour) {
+    this.#flavour = flavour;
+  }
+
+  /** `serverName`: the host that the client named when it began TLS. */
+  *answer(request: HttpRequest, worker: Process, serverName: string | undefined): Task<HttpResponse> {
+    const { method, target, query, headers, client } = request;
+    const host = (headerOf(headers, 'host') ?? '').replace(/:\d+$/, '').toLowerCase();
+    const path = target.replace(/^https?:\/\/[^/]*/, '').replace(/\?.*/s, '');
+    const {
+      response,
+      route = '-',
+      endpoint = '-',
+    } = yield* this.#handle(request, { method, host, path, query, headers }, worker, serverName);
+    const line = `"${method} ${target} HTTP/1.1" ${response.status} ${response.body?.length ?? 0} "${host}" ${route} ${endpoint}`;
+    yield* worker.print(`${client.replace(/:\d+$/, '')} [${commonLogTime(worker.system)}] ${line}\n`);
+    return response;
+  }
+
+  *#handle(request: HttpRequest, asked: Asked, worker: Process, serverName: string | undefined): Task<Handled> {
+    const { error } = this.#flavour;
+    const listener = listenerFor(this.table, request.port, asked.host);
+    if (listener === undefined) return { response: error(404) };
+    if (serverName !== undefined && listenerFor(this.table, request.port, serverName) !== listener) return { response: error(421) };
+    const entry = entryFor(listener, asked);
+    if (entry === undefined) return { response: error(404) };
+    const backend = this.#chooseBackend(entry);
+    const filters = [...entry.filters, ...(backend?.filters ?? [])];
+    const route = entry.name;
+    // A filter that the proxy does not know must not be skipped.
+    if (filters.some(({ type }) => type === 'ExtensionRef' || type === 'ExternalAuth')) return { response: error(500), route };
+    const own = ownAnswer(asked, filters, entry.match, listener);
+    if (own !== undefined) return { response: filteredResponse(own, filters, asked), route };
+    if (backend?.endpoints === undefined) return { response: error(500), route };
+    const turn = this.#turns.get(backend) ?? 0;
+    this.#turns.set(backend, turn + 1);
+    const endpoint = backend.endpoints[turn % backend.endpoints.length];
+    if (endpoint === undefined) return { response: error(503), route };
+    const sent = filteredRequest({ ...asked, headers: withForwarded(request, listener) }, filters, entry.match);
+    mirror(worker, request, sent, entry);
+    const answer = yield* send(worker, request, sent, endpoint, entry.timeoutMs);
+    return { response: answer.body === undefined ? error(answer.status) : filteredResponse(answer, filters, asked), route, endpoint };
+  }
+
+  /** Smooth weighted round robin: weights of 9 and 1 give the second backend exactly one request in ten. */
+  #chooseBackend({ backends }: TableEntry): TableBackend | undefined {
+    const creditOf = (backend: TableBackend): number => this.#credits.get(backend) ?? 0;
+    let best: TableBackend | undefined;
+    let total = 0;
+    for (const backend of backends.filter(({ weight }) => weight > 0)) {
+      this.#credits.set(backend, creditOf(backend) + backend.weight);
+      total += backend.weight;
+      if (best === undefined || creditOf(backend) > creditOf(best)) best = backend;
+    }
+    if (best !== undefined) this.#credits.set(best, creditOf(best) - total);
+    return best;
+  }
+}
+
+function withForwarded({ headers, client }: HttpRequest, { certificates }: TableListener): Headers {
+  const clients = [headerOf(headers, 'x-forwarded-for'), client.replace(/:\d+$/, '')].filter((each) => each !== undefined);
+  return [
+    ...headers.filter(([name]) => !/^x-forwarded-(for|proto)$/i.test(name)),
+    ['X-Forwarded-For', clients.join(',')],
+    ['X-Forwarded-Proto', certificates === undefined ? 'http' : 'https'],
+  ];
+}
+
+function send(worker: Process, request: HttpRequest, sent: Asked, endpoint: string, timeoutMs?: number): Task<HttpResponse> {
+  const { path, query, headers } = sent;
+  const host = [['Host', headerOf(headers, 'host') ?? endpoint]] as const;
+  return passOn(
+    worker,
+    { ...request, headers },
+    { url: `http://${endpoint}`, prefix: '', path, query, headers: host, isEncoded: true, timeoutMs },
+  );
+}
+
+function mirror(worker: Process, request: HttpRequest, sent: Asked, { mirrors }: TableEntry): void {
+  const { rng } = worker.system;
+  for (const { endpoints, share } of mirrors) {
+    const endpoint = endpoints.length > 0 && rng.unit() < share ? endpoints[rng.below(endpoints.length)] : undefined;
+    if (endpoint === undefined) continue;
+    const copy = function* (child: Process): Task<number> {
+      yield* send(child, request, sent, endpoint);
+      return 0;
+    };
+    // The client's connection must not stay open for the copy.
+    const descriptors = new Map([...worker.descriptors.keys()].map((number) => [number, undefined]));
+    worker.fork(copy, { isThread: true, isDetached: true, descriptors });
+  }
+}

@@ -1,0 +1,237 @@
+title: Gateway API
+chapter: Extending Kubernetes
+summary: Route requests with a Gateway, send a share of them to a new version, and let another team in.
+minutes: 10
+cluster: { workers: 2 }
+start: |
+  for version in 1 2; do
+    kubectl create deployment shop-v$version --image=gcr.io/google-samples/hello-app:$version.0
+    kubectl expose deployment shop-v$version --port=80 --target-port=8080
+  done
+  kubectl create namespace blog
+  kubectl create deployment blog -n blog --image=gcr.io/google-samples/hello-app:1.0
+  kubectl expose deployment blog -n blog --port=80 --target-port=8080
+tasks:
+  - title: Install the Gateway API
+    text: |
+      The **Gateway API** is the successor of Ingress. It is not built in: it consists of CRDs and a controller, like your Websites. Install both:
+
+      ```sh
+      kubectl apply -f gateway-api/
+      ```
+
+      The controller announces itself with a **GatewayClass**. Wait a few seconds, and look for it:
+
+      ```sh
+      kubectl get gatewayclasses
+      ```
+    goals:
+      - title: The controller has accepted the class kubelab
+        object: gatewayclasses.gateway.networking.k8s.io/kubelab
+        condition: Accepted
+    hints:
+      - when: { all: [{ printed: "have a resource type|no matches for kind" }, { object: crds, count: 0 }] }
+        say: The cluster does not know these kinds yet. Apply the folder `gateway-api` first.
+        mistake: kubectl get gatewayclasses
+      - say: Click the first **Run**, and wait for the controller's pod.
+    solution: kubectl apply -f gateway-api/
+    explanation: Many products have such a controller, for example Envoy Gateway, NGINX Gateway Fabric, Traefik and Istio. The class says which one serves a Gateway.
+    trace: { object: pods, namespace: gateway-system }
+
+  - title: Open a Gateway
+    open: gateway.yaml
+    text: |
+      A **Gateway** is an entrance to the cluster. Each of its **listeners** is a port with a protocol. Click **Apply**, and watch what appears in the cluster view.
+
+      ```sh
+      kubectl get gateways
+      ```
+
+      `PROGRAMMED` becomes `True` when the entrance is open.
+    question:
+      ask: Which program will receive the requests to this Gateway?
+      choices:
+        - text: The gateway controller
+          why: It only configures. Requests go on while it is down.
+        - text: kube-proxy
+          why: It writes rules for packets, and never reads an HTTP request.
+        - text: A new pod that the controller creates
+          right: true
+          why: Each Gateway gets a proxy of its own, with a Deployment and a Service.
+    goals:
+      - title: The Gateway public is programmed
+        object: gateways.gateway.networking.k8s.io/public
+        condition: Programmed
+    hints:
+      - when: { object: gateways.gateway.networking.k8s.io, where: "object.spec.gatewayClassName != 'kubelab'" }
+        say: No controller serves that class. Set `gatewayClassName` back to `kubelab`.
+        mistake: "sed 's/kubelab/nginx/' gateway.yaml | kubectl apply -f -"
+      - say: Apply the file, and wait for the proxy's pod and load balancer.
+    solution: kubectl apply -f gateway.yaml
+    explanation: The controller created the Deployment and the Service `public-proxy`. Then it wrote the address of the load balancer into the Gateway's status.
+    trace: { object: pods, labels: gateway.networking.k8s.io/gateway-name=public }
+
+  - title: Attach a route
+    open: route.yaml
+    text: |
+      An **HTTPRoute** sends requests to Services. It attaches itself to the Gateway in `parentRefs`. Click **Apply**, and visit the shop:
+
+      ```sh
+      curl -sS -H 'Host: shop.example' 198.51.100.1
+      ```
+    goals:
+      - title: A pod of shop-v1 has answered
+        printed: "Hostname: shop-v1-"
+    hints:
+      - when: { printed: "500 Internal" }
+        say: The route names a Service or port that does not exist. The Service `shop-v1` has the port 80. `kubelab why httproute/shop` names the cause.
+        mistake: "sed 's/port: 80/port: 8080/' route.yaml | kubectl apply -f -; sleep 1; curl -sS -H 'Host: shop.example' 198.51.100.1"
+      - when: { printed: "404 Not Found" }
+        say: The proxy has no route for this request. Apply `route.yaml`, and send the header `Host`.
+        mistake: curl -sS 198.51.100.1
+      - say: Apply the file, and then click **Run**.
+    solution: |
+      kubectl apply -f route.yaml
+      sleep 1
+      curl -sS -H 'Host: shop.example' 198.51.100.1
+    explanation: The controller sent the new route to the proxy, which needed no restart. The route's status has the conditions `Accepted` and `ResolvedRefs`.
+    trace: { object: httproutes.gateway.networking.k8s.io/shop }
+
+  - title: Try a new version
+    open: route.yaml
+    text: |
+      One request in five should go to `shop-v2`. Add it as a second item of `backendRefs`. Give the two items `weight: 4` and `weight: 1`. Click **Apply**, and count:
+
+      ```sh
+      for i in $(seq 10); do
+        curl -sS -H 'Host: shop.example' \
+          198.51.100.1 | grep Version
+      done
+      ```
+    goals:
+      - title: The weights of shop-v1 and shop-v2 are 4 to 1
+        object: httproutes.gateway.networking.k8s.io
+        where: "object.spec.rules.exists(r, r.backendRefs.exists(a, a.name == 'shop-v1' && r.backendRefs.exists(b, b.name == 'shop-v2' && b.weight > 0 && a.weight == 4 * b.weight)))"
+      - title: Version 2 has answered
+        printed: 'Version: 2\.0'
+    hints:
+      - when:
+          object: httproutes.gateway.networking.k8s.io
+          where: "object.spec.rules.exists(r, r.backendRefs.size() == 2 && r.backendRefs[0].weight == r.backendRefs[1].weight)"
+        say: The default weight is 1, so each version gets half. Give `shop-v1` the weight 4.
+        mistake: "(cat route.yaml; echo '        - { name: shop-v2, port: 80 }') | kubectl apply -f -"
+      - when: { object: httproutes.gateway.networking.k8s.io, where: "object.spec.rules.size() == 2" }
+        say: You added a second rule, and the first of two equal rules gets all requests. Put both Services into one `backendRefs`.
+        mistake: "(cat route.yaml; echo '    - backendRefs: [{ name: shop-v2, port: 80 }]') | kubectl apply -f -"
+      - say: Each item needs `name`, `port` and `weight`. Both `- name` lines must begin in the same column.
+    solution: |
+      cat >> route.yaml <<END
+                weight: 4
+              - name: shop-v2
+                port: 80
+                weight: 1
+      END
+      kubectl apply -f route.yaml
+      sleep 1
+      for i in $(seq 10); do curl -sS -H 'Host: shop.example' 198.51.100.1 | grep Version; done
+    explanation: A small share for a new version is called a canary release. The share depends on the weights, and not on the number of pods.
+    trace: { object: httproutes.gateway.networking.k8s.io/shop }
+
+  - title: Route by header
+    open: route.yaml
+    text: |
+      Testers want to get version 2 every time. Add this as the last item of `rules`, and click **Apply**:
+
+      ```yaml
+      - matches:
+          - headers:
+              - { name: tester, value: "yes" }
+        backendRefs:
+          - { name: shop-v2, port: 80 }
+      ```
+
+      ```sh
+      curl -sS -H 'Host: shop.example' \
+        -H 'tester: yes' 198.51.100.1
+      ```
+    question:
+      ask: The first rule matches every request, also that of a tester. Which rule wins?
+      choices:
+        - text: The one with the header
+          right: true
+          why: The more specific match wins. The order decides only between equal ones.
+        - text: The first one in the file
+          why: The order decides only between equally specific matches.
+        - text: They take turns
+          why: Only the backends of one rule share requests.
+    goals:
+      - title: Requests with the header go to shop-v2
+        object: httproutes.gateway.networking.k8s.io
+        where: "object.spec.rules.exists(r, r.backendRefs.all(b, b.name == 'shop-v2') && r.matches.all(m, has(m.headers)))"
+      - title: Other requests still reach shop-v1
+        object: httproutes.gateway.networking.k8s.io
+        has: { spec: { rules: [{ backendRefs: [{ name: shop-v1 }] }] } }
+      - title: A pod of shop-v2 has answered
+        printed: "Hostname: shop-v2-"
+    hints:
+      - when: { printed: "must be of type string" }
+        say: YAML reads a bare `yes` as true. Put it into quotes.
+        mistake: "(cat route.yaml; echo '    - matches: [{ headers: [{ name: tester, value: yes }] }]') | kubectl apply -f -"
+      - say: "`- matches` must begin in the same column as `- backendRefs`."
+    solution: |
+      cat >> route.yaml <<END
+          - matches:
+              - headers:
+                  - { name: tester, value: "yes" }
+            backendRefs:
+              - { name: shop-v2, port: 80 }
+      END
+      kubectl apply -f route.yaml
+      sleep 1
+      curl -sS -H 'Host: shop.example' -H 'tester: yes' 198.51.100.1
+    explanation: An exact path counts first, then the longest prefix, the method, and the number of headers. An Ingress has no fields for headers or weights.
+    trace: { object: httproutes.gateway.networking.k8s.io/shop }
+
+  - title: Let another team in
+    open: gateway.yaml
+    text: |
+      The blog's team has its own namespace. Apply its route, and ask why it does not work:
+
+      ```sh
+      kubectl apply -f blog-route.yaml
+      sleep 1
+      kubelab why httproute/blog -n blog
+      ```
+
+      You own the Gateway. Let it accept routes from `All` namespaces, and visit `blog.example` with `curl`.
+    goals:
+      - title: The Gateway has accepted the route blog
+        object: httproutes.gateway.networking.k8s.io/blog
+        namespace: blog
+        has: { status: { parents: [{ conditions: [{ type: Accepted, status: "True" }] }] } }
+      - title: A pod of blog has answered
+        printed: "Hostname: blog-"
+    hints:
+      - when: { object: httproutes.gateway.networking.k8s.io/blog }
+        say: In your namespace the route is accepted, but the Service `blog` is not there. Delete this copy, and change the Gateway instead.
+        mistake: "sed '/namespace: blog/d' blog-route.yaml | kubectl apply -f -"
+      - when:
+          object: httproutes.gateway.networking.k8s.io/blog
+          namespace: blog
+          has: { status: { parents: [{ conditions: [{ reason: NotAllowedByListeners }] }] } }
+        say: "The listener still allows only its own namespace. Write `from: All` in `gateway.yaml`, and apply it."
+        mistake: kubectl apply -f blog-route.yaml
+      - say: "Apply both files. Then run `curl -H 'Host: blog.example' 198.51.100.1`."
+    solution: |
+      kubectl apply -f blog-route.yaml
+      sed -i 's/from: Same/from: All/' gateway.yaml
+      kubectl apply -f gateway.yaml
+      sleep 1
+      curl -sS -H 'Host: blog.example' 198.51.100.1
+    explanation: Both sides must agree. The route names the Gateway, and the Gateway allows the route's namespace. So one team runs the entrance, and the others write their own routes.
+    trace: { object: httproutes.gateway.networking.k8s.io/blog, namespace: blog }
+review:
+  - The Gateway API is a set of CRDs. A controller that you install does the work.
+  - A GatewayClass selects the controller, a Gateway opens ports, and HTTPRoutes send requests to Services.
+  - Routes match hosts, paths and headers, and share requests by weight.
+  - The conditions in `status` say whether a Gateway or route works, and why not.
