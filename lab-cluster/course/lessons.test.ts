@@ -1,4 +1,4 @@
 // Tries every lesson of the course in simulated clusters.
 import { testCourse } from '../testing/course.ts';
 
-testCourse('lessons', 33);
+testCourse('lessons', 36);

@@ -1,0 +1,225 @@
+title: A kind of your own
+chapter: Extending Kubernetes
+summary: Teach the API server the kind Website, with a schema, a default, a rule and a column.
+minutes: 9
+cluster: { workers: 1 }
+tasks:
+  - title: Define a kind
+    open: crd.yaml
+    text: |
+      Your team thinks in websites, and Kubernetes has no such kind. A **CustomResourceDefinition** (CRD) adds one while the cluster runs. It gives the kind its names, and a **schema**: the list of its fields.
+
+      Click **Apply**, and then look for the new kind:
+
+      ```sh
+      kubectl api-resources | grep lab
+      ```
+    question:
+      ask: First, what happens if you apply a Website now, before its CRD?
+      outcome: kubectl apply -f shop.yaml
+      choices:
+        - text: It is stored, and waits for the CRD
+          why: The API server has no place for objects of an unknown kind.
+        - text: kubectl reports an error
+          right: true
+          why: kubectl asks the API server which kinds exist, and finds no Website.
+        - text: The API server derives a CRD from it
+          why: It never guesses a schema. You must write one.
+    goals:
+      - title: The CRD is established
+        object: crd/websites.lab.example
+        condition: Established
+      - title: The API server lists the kind
+        printed: 'websites\s.*lab\.example/v1'
+    hints:
+      - when: { printed: 'must be spec\.names\.plural' }
+        say: The name of a CRD must be its plural, a dot, and its group. Use `websites.lab.example`.
+        mistake: "sed 's/name: websites.lab.example/name: website/' crd.yaml | kubectl apply -f -"
+      - say: Apply `crd.yaml`, and then click **Run**.
+    solution: |
+      kubectl apply -f crd.yaml
+      sleep 1
+      kubectl api-resources | grep lab
+    explanation: The API server now serves `/apis/lab.example/v1`, without a restart. The condition `Established` says so.
+    trace: { object: crd/websites.lab.example }
+
+  - title: Create an object
+    open: shop.yaml
+    text: |
+      An object of your own kind is a **custom resource**. Click **Apply**, and watch the cluster view. Then list your websites:
+
+      ```sh
+      kubectl get websites
+      ```
+    question:
+      ask: What will run after you have created the Website?
+      choices:
+        - text: One pod with a web server
+          why: The word Website means nothing to Kubernetes. No component knows what to start.
+        - text: A Service for the domain
+          why: To Kubernetes, the domain is only a text.
+        - text: Nothing new
+          right: true
+          why: A CRD adds storage and checks. Only a controller adds behaviour.
+    goals:
+      - title: The Website shop exists
+        object: websites.lab.example/shop
+      - title: You have listed it
+        printed: 'shop\s+shop\.example'
+    hints:
+      - when: { printed: "spec.domain: Required value" }
+        say: The schema lists `domain` as required. Put it back below `spec`.
+        mistake: "sed 's/^spec:/spec: {}/; /domain/d' shop.yaml | kubectl apply -f -"
+      - say: Apply `shop.yaml`, and then click **Run**.
+    solution: |
+      kubectl apply -f shop.yaml
+      kubectl get websites
+    explanation: The request ended in etcd, because no controller acts on Websites. Labels, watches, RBAC and `kubectl edit` work for them as for any kind.
+    trace: { object: websites.lab.example/shop }
+
+  - title: Add a field
+    open: crd.yaml
+    text: |
+      A Website should say how many pods it wants. Add this field below `domain`, in the same column, and click **Apply**:
+
+      ```yaml
+      replicas:
+        type: integer
+        maximum: 5
+        default: 1
+      ```
+
+      Then ask for too many:
+
+      ```sh
+      kubectl patch website shop --type=merge \
+        -p '{"spec":{"replicas":9}}'
+      ```
+    goals:
+      - title: The shop has the default of 1 replica
+        object: websites.lab.example/shop
+        has: { spec: { replicas: 1 } }
+      - title: The API server has rejected 9
+        printed: "less than or equal to 5"
+    hints:
+      - when: { object: websites.lab.example/shop, where: "object.spec.replicas != 1" }
+        say: The shop has another number now. Check `maximum` and `default` in the CRD, and patch `replicas` back to 1.
+        mistake: |
+          printf '%16sreplicas: { type: integer, default: 1 }\n' '' >> crd.yaml
+          kubectl apply -f crd.yaml
+          kubectl patch website shop --type=merge -p '{"spec":{"replicas":9}}'
+      - when: { printed: 'unknown field "spec\.replicas"' }
+        say: The schema in the cluster has no `replicas` in `spec`, so the API server dropped the field. Check its column, and apply `crd.yaml`.
+        mistake: kubectl patch website shop --type=merge -p '{"spec":{"replicas":9}}'
+      - say: "`replicas:` must begin in the same column as `domain:`, at the end of the file."
+    solution: |
+      cat >> crd.yaml <<END
+                      replicas:
+                        type: integer
+                        maximum: 5
+                        default: 1
+      END
+      kubectl apply -f crd.yaml
+      kubectl patch website shop --type=merge -p '{"spec":{"replicas":9}}' || true
+    explanation: The API server checks each write against the schema, and drops fields that the schema lacks. It also adds defaults when it reads, so the old object got its 1.
+    trace: { object: crd/websites.lab.example }
+
+  - title: Forbid a change
+    open: crd.yaml
+    text: |
+      A website must keep its domain. A **validation rule** can compare the new value, `self`, with the old one. Add it to `domain`, below `type: string`, and click **Apply**:
+
+      ```yaml
+      x-kubernetes-validations:
+        - rule: self == oldSelf
+          message: cannot be changed
+      ```
+
+      Then try it:
+
+      ```sh
+      kubectl patch website shop --type=merge \
+        -p '{"spec":{"domain":"new.example"}}'
+      ```
+    goals:
+      - title: The field domain has a rule
+        object: crd/websites.lab.example
+        where: "object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.domain['x-kubernetes-validations'].exists(v, v.rule.contains('oldSelf'))"
+      - title: The API server has rejected another domain
+        printed: 'spec\.domain: Invalid value'
+    hints:
+      - when:
+          object: crd/websites.lab.example
+          where: "'x-kubernetes-validations' in object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.replicas"
+        say: The rule is on `replicas`, so that field is frozen now. Move it up, into `domain`.
+        mistake: |
+          printf '%18sx-kubernetes-validations: [{ rule: self == oldSelf }]\n' '' >> crd.yaml
+          kubectl apply -f crd.yaml
+      - when: { object: websites.lab.example/shop, has: { spec: { domain: new.example } } }
+        say: The domain changed, because the cluster had no rule yet. Apply the rule, and then try a third domain.
+        mistake: kubectl patch website shop --type=merge -p '{"spec":{"domain":"new.example"}}'
+      - say: "`x-kubernetes-validations:` must begin in the same column as the `type: string` of `domain`."
+    solution: |
+      sed -i 's/^\( \{18\}\)type: string/&\n\1x-kubernetes-validations:\n\1  - rule: self == oldSelf\n\1    message: cannot be changed/' crd.yaml
+      kubectl apply -f crd.yaml
+      kubectl patch website shop --type=merge -p '{"spec":{"domain":"new.example"}}' || true
+    explanation: Rules are written in CEL, a small language for conditions. The API server runs them itself, so you need no program of your own.
+    trace: { object: crd/websites.lab.example }
+
+  - title: Add a column
+    open: crd.yaml
+    text: |
+      `kubectl get websites` prints the columns in `additionalPrinterColumns`. Add one with the name `Replicas`, which shows the number. Apply it, and list the websites again.
+    goals:
+      - title: The list shows the number of replicas
+        printed: 'REPLICAS.*\nshop\s.*\b[1-5]\b'
+    hints:
+      - when:
+          object: crd/websites.lab.example
+          where: "object.spec.versions[0].additionalPrinterColumns.exists(c, c.name == 'Replicas' && c.jsonPath != '.spec.replicas')"
+        say: The column reads another field. Its `jsonPath` must be `.spec.replicas`.
+        mistake: |
+          sed -i 's/^\( *\)- name: Domain/\1- { name: Replicas, type: integer, jsonPath: .replicas }\n&/' crd.yaml
+          kubectl apply -f crd.yaml
+      - say: "Copy the three lines of `Domain`. The copy needs `type: integer` and `jsonPath: .spec.replicas`."
+    solution: |
+      sed -i 's/^\( *\)  jsonPath: .spec.domain/&\n\1- name: Replicas\n\1  type: integer\n\1  jsonPath: .spec.replicas/' crd.yaml
+      kubectl apply -f crd.yaml
+      kubectl get websites
+    explanation: The API server builds the table, and kubectl only prints it. So every client shows your column.
+    trace: { object: crd/websites.lab.example }
+
+  - title: Remove the kind
+    text: |
+      Delete the CRD, and watch the cluster view:
+
+      ```sh
+      kubectl delete crd websites.lab.example
+      ```
+    question:
+      ask: The Website shop still exists. What happens to it?
+      choices:
+        - text: It is deleted with the CRD
+          right: true
+          why: The API server first deletes all objects of the kind, in all namespaces.
+        - text: It blocks the deletion
+          why: Only an object with a finalizer would hold it up.
+        - text: It returns when you apply the CRD again
+          why: Its key is removed from etcd. Only a backup brings it back.
+    goals:
+      - title: The CRD is gone
+        object: crd/websites.lab.example
+        where: "true || has(object.metadata.deletionTimestamp)"
+        count: 0
+    hints:
+      - when: { all: [{ object: websites.lab.example, count: 0 }, { object: crd/websites.lab.example }] }
+        say: You deleted the Website, but its kind still exists. Delete the CRD, too.
+        mistake: kubectl delete website shop
+      - say: Click **Run**.
+    solution: kubectl delete crd websites.lab.example
+    explanation: Deleting a CRD deletes all its objects. That is why Helm leaves the CRDs of a chart's `crds` folder in place when you uninstall it.
+review:
+  - A CustomResourceDefinition adds a kind to the API server.
+  - Its schema checks each write, drops unknown fields and adds defaults. CEL rules check the rest.
+  - A custom resource is only data until a controller acts on it.
+  - Deleting a CRD deletes all objects of its kind.

@@ -1,0 +1,6 @@
+apiVersion: lab.example/v1
+kind: Website
+metadata:
+  name: shop
+spec:
+  replicas: 3

@@ -1,0 +1,231 @@
+title: Write a controller
+chapter: Extending Kubernetes
+summary: Bring the kind Website to life with a controller of thirty lines.
+minutes: 10
+cluster: { workers: 2 }
+start: |
+  kubectl apply -f setup/crd.yaml
+  kubectl wait --for=condition=Established crd/websites.lab.example
+  kubectl apply -f shop.yaml -f setup/blog.yaml
+tasks:
+  - title: Run one pass
+    open: reconcile.sh
+    text: |
+      The cluster has two Websites, `shop` and `blog`, and no pods for them. This script is the heart of their controller. It **reconciles**: it reads one Website, and makes a Deployment match it.
+
+      Read it, and run it twice:
+
+      ```sh
+      bash reconcile.sh shop
+      bash reconcile.sh shop
+      ```
+    question:
+      ask: What will the second pass do?
+      choices:
+        - text: Create a second Deployment
+          why: The Deployment gets the name of the Website, so there can be only one.
+        - text: Fail, because the Deployment exists
+          why: kubectl create would fail. kubectl apply compares first.
+        - text: Change nothing
+          right: true
+          why: The script describes the result, and the cluster has that already.
+    goals:
+      - title: The Deployment shop has a ready pod
+        object: deployment/shop
+        where: object.status.readyReplicas >= 1
+      - title: A second pass has changed nothing
+        printed: "shop unchanged"
+    hints:
+      - when: { printed: "resource name may not be empty" }
+        say: The script needs the name of a Website. Put `shop` behind it.
+        mistake: bash reconcile.sh
+      - say: Click **Run**.
+    solution: |
+      bash reconcile.sh shop
+      bash reconcile.sh shop
+    explanation: A pass gets only a name, and never what has changed. It reads the present state, so it is safe to repeat, also after a crash.
+    trace: { object: deployment/shop }
+
+  - title: Follow the spec
+    open: reconcile.sh
+    text: |
+      `shop` asks for 3 replicas and `blog` for 2, but the script always writes 1. It has read the right number into the variable `$replicas` already.
+
+      Correct the Deployment in the script. Then reconcile both:
+
+      ```sh
+      bash reconcile.sh shop
+      bash reconcile.sh blog
+      ```
+    goals:
+      - title: shop has 3 ready pods
+        object: deployment/shop
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
+      - title: blog has 2 ready pods
+        object: deployment/blog
+        has: { spec: { replicas: 2 }, status: { readyReplicas: 2 } }
+    hints:
+      - when: { object: deployment/blog, has: { spec: { replicas: 3 } } }
+        say: Now every Website gets 3 pods. Write `$replicas` instead of a number.
+        mistake: "sed -i 's/replicas: 1/replicas: 3/' reconcile.sh; bash reconcile.sh shop; bash reconcile.sh blog"
+      - when: { object: deployment/blog, has: { spec: { replicas: 1 } } }
+        say: The script still writes 1. Change the line `replicas` in it, and run it again.
+        mistake: bash reconcile.sh blog
+      - say: "Replace `replicas: 1` by `replicas: $replicas`."
+    solution: |
+      sed -i 's/replicas: 1/replicas: $replicas/' reconcile.sh
+      bash reconcile.sh shop
+      bash reconcile.sh blog
+    explanation: Your controller turns Websites into Deployments, and the built-in controllers turn those into pods. They meet only in the API server.
+    trace: { object: pods, labels: site=blog }
+
+  - title: Name the owner
+    open: reconcile.sh
+    text: |
+      Nothing in a Deployment says which Website it belongs to. An **owner reference** does. Add it to the Deployment's own `metadata`, below `name: $name`:
+
+      ```yaml
+      ownerReferences:
+        - apiVersion: lab.example/v1
+          kind: Website
+          name: $name
+          uid: $uid
+          controller: true
+      ```
+
+      Then reconcile `shop` and `blog` again.
+    goals:
+      - title: The Website shop owns its Deployment
+        holds: { object: deployment/shop, has: { metadata: { ownerReferences: [{ kind: Website, name: shop }] } } }
+        for: 2s
+      - title: The Website blog owns its Deployment
+        holds: { object: deployment/blog, has: { metadata: { ownerReferences: [{ kind: Website, name: blog }] } } }
+        for: 2s
+    hints:
+      - when: { object: deployments, count: "<2" }
+        say: The reference named an owner that does not exist, so the garbage collector deleted the Deployment. Check `$name` and `$uid`, and run the script again.
+        mistake: |
+          sed -i 's|^  name: $name|&\n  ownerReferences: [{ apiVersion: lab.example/v1, kind: Website, name: $name, uid: uid }]|' reconcile.sh
+          bash reconcile.sh shop
+      - when: { object: deployments, where: "has(object.metadata.ownerReferences)", count: 1 }
+        say: One Deployment has its owner. Run the script for the other Website, too.
+        mistake: |
+          sed -i 's|^  name: $name|&\n  ownerReferences: [{ apiVersion: lab.example/v1, kind: Website, name: $name, uid: $uid }]|' reconcile.sh
+          bash reconcile.sh shop
+      - say: "`ownerReferences:` must begin in the same column as `name: $name`."
+    solution: |
+      cat > /tmp/owner <<'END'
+        ownerReferences:
+          - apiVersion: lab.example/v1
+            kind: Website
+            name: $name
+            uid: $uid
+            controller: true
+      END
+      sed -i '/^  name: $name/r /tmp/owner' reconcile.sh
+      bash reconcile.sh shop
+      bash reconcile.sh blog
+    explanation: A ReplicaSet owns its pods in the same way. The `uid` tells this Website from a later one with the same name.
+    trace: { object: deployment/blog }
+
+  - title: Delete a Website
+    text: |
+      Close the blog, and watch its pods in the cluster view:
+
+      ```sh
+      kubectl delete website blog
+      ```
+    question:
+      ask: Your script deletes nothing, and it is not running. What happens to the Deployment blog?
+      choices:
+        - text: It stays until the script runs
+          why: Your script has no line that deletes. It does not need one.
+        - text: The garbage collector deletes it
+          right: true
+          why: It deletes objects whose owners are gone, whatever their kind.
+        - text: It blocks the deletion of the Website
+          why: By default the owner goes first, and its dependents follow.
+    goals:
+      - title: The Website blog is gone
+        object: websites.lab.example/blog
+        count: 0
+      - title: Its pods are gone
+        object: pods
+        labels: site=blog
+        count: 0
+    hints:
+      - when: { all: [{ object: websites.lab.example/blog }, { object: deployment/blog, count: 0 }] }
+        say: You deleted the Deployment, and the next pass would bring it back. Delete the Website.
+        mistake: kubectl delete deployment blog
+      - say: Click **Run**.
+    solution: kubectl delete website blog
+    explanation: The garbage collector followed the owner references from the Website to the Deployment, the ReplicaSet and the pods.
+
+  - title: Report the status
+    open: reconcile.sh
+    text: |
+      Users write `spec`, and controllers answer in `status`. This CRD gives the status its own address, a **subresource**. Add this as the script's last lines:
+
+      ```text
+      kubectl patch website "$name" \
+        --subresource=status \
+        --type=merge -p "$report"
+      ```
+
+      Then look at the column `READY`:
+
+      ```sh
+      bash reconcile.sh shop
+      kubectl get websites
+      ```
+    goals:
+      - title: The Website shop reports 3 ready pods
+        object: websites.lab.example/shop
+        has: { status: { ready: 3 } }
+    hints:
+      - when: { printed: 'patched \(no change\)' }
+        say: The API server ignores the status in a write to the object itself. Add `--subresource=status`.
+        mistake: |
+          echo 'kubectl patch website "$name" --type=merge -p "$report"' >> reconcile.sh
+          bash reconcile.sh shop
+      - say: Put the command below the line that begins with `report=`. Then click **Run**.
+    solution: |
+      echo 'kubectl patch website "$name" --subresource=status --type=merge -p "$report"' >> reconcile.sh
+      bash reconcile.sh shop
+      kubectl get websites
+    explanation: With the subresource, a controller cannot change the spec by mistake, and RBAC can allow the two writes separately.
+    trace: { object: websites.lab.example/shop }
+
+  - title: Close the loop
+    open: shop.yaml
+    text: |
+      So far you were the loop. `controller.sh` watches Websites and their Deployments, and starts a pass for each change:
+
+      ```sh
+      bash controller.sh
+      ```
+
+      While it runs, set `replicas` to 5 in `shop.yaml`, and click **Apply**. Watch the terminal and the pods. `Ctrl+C` ends the controller.
+    goals:
+      - title: The controller has seen a change
+        printed: "changed: website"
+      - title: The Website shop asks for 5 pods, and reports 5
+        object: websites.lab.example/shop
+        has: { spec: { replicas: 5 }, status: { ready: 5 } }
+    hints:
+      - when: { all: [{ object: websites.lab.example/shop, has: { spec: { replicas: 5 } } }, { not: { printed: "is watching" } }] }
+        say: The Website has changed, but no controller runs. Start it now. It lists all Websites first, so it misses nothing.
+        mistake: "sed 's/replicas: 3/replicas: 5/' shop.yaml | kubectl apply -f -"
+      - say: Click **Run**, and leave it running. Then change and apply `shop.yaml`.
+    solution: |
+      timeout 20 bash controller.sh &
+      sed -i 's/replicas: 3/replicas: 5/' shop.yaml
+      kubectl apply -f shop.yaml
+      wait
+    explanation: The change of the Website started a pass, and each pod that became ready started another. A CRD with its controller is called an **operator**. Real ones run in a pod, and use a library instead of kubectl.
+    trace: { object: websites.lab.example/shop }
+review:
+  - A controller watches objects, and reconciles each one by its name.
+  - A pass reads the present state and describes the result, so it can run any number of times.
+  - Owner references let the garbage collector clean up.
+  - The controller reports in `status`, through a subresource.
