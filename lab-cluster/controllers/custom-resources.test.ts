@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { storedValue, valueBytes } from '../etcd-api/stored-values.ts';
-import { type ApiRequest, type Cluster, createCluster } from '../index.ts';
+import { type ApiRequest, type AuditEvent, type Breakpoint, type Cluster, createCluster, objectText, readBreakpoint, writesSince } from '../index.ts';
 import { replay } from '../lab/replay.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { ClusterClient } from '../testing/cluster-client.ts';
@@ -148,4 +148,42 @@ test('an import creates definitions before their objects', async () => {
   const lab = await TypedLab.start();
   const text = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [boat('ada', { namespace: 'dock' }), BOAT] });
   expect(await lab.call('importObjects', { text })).toMatchObject({ imported: 2, leftOut: [] });
+});
+
+test('a breakpoint names a custom kind', () => {
+  const client = withBoats(bootedCluster());
+  const { revision } = client.cluster;
+  client.post(boats(), boat('ada', {}, { crew: 3 }));
+  const hits = readBreakpoint('change boat/ada spec.crew = 3', client.cluster) as Breakpoint;
+  expect(writesSince(client.cluster, revision).filter(hits)).toHaveLength(1);
+});
+
+test('custom kinds with the names of built-in ones may have any content', () => {
+  const client = new ClusterClient(bootedCluster());
+  const { cluster } = client;
+  const events: AuditEvent[] = [];
+  cluster.onAudit((event) => events.push(event));
+  const names = ['Pod', 'Node', 'Lease', 'Event', 'Secret', 'Service', 'Namespace', 'Deployment', 'Job', 'Table', 'Binding', 'Status'];
+  const values = ['"text"', 'null', '[null]', '{"conditions":[null,1],"template":1,"containers":{},"__proto__":{"a":1},"constructor":1}'];
+  for (const kind of names) client.post(DEFINITIONS, definitionManifest(kind, { versions: [{ subresources: { status: {} } }] }));
+  client.run(1);
+  for (const kind of names) {
+    const collection = `${kind.toLowerCase()}s`;
+    const path = `/apis/harbor.example/v1/namespaces/default/${collection}`;
+    const bodyOf = (name: string, value: string): string =>
+      `{"apiVersion":"harbor.example/v1","kind":"${kind}","metadata":{"name":"${name}"},"spec":${value},"status":${value},"data":${value}}`;
+    for (const [at, value] of values.entries()) {
+      client.post(path, bodyOf(`odd-${at}`, value));
+      for (const below of ['', '/status']) client.patch(`${path}/odd-0${below}`, bodyOf('odd-0', value), 'merge');
+      const headers = { 'content-type': 'application/apply-patch+yaml' };
+      const query = { fieldManager: 'test', force: 'true' };
+      expect(codeOf(client, { method: 'PATCH', path: `${path}/odd-0`, headers, query, body: bodyOf('odd-0', value) })).toBe(200);
+      expect(() => cluster.why(`${collection}.harbor.example/default/odd-${at}`)).not.toThrow();
+    }
+    expect(codeOf(client, { method: 'PUT', path: `${path}/odd-0`, body: JSON.stringify(client.get(`${path}/odd-0`)) })).toBe(200);
+    expect(cluster.episode(cluster.newestEpisode, 100).title).not.toBe('');
+    expect(cluster.picture()).toBeDefined();
+    client.delete(path);
+  }
+  expect(events.map(objectText).join()).toContain('"constructor":1');
 });

@@ -1,5 +1,5 @@
 // Reads the text of a breakpoint, and tests whether a write hits it. docs/breakpoints.md describes the texts.
-import { findKind } from '../api/registry.ts';
+import type { Catalog } from '../api/catalog.ts';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import { type FieldPattern, readFieldPattern, valuesAt, valueText } from '../api/shared/object/field-pattern.ts';
 import { fieldsAt } from '../api/shared/schema/schema-lookup.ts';
@@ -27,8 +27,9 @@ export function readBreakpoint(text: string, cluster: Cluster): Breakpoint | str
 
 function breakpointOf(text: string, cluster: Cluster): Breakpoint {
   const [, word = '', first = '', rest = ''] = /^(\S*)\s*(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
-  if (word === 'event' && first !== '' && !/\s/.test(rest)) return eventBreakpoint(first, rest);
-  if (word === 'change' && first !== '') return changeBreakpoint(first, rest);
+  const { catalog } = cluster.parts.store;
+  if (word === 'event' && first !== '' && !/\s/.test(rest)) return eventBreakpoint(first, rest, catalog);
+  if (word === 'change' && first !== '') return changeBreakpoint(first, rest, catalog);
   if (word === 'write' && first !== '' && rest === '') return writeBreakpoint(first, cluster);
   throw new InvalidText(`a breakpoint has the form ${FORMS}`);
 }
@@ -44,26 +45,27 @@ export function hasChanged(before: unknown, after: unknown, field: FieldPattern)
   return !deepEqual(valuesAt(before, field), valuesAt(after, field));
 }
 
-function eventBreakpoint(reason: string, object: string): Breakpoint {
-  const isObject: ObjectTest = object === '' ? () => true : readObject(object);
+function eventBreakpoint(reason: string, object: string, catalog: Catalog): Breakpoint {
+  const isObject: ObjectTest = object === '' ? () => true : readObject(object, catalog);
   return ({ plural, after }) => {
     if (plural !== 'events' || after === undefined) return false;
     const text = (...path: FieldPattern): string => valuesAt(after, path).map(valueText).join('');
     if (!matches(reason.toLowerCase(), text('reason').toLowerCase())) return false;
+    const named = text('involvedObject', 'kind');
     return isObject(
-      findKind(text('involvedObject', 'kind'))?.plural ?? '',
+      (catalog.kindOf(text('involvedObject', 'apiVersion'), named) ?? catalog.findKind(named))?.collection ?? '',
       text('involvedObject', 'namespace'),
       text('involvedObject', 'name'),
     );
   };
 }
 
-function changeBreakpoint(object: string, condition: string): Breakpoint {
-  const isObject = readObject(object);
+function changeBreakpoint(object: string, condition: string, catalog: Catalog): Breakpoint {
+  const isObject = readObject(object, catalog);
   const { pattern, rest } = readFieldPattern(condition);
   const wanted = /^\s*==?\s*(["']?)(.*)\1$/s.exec(rest)?.[2];
   if (rest !== '' && (wanted === undefined || pattern.length === 0)) throw fieldError(condition);
-  checkFieldExists(object, pattern);
+  checkFieldExists(object, pattern, catalog);
   const hasValue = (root: unknown): boolean => valuesAt(root, pattern).some((value) => matches(wanted ?? '', valueText(value)));
   return (write) => {
     const { plural, namespace, name } = parseObject(write.object);
@@ -82,19 +84,19 @@ function writeBreakpoint(component: string, cluster: Cluster): Breakpoint {
 }
 
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. */
-function readObject(text: string): ObjectTest {
+function readObject(text: string, catalog: Catalog): ObjectTest {
   const [word = '', ...parts] = text.split('/');
-  const kind = findKind(word);
+  const kind = catalog.findKind(word);
   if (kind === undefined) throw new InvalidText(`the cluster has no kind ${word}. Name an object like pod/web or pods/default/web-*`);
   if (parts.length > (kind.namespaced ? 2 : 1) || parts.includes(''))
     throw new InvalidText(`${text} must have the form ${word}/NAME${kind.namespaced ? ` or ${word}/NAMESPACE/NAME` : ''}`);
   const [wantedName = '*', wantedNamespace = '*'] = parts.toReversed();
-  return (plural, namespace, name) => plural === kind.plural && matches(wantedName, name) && matches(wantedNamespace, namespace);
+  return (plural, namespace, name) => plural === kind.collection && matches(wantedName, name) && matches(wantedNamespace, namespace);
 }
 
 /** A breakpoint on a mistyped field would never be hit. */
-function checkFieldExists(object: string, pattern: FieldPattern): void {
-  const kind = findKind(object.split('/')[0] ?? '');
+function checkFieldExists(object: string, pattern: FieldPattern, catalog: Catalog): void {
+  const kind = catalog.findKind(object.split('/')[0] ?? '');
   if (kind === undefined) return;
   const path = pattern.map((step) => (typeof step === 'string' ? step : 0));
   for (const [index, step] of path.entries()) {
