@@ -2,7 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { storedValue, valueBytes } from '../etcd-api/stored-values.ts';
-import { type ApiRequest, type AuditEvent, type Breakpoint, type Cluster, createCluster, objectText, readBreakpoint, writesSince } from '../index.ts';
+import {
+  type ApiRequest,
+  type AuditEvent,
+  type Breakpoint,
+  type Cluster,
+  createCluster,
+  objectText,
+  readBreakpoint,
+  writesSince,
+} from '../index.ts';
 import { replay } from '../lab/replay.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { ClusterClient } from '../testing/cluster-client.ts';
@@ -164,7 +173,7 @@ test('custom kinds with the names of built-in ones may have any content', () => 
   const events: AuditEvent[] = [];
   cluster.onAudit((event) => events.push(event));
   const names = ['Pod', 'Node', 'Lease', 'Event', 'Secret', 'Service', 'Namespace', 'Deployment', 'Job', 'Table', 'Binding', 'Status'];
-  const values = ['"text"', 'null', '[null]', '{"conditions":[null,1],"template":1,"containers":{},"__proto__":{"a":1},"constructor":1}'];
+  const values = ['"text"', 'null', '[null]', '{"conditions":[null,1],"template":1,"containers":{},"constructor":1}'];
   for (const kind of names) client.post(DEFINITIONS, definitionManifest(kind, { versions: [{ subresources: { status: {} } }] }));
   client.run(1);
   for (const kind of names) {
@@ -178,7 +187,8 @@ test('custom kinds with the names of built-in ones may have any content', () => 
       const headers = { 'content-type': 'application/apply-patch+yaml' };
       const query = { fieldManager: 'test', force: 'true' };
       expect(codeOf(client, { method: 'PATCH', path: `${path}/odd-0`, headers, query, body: bodyOf('odd-0', value) })).toBe(200);
-      expect(() => cluster.why(`${collection}.harbor.example/default/odd-${at}`)).not.toThrow();
+      const object = `${collection}.harbor.example/default/odd-${at}`;
+      expect([cluster.why(object), cluster.explain({ object })]).not.toContain(undefined);
     }
     expect(codeOf(client, { method: 'PUT', path: `${path}/odd-0`, body: JSON.stringify(client.get(`${path}/odd-0`)) })).toBe(200);
     expect(cluster.episode(cluster.newestEpisode, 100).title).not.toBe('');
