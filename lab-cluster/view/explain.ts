@@ -9,6 +9,7 @@ import { changedChainTable } from './chain-rows.ts';
 import { objectCommand, spanCommand } from './commands.ts';
 import { diffObjects, objectLines } from './diff.ts';
 import { namedObject } from './named-object.ts';
+import { withDistinctKind } from './namesake.ts';
 import { objectTexts } from './object-texts.ts';
 import type { Explanation, IsolationTable, PastRequest, Reason, SchedulerTable, SpanRow } from './picture-types.ts';
 import { causesOf } from './reasons.ts';
@@ -75,8 +76,9 @@ export function explainNamed(source: ExplainSource, name: string): Explanation {
 }
 
 function explainObject(source: ExplainSource, name: string): Explanation {
-  const object = source.object(name);
-  if (object === undefined) return explainAbsent(source, name);
+  const stored = source.object(name);
+  if (stored === undefined) return explainAbsent(source, name);
+  const object = withDistinctKind(stored);
   const { state, trouble } = objectTexts(object);
   const why = whyOf(source.why, object);
   const isolation = source.isolation(object);

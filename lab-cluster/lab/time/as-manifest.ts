@@ -1,4 +1,5 @@
 // Turns a stored object into a manifest that creates it again. It removes what the server and the controllers of its cluster assigned.
+import { kindOf } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 
@@ -19,7 +20,8 @@ export function asManifest(object: KubeObject): Manifest {
   const { status: _, ...copy } = JSON.parse(JSON.stringify(object)) as Manifest;
   const metadata = Object.fromEntries(Object.entries(copy.metadata).filter(([field]) => OWN_METADATA.includes(field)));
   const manifest = { ...copy, metadata } as Manifest;
-  if (Object.hasOwn(byKind, manifest.kind)) byKind[manifest.kind]?.(fieldsAt(manifest, 'spec'), manifest);
+  if (kindOf(object.apiVersion, object.kind) !== undefined && Object.hasOwn(byKind, manifest.kind))
+    byKind[manifest.kind]?.(fieldsAt(manifest, 'spec'), manifest);
   return manifest;
 }
 

@@ -1,6 +1,6 @@
 // Says why an object is in its state: one sentence, the facts behind it, and what the user can do.
-import { findKind, kindOf } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { withDistinctKind } from '../namesake.ts';
 import { objectTexts } from '../object-texts.ts';
 import { faultsOf } from './active-faults.ts';
 import type { Finding, WhySource } from './question.ts';
@@ -24,7 +24,8 @@ export interface Why {
 /** Protects against objects that wait for each other. */
 const DEEPEST = 4;
 
-export function whyOf(source: WhySource, object: KubeObject): Why {
+export function whyOf(source: WhySource, stored: KubeObject): Why {
+  const object = withDistinctKind(stored);
   const name = `${object.kind} ${object.metadata.name}`;
   const troubled: KubeObject[] = [];
   const finding = findingOf(source, object, 0, troubled);
@@ -49,10 +50,8 @@ export function whyOf(source: WhySource, object: KubeObject): Why {
 /** Adds the objects that have a problem to `troubled`. */
 function findingOf(source: WhySource, object: KubeObject, depth: number, troubled: KubeObject[]): Finding | undefined {
   if (depth > DEEPEST) return undefined;
-  // A custom kind can have the name of a built-in one.
-  const isNamesake = kindOf(object.apiVersion, object.kind) === undefined && findKind(object.kind) !== undefined;
   for (const { kinds, answer } of questions) {
-    if (kinds !== undefined && (isNamesake || !kinds.includes(object.kind))) continue;
+    if (kinds !== undefined && !kinds.includes(object.kind)) continue;
     const finding = answer(object, source, (other) => findingOf(source, other, depth + 1, troubled));
     if (finding === undefined) continue;
     troubled.push(object);
