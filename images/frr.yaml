@@ -6,4 +6,4 @@ files:
     #!/bin/sh
     echo '(simulated) FRR has started' >> /etc/frr/frr.log
     exec sleep infinity
-executables: [/etc/frr_reloader/frr-reloader.sh, /etc/frr_metrics/frr-metrics]
+executables: [/etc/frr_reloader/frr-reloader.sh, /etc/frr_metrics/frr-metrics, /etc/frr_status/frr-status]

@@ -29,8 +29,8 @@ export const serviceWithoutAddress = defineQuestion<Service>({
       const { namespace = '' } = metalLb.metadata;
       return {
         state,
-        because: `MetalLB has no address pools: there is no ConfigMap config in the namespace ${namespace}`,
-        next: 'Create the ConfigMap with address-pools that your network can reach',
+        because: `MetalLB has no address pools: the namespace ${namespace} has no IPAddressPool and no ConfigMap config`,
+        next: 'Create an IPAddressPool and an L2Advertisement, or for MetalLB up to v0.12 the ConfigMap with address-pools',
       };
     }
     const failure = newestEvent(source, service, ['SyncLoadBalancerFailed', 'UnAvailableLoadBalancer', 'AllocationFailed'])?.message;
@@ -54,5 +54,6 @@ function metalLbOf(source: WhySource): Pod | undefined {
 }
 
 function isConfigured(source: WhySource, { metadata }: Pod): boolean {
+  if (source.list('ipaddresspools.metallb.io', metadata.namespace).length > 0) return true;
   return source.list('configmaps', metadata.namespace).some(({ metadata: { name } }) => name === 'config');
 }

@@ -58,9 +58,9 @@ function* patchWebhook(process: Process, api: ApiClient): Task<number> {
   const secret = yield* api.ask('GET', `${secretPath(process)}/${optionValue(argv, 'secret-name') ?? ''}`);
   const caBundle = (secret.body as SecretObject | undefined)?.data?.['ca'];
   if (secret.status !== 200 || caBundle === undefined) return yield* say(process, 1, 'fatal', 'no secret with a ca');
-  const failurePolicy = optionValue(argv, 'patch-failure-policy');
+  const failurePolicy = optionValue(argv, 'patch-failure-policy') || undefined;
   for (const kind of ['mutating', 'validating'] as const) {
-    if (optionValue(argv, `patch-${kind}`) === 'false') continue;
+    if (optionValue(argv, `patch-${kind}`) === 'false' || !optionValue(argv, 'webhook-name')) continue;
     const path = `/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations/${optionValue(argv, 'webhook-name') ?? ''}`;
     const { status, body } = yield* api.ask('GET', path);
     if (status !== 200) return yield* say(process, 1, 'fatal', `failed getting ${kind} webhook`);
