@@ -59,6 +59,10 @@ describe('ImageCatalogue reports an image as missing', () => {
     },
   );
 
+  test('but not for kubectl, whose name resembles that of a component', () => {
+    expect(new ImageCatalogue().find('registry.k8s.io/kubectl:v1.34.1')).toHaveProperty('definition');
+  });
+
   test.each(['kube-apiservr:v1.34.9', 'kube-apiserver:v1.99.0', 'kube-scheduler:1.34.9'])("when Kubernetes' registry has no %s", (name) => {
     expect(describeResult(`registry.k8s.io/${name}`)).toMatch(/: not found$/);
   });

@@ -59,7 +59,9 @@ export class ImageCatalogue {
 /** Kubernetes' registry has no other image whose name is that close to one of its components. It answers "not found", as for a tag. */
 function isMisspeltComponent(repository: string): boolean {
   const name = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/]+)$/.exec(repository)?.[1] ?? '';
-  return !/-(?:amd64|arm64|arm|ppc64le|s390x)$/.test(name) && name.startsWith('kub') && nearestName(name, COMPONENTS) !== undefined;
+  // A name of another length is another program, such as kubectl.
+  const similar = COMPONENTS.filter((component) => Math.abs(component.length - name.length) <= 2);
+  return name.startsWith('kub') && nearestName(name, similar) !== undefined;
 }
 
 const alpineVariants = new Map<ImageDefinition, ImageDefinition>();
