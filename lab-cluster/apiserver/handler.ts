@@ -33,6 +33,7 @@ import { watch } from './rest/watch.ts';
 import { plainNotFound, type ResourceRequest, route, type Route, type Verb } from './request/route.ts';
 import { timedOut, timeoutUs } from './request/request-timeout.ts';
 import type { Server } from './server-state.ts';
+import { hasCalledWebhooks } from './webhooks/request-time.ts';
 import { sentWarnings } from './encoding/sent-warnings.ts';
 import { subresourceOf } from './subresources/registry.ts';
 import { mediaTypeProblem } from './custom/media-types.ts';
@@ -160,9 +161,12 @@ function* withTimeout(call: Call, server: Server, endUs: Micros): Task<Answer> {
     })(),
   );
   if (first.settled) return yield* first.wait();
-  const timer = sim.clock.after(Math.max(0, endUs - sim.clock.nowUs), call.ctx.background, () =>
-    first.settle(refusal(call, timedOut(call.route))),
-  );
+  const expire = (): void => {
+    // Webhooks end the request in time themselves, and those on the user's computer count real seconds.
+    if (hasCalledWebhooks(call)) return;
+    first.settle(refusal(call, timedOut(call.route)));
+  };
+  const timer = sim.clock.after(Math.max(0, endUs - sim.clock.nowUs), call.ctx.background, expire);
   const answer = yield* first.wait();
   timer.cancel();
   return answer;

@@ -14,6 +14,7 @@ import type { Storage } from './storage/storage.ts';
 import type { TokenAuthority } from './authn/tokens.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
 import type { Dial } from './webhooks/dial.ts';
+import type { HookIndex } from './webhooks/hook-index.ts';
 import type { Siblings } from './write/siblings.ts';
 import type { CustomVersions } from './custom/versions.ts';
 
@@ -42,6 +43,7 @@ export interface Server {
   readonly outbound: Outbound;
   /** Sends requests to webhooks and aggregated servers. */
   readonly dial: Dial;
+  readonly webhooks: HookIndex;
   /** What a new cluster has from its provider. */
   readonly providerObjects: readonly InitialObject[];
   /** True once the objects that every cluster has exist. */

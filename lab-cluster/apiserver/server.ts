@@ -33,9 +33,10 @@ import { noOutbound, type Outbound } from './subresources/outbound.ts';
 import { Storage } from './storage/storage.ts';
 import { TokenAuthority } from './authn/tokens.ts';
 import { WatchCache } from './storage/watch-cache.ts';
+import { convertObjects } from './webhooks/conversion.ts';
 import { type Dial, noDial } from './webhooks/dial.ts';
+import { HookIndex } from './webhooks/hook-index.ts';
 import { Siblings } from './write/siblings.ts';
-import { convertObjects } from './custom/convert.ts';
 import { keepDefinitions } from './custom/lifecycle.ts';
 import { CustomVersions } from './custom/versions.ts';
 
@@ -93,6 +94,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     ask: (request, ctx) => askSelf(server, request, ctx),
     outbound: options.outbound ?? noOutbound,
     dial: options.dial ?? noDial,
+    webhooks: new HookIndex(cache),
     providerObjects: options.providerObjects ?? [],
     bootstrapped: false,
     rolesReady: false,

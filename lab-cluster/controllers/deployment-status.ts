@@ -157,7 +157,7 @@ function requeueAtDeadline(pass: DeploymentPass): void {
 function replicaFailure({ current, old }: Rollout): Condition | undefined {
   for (const set of current === undefined ? old : [current, ...old]) {
     const failure = conditionOf(set.status.conditions, 'ReplicaFailure');
-    if (failure?.status === 'True') return { ...failure };
+    if (failure?.status === 'True') return { ...failure, lastUpdateTime: failure.lastTransitionTime ?? '' };
   }
   return undefined;
 }

@@ -67,5 +67,7 @@ function answerOf(result: RequestResult): { readonly code: number; readonly prob
   if (typeof result === 'string') return { code: 503, problem: `the API server is not reachable: ${result}` };
   const { code, body, raw } = result;
   if (code === 101 || code === 200) return { code };
+  // The log of a pod without a node is empty.
+  if (code === 204) return { code: 200 };
   return { code, problem: (body as { readonly message?: string } | undefined)?.message ?? raw?.text ?? '' };
 }

@@ -12,6 +12,7 @@ import { parseCel } from '../cel/parser.ts';
 import { type Program, programOf } from '../cel/program.ts';
 import { issuesText } from '../cel/syntax.ts';
 import { DYN, TYPE_NAMES, typeType } from '../cel/types.ts';
+import { CelError } from '../cel/values.ts';
 import type { Task } from '../sim/sim.ts';
 import { operatorFunctions } from './functions.ts';
 import type { Template } from './operator-definition.ts';
@@ -19,6 +20,8 @@ import type { Template } from './operator-definition.ts';
 /** The variables that exist without `let`. */
 export const GIVEN_NAMES: readonly string[] = ['self', 'now', 'data', 'cluster', 'pod'];
 
+/** Ten times the limit of a policy's expression. */
+export const COST_LIMIT = 10_000_000;
 const MAX_PROGRAMS = 2_000;
 const MAX_DEPTH = 50;
 let functions: FunctionTable | undefined;
@@ -41,6 +44,15 @@ export function compiled(expression: string, variables: readonly string[]): Prog
   if (programs.size >= MAX_PROGRAMS) programs.clear();
   if (typeof program !== 'string') programs.set(expression, program);
   return program;
+}
+
+/** Functions get values of any shape from users' rules and objects. */
+export function guarded<T>(compute: () => T): T | CelError {
+  try {
+    return compute();
+  } catch (error) {
+    return new CelError(error instanceof Error ? error.message : String(error));
+  }
 }
 
 /** Each problem with the path of its field. */

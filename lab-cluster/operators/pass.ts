@@ -4,14 +4,12 @@ import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { parseDuration } from '../cel/functions/time.ts';
 import { CelDuration, CelError, CelTimestamp, fromJson, type Value } from '../cel/values.ts';
 import type { Sim, Task } from '../sim/sim.ts';
-import { compiled, filled } from './expressions.ts';
+import { compiled, COST_LIMIT, filled, guarded } from './expressions.ts';
 import { Handle, type PodFacts } from './functions.ts';
 import { type JsonMap, toJson } from './json-values.ts';
 import type { Rule, Step, Template, Write } from './operator-definition.ts';
 import { writeObject, type Writer } from './write-object.ts';
 
-/** Ten times the limit of a policy's expression. */
-const COST_LIMIT = 10_000_000;
 /** Nested loops and growing variables of a user's rule must not stop the simulation. */
 const MAX_STEPS = 20_000;
 const MAX_VALUE_CHARACTERS = 16_000_000;
@@ -168,15 +166,6 @@ export class Pass {
         throw new StepProblem(`${path}: ${json.message}, in ${expression.trim().replace(/\s+/g, ' ').slice(0, 120)}`);
       return json;
     }
-  }
-}
-
-/** Functions get values of any shape from users' rules and objects. */
-function guarded<T>(compute: () => T): T | CelError {
-  try {
-    return compute();
-  } catch (error) {
-    return new CelError(error instanceof Error ? error.message : String(error));
   }
 }
 

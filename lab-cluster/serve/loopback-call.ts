@@ -1,7 +1,7 @@
 // Sends one HTTPS request of the API server to a server on this computer. It connects only to 127.0.0.1 and ::1, asks no DNS server
 // and follows no redirect. Errors have the words of Go's HTTP client.
 import { type IncomingMessage, request as httpRequest } from 'node:http';
-import { isIP, Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { gunzipSync } from 'node:zlib';
@@ -44,43 +44,30 @@ export const callLoopback: CallLoopback = async (request, signal) => {
 
 /** Adds the sockets that it opens to `sockets`. */
 async function exchange(request: DialRequest, sockets: Socket[]): Promise<Reply> {
-  const secure = await handshake(await connect(request, sockets), request);
-  sockets.push(secure);
+  const secure = await connect(request, sockets);
   const problem = request.caBundle === undefined ? undefined : certificateProblem(secure, request.serverName, new Date());
   if (problem !== undefined) throw new GoError(`tls: failed to verify certificate: x509: ${problem}`);
   const { method, target: path, body } = request;
-  const length = body === '' ? [] : ['Content-Length', String(body.length)];
-  const encoding = request.headers.some(([name]) => name === 'Accept-Encoding') ? [] : ['Accept-Encoding', 'gzip'];
-  const headers = [...request.headers.flat(), ...length, ...encoding];
+  const length = body === '' ? [] : [['Content-Length', String(body.length)] as const];
+  const encoding = request.headers.some(([name]) => name === 'Accept-Encoding') ? [] : [['Accept-Encoding', 'gzip'] as const];
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = httpRequest({ method, path, headers, createConnection: () => secure }, resolve);
-    // Like Go's client, it sends no such header.
-    if (!sent.headersSent) sent.removeHeader('connection');
-    sent.on('error', reject).end(Buffer.from(body, 'latin1'));
+    const sent = httpRequest({ method, path, setHost: false, createConnection: () => secure }, resolve);
+    sent.on('error', reject);
+    // Like Go's client, it sends no such header by itself.
+    sent.removeHeader('connection');
+    for (const [name, value] of [...request.headers, ...length, ...encoding]) sent.appendHeader(name, value);
+    sent.end(Buffer.from(body, 'latin1'));
   });
   const { 'content-length': bytes, 'content-encoding': packing } = response.headers;
   const isStream = request.canStream && response.statusCode === 200 && bytes === undefined && packing === undefined;
   return isStream ? streamOf(response) : replyOf(response);
 }
 
-async function connect({ host, port }: DialRequest, sockets: Socket[]): Promise<Socket> {
-  if (!isComputer(host)) throw new GoError(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
-  const addresses = isIP(host) === 0 ? ['127.0.0.1', '::1'] : [host];
-  for (const address of addresses) {
-    const socket = new Socket().unref();
-    sockets.push(socket);
-    const isOpen = await new Promise<boolean>((resolve) => {
-      socket.on('error', () => resolve(false)).connect({ host: address, port, noDelay: true }, () => resolve(true));
-    });
-    if (isOpen) return socket;
-  }
-  throw new GoError(`dial tcp ${hostWithPort(addresses[0] ?? host, port)}: connect: connection refused`);
-}
-
 /** `certificateProblem` verifies the certificate afterwards, before the request is sent. */
-function handshake(socket: Socket, { serverName, caBundle = '' }: DialRequest): Promise<TLSSocket> {
+async function connect({ host, port, serverName, caBundle = '' }: DialRequest, sockets: Socket[]): Promise<TLSSocket> {
+  if (!isComputer(host)) throw new GoError(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
   const options = {
-    socket,
+    port,
     ...(isIP(serverName) === 0 && { servername: serverName }),
     ...(caBundle !== '' && { ca: Buffer.from(caBundle, 'base64') }),
     // Go trusts every certificate of the bundle, also one that is no root.
@@ -89,9 +76,19 @@ function handshake(socket: Socket, { serverName, caBundle = '' }: DialRequest): 
     checkServerIdentity: () => undefined,
     ALPNProtocols: ['http/1.1'],
   };
-  return new Promise((resolve, reject) => {
-    const secure = connectTls(options, () => resolve(secure)).on('error', reject);
-  });
+  const addresses = isIP(host) === 0 ? ['127.0.0.1', '::1'] : [host];
+  for (const address of addresses) {
+    const socket = connectTls({ ...options, host: address })
+      .setNoDelay()
+      .unref();
+    sockets.push(socket);
+    const error = await new Promise<NodeJS.ErrnoException | undefined>((resolve) =>
+      socket.on('error', resolve).on('secureConnect', () => resolve(undefined)),
+    );
+    if (error === undefined) return socket;
+    if (error.syscall !== 'connect') throw error;
+  }
+  throw new GoError(`dial tcp ${hostWithPort(addresses[0] ?? host, port)}: connect: connection refused`);
 }
 
 async function replyOf(response: IncomingMessage): Promise<Reply> {

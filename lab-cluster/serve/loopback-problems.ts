@@ -1,13 +1,12 @@
 // Says in Go's words why a connection to a server on this computer failed, or why its certificate is not accepted.
 // Models Certificate.Verify of crypto/x509, and the errors of net/http and crypto/tls.
-import type { X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 
 /** Checks in Go's order: dates, name, authority. Undefined if the certificate is valid. */
 export function certificateProblem(socket: TLSSocket, serverName: string, now: Date): string | undefined {
-  const certificate = socket.getPeerX509Certificate();
-  if (certificate === undefined) return 'certificate signed by unknown authority';
+  const certificate = new X509Certificate(socket.getPeerCertificate().raw);
   const problem = dateProblem(certificate, now) ?? nameProblem(certificate, serverName);
   if (problem !== undefined || socket.authorized) return problem;
   const code = String(socket.authorizationError);

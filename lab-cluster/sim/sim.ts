@@ -117,7 +117,8 @@ export interface Net {
  * input: an action from outside the cluster · request: a client's call, until its reply · serve: the API server's handling ·
  * commit: a write committed in etcd · watch: an event delivered to an informer · reconcile: a controller's pass over one key ·
  * decide: a scheduling decision · sync: a kubelet or kube-proxy pass · runtime: pull, start, stop of a container ·
- * packet: a hop of user traffic · life: a process or host started or ended · replicate: a follower in etcd stores an entry.
+ * packet: a hop of user traffic · life: a process or host started or ended · replicate: a follower in etcd stores an entry ·
+ * webhook: the API server's call of a webhook.
  */
 export type SpanKind =
   | 'input'
@@ -131,7 +132,8 @@ export type SpanKind =
   | 'runtime'
   | 'packet'
   | 'life'
-  | 'replicate';
+  | 'replicate'
+  | 'webhook';
 
 export interface SpanStart {
   /** The object of the step: `plural/namespace/name`, `plural/name` for cluster-scoped objects, or only a name. */

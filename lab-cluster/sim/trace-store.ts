@@ -17,6 +17,7 @@ const KINDS: readonly SpanKind[] = [
   'packet',
   'life',
   'replicate',
+  'webhook',
 ];
 
 /** A power of two. */

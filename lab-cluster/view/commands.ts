@@ -30,6 +30,10 @@ export function spanCommand(span: SpanRow, chain: string): string {
       return kind === undefined ? '' : `kubectl get ${kind.plural}${namespaceOption(namespace)} --watch`;
     case 'replicate':
       return 'etcdctl endpoint status --cluster -w table';
+    case 'webhook':
+      return span.verb === 'convert'
+        ? `kubectl get crd ${plural} -o yaml`
+        : `kubectl get ${span.verb.slice(0, -1)}ingwebhookconfigurations`;
     case 'commit':
       return kind === undefined ? '' : `etcdctl get ${registryPath(plural, namespace, name)}`;
     case 'reconcile':

@@ -45,6 +45,7 @@ function reasonText(span: SpanRow, below: SpanRow): string {
     case 'serve':
     case 'commit':
     case 'replicate':
+    case 'webhook':
     case 'watch':
       return '';
     case 'request':

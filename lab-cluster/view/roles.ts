@@ -359,14 +359,12 @@ const kinds: Readonly<Record<string, Role>> = {
     office: 'The memo that says for which departments a policy holds, and how strictly.',
   },
   MutatingWebhookConfiguration: {
-    plain:
-      'A MutatingWebhookConfiguration names programs that may change objects before they are stored. kubelab stores it but does not call them.',
+    plain: 'A MutatingWebhookConfiguration names programs that may change objects before they are stored.',
     port: 'The list of outside firms that repack crates at the gate.',
     office: 'The list of outside consultants who fill in forms.',
   },
   ValidatingWebhookConfiguration: {
-    plain:
-      'A ValidatingWebhookConfiguration names programs that may reject objects before they are stored. kubelab stores it but does not call them.',
+    plain: 'A ValidatingWebhookConfiguration names programs that may reject objects before they are stored.',
     port: 'The list of outside inspectors who may stop a crate at the gate.',
     office: 'The list of outside auditors who may stop a form.',
   },

@@ -83,6 +83,7 @@ function isPrinted(span: SpanRow): boolean {
     case 'decide':
     case 'runtime':
     case 'packet':
+    case 'webhook':
       return span.saw !== '' || span.decided !== '' || span.wrote !== '';
     case 'request':
     case 'serve':

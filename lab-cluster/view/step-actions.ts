@@ -89,6 +89,7 @@ function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined): str
     case 'replicate':
     case 'watch':
     case 'packet':
+    case 'webhook':
       return '';
   }
 }

@@ -1,5 +1,4 @@
 // Fields, defaults and validation that both kinds of webhook configurations share.
-// Simplified: the configurations are stored and validated, but the lab calls no webhooks. See admission/webhooks.ts.
 import { checkExpression, conditionScope } from '../../cel/environment.ts';
 import { BOOL } from '../../cel/types.ts';
 import type { KindDefinition } from '../kind.ts';
@@ -16,13 +15,15 @@ import { validateWebhookClient } from '../shared/validation/webhook-client.ts';
 import { completeRules, type MatchCondition, type Rule } from './match-rules.ts';
 import { FAILURE_POLICIES, MATCH_POLICIES, validateMatchConditions, validateRule } from './validate-match-rules.ts';
 
+export interface ClientConfig {
+  readonly url?: string;
+  readonly service?: { readonly namespace?: string; readonly name?: string; readonly path?: string; readonly port?: number };
+  readonly caBundle?: string;
+}
+
 export interface Webhook {
   readonly name: string;
-  readonly clientConfig?: {
-    readonly url?: string;
-    readonly service?: { readonly namespace?: string; readonly name?: string; readonly path?: string; readonly port?: number };
-    readonly caBundle?: string;
-  };
+  readonly clientConfig?: ClientConfig;
   readonly rules?: readonly Rule[];
   readonly failurePolicy?: string;
   readonly matchPolicy?: string;
@@ -42,7 +43,6 @@ export interface Configuration extends KubeObject {
 
 /** The definition of both kinds, without their names. */
 export const webhookConfiguration = {
-  simplified: 'Stored and checked as in Kubernetes; the lab calls no webhooks yet.',
   shortNames: [],
   categories: ['api-extensions'],
   namespaced: false,

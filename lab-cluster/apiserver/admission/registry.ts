@@ -1,4 +1,5 @@
 // All admission plugins, in upstream's order. A new plugin needs one file and one line here.
+// Webhooks come after the plugins of their phase, and before quotas: see write/steps.ts.
 // Models pkg/kubeapiserver/options/plugins.go AllOrderedPlugins.
 import { certificateApproval } from './certificate-approval.ts';
 import { certificateSigning } from './certificate-signing.ts';
@@ -19,7 +20,6 @@ import { serviceAccount } from './service-account.ts';
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { validatingAdmissionPolicy } from './validating-admission-policy.ts';
-import { webhooks } from './webhooks.ts';
 
 export const admissionPlugins: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
@@ -39,6 +39,5 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   certificateSubjectRestriction,
   defaultIngressClass,
   validatingAdmissionPolicy,
-  webhooks,
   resourceQuota,
 ];

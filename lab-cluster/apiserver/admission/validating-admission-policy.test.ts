@@ -233,7 +233,7 @@ describe('ValidatingAdmissionPolicy', () => {
     );
   });
 
-  it('stores webhook configurations with defaults, and warns that webhooks are not called', () => {
+  it('stores webhook configurations with defaults', () => {
     const lab = admissionLab();
     const webhook = {
       name: 'a.example.com',
@@ -250,7 +250,6 @@ describe('ValidatingAdmissionPolicy', () => {
     };
     const answer = lab.post(`${BASE}/validatingwebhookconfigurations`, body);
     expect(answer.code).toBe(201);
-    expect(answer.warnings?.[0]).toContain('does not call webhooks');
     const [stored] = (answer.body as unknown as { webhooks: readonly Record<string, unknown>[] }).webhooks;
     expect(stored).toMatchObject({
       failurePolicy: 'Fail',

@@ -4,7 +4,7 @@ import type { FieldError } from '../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Result } from '../../api/shared/errors/status.ts';
-import { finished } from '../../sim/task.ts';
+import type { Task } from '../../sim/sim.ts';
 import { noteRequestObject } from '../audit/audit.ts';
 import { decodeObject } from '../encoding/decode.ts';
 import { ownersOfCreated, writerOf } from '../fields/write-owners.ts';
@@ -16,15 +16,16 @@ import { matchNamespace } from '../rest/match-url.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import { negotiateWithoutTable, representObject } from '../rest/tables.ts';
 import type { Server } from '../server-state.ts';
+import { hasWebhooks, passPosted } from '../webhooks/other-requests.ts';
 
 /** Computes the answer to a decoded review. */
 type Reviewer<T extends KubeObject> = (call: ResourceCall, server: Server, review: T) => Result<KubeObject>;
 
 export function reviewOperation<T extends KubeObject>(kind: Kind<T>, answer: Reviewer<T>): Operation {
-  return (call, server) => finished(answerReview(kind, call, server, answer));
+  return (call, server) => answerReview(kind, call, server, answer);
 }
 
-function answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, server: Server, answer: Reviewer<T>): Answer {
+function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, server: Server, answer: Reviewer<T>): Task<Answer> {
   const { namespace } = call.route;
   const form = negotiateWithoutTable(call.request);
   if (!form.ok) return refusal(call, form.status);
@@ -41,6 +42,11 @@ function answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, s
   const owners = ownersOfCreated(kind, review, writerOf(call, query.value, server.sim.clock.timestamp));
   // Upstream's handler also records the owners of the fields, although nothing is stored.
   const owned = owners === undefined ? review : { ...review, metadata: { ...review.metadata, managedFields: owners } };
+  if (hasWebhooks(call, server, 'CREATE')) {
+    const body = { kind, object: owned, query: query.value };
+    const refused = (yield* passPosted(call, server, body, 'mutate')) ?? (yield* passPosted(call, server, body, 'validate'));
+    if (refused !== undefined) return refusal(call, refused);
+  }
   const completed = answer(call, server, owned);
   if (!completed.ok) return refusal(call, completed.status);
   return {

@@ -19,6 +19,8 @@ export interface CoverageRow {
   readonly test?: string;
 }
 
+const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of servers on your computer are verified';
+
 /** Every row, area by area, in the order of the registries. */
 export function coverage(): readonly CoverageRow[] {
   return [
@@ -27,6 +29,7 @@ export function coverage(): readonly CoverageRow[] {
       kind.subresources.map((name) => row('Subresources', `${kind.apiVersion} ${kind.plural}/${name}`, subresourceOf(name)?.simplified)),
     ),
     ...admissionPlugins.map((plugin) => row('Admission', plugin.name, plugin.simplified)),
+    ...['MutatingAdmissionWebhook', 'ValidatingAdmissionWebhook'].map((name) => row('Admission', name, WEBHOOKS)),
     ...PROTOCOL_FEATURES.map(({ name, simplified, test }) => ({ ...row('Protocol', name, simplified), test })),
     ...NOT_SERVED.map(({ area, name, why }): CoverageRow => ({ area, name, state: 'absent', how: why })),
   ];

@@ -6,7 +6,6 @@ export interface NotServed {
   readonly why: string;
 }
 
-const LATER_CRDS = 'Planned with custom resources and webhooks.';
 const NO_DEVICES = 'The simulated nodes have no devices to claim.';
 
 export const NOT_SERVED: readonly NotServed[] = [
@@ -15,8 +14,6 @@ export const NOT_SERVED: readonly NotServed[] = [
   { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceClaimTemplate', why: NO_DEVICES },
   { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceSlice', why: NO_DEVICES },
   { area: 'Subresources', name: 'resource.k8s.io/v1 resourceclaims/status', why: NO_DEVICES },
-  { area: 'Admission', name: 'MutatingAdmissionWebhook', why: LATER_CRDS },
-  { area: 'Admission', name: 'ValidatingAdmissionWebhook', why: LATER_CRDS },
   { area: 'Admission', name: 'MutatingAdmissionPolicy', why: 'Off by default in 1.34.' },
   { area: 'Protocol', name: 'Answers as CBOR', why: 'Off by default in 1.34.' },
   { area: 'Protocol', name: 'API priority and fairness (queueing)', why: 'Its objects exist, but requests are never queued.' },

@@ -60,7 +60,8 @@ export function parseText(text: string, language: 'json' | 'yaml', kind: Pick<Ki
   return language === 'json' ? parseJson(text, kind) : parseYaml(text, kind);
 }
 
-function parseJson(sent: string, kind: Pick<Kind, 'kind'>): ReadBody {
+/** Has no limit of size. */
+export function parseJson(sent: string, kind: Pick<Kind, 'kind'>): ReadBody {
   const text = replaceLoneSurrogates(sent);
   if (text.trim() === '') return { ok: true, value: { value: null, duplicates: [], isYaml: false } };
   const problem = nestsDeeperThan(text, MAX_JSON_DEPTH) ? 'exceeded max depth' : jsonProblem(text);

@@ -212,7 +212,7 @@ function otherVersion(kind: Kind, apiVersion: string): Status {
 }
 
 /** The error for a value whose apiVersion or kind is not a string. */
-function typeMetaProblem(value: Readonly<Record<string, unknown>>): string | undefined {
+export function typeMetaProblem(value: Readonly<Record<string, unknown>>): string | undefined {
   const wrong =
     typeof (value['apiVersion'] ?? '') !== 'string' ? 'apiVersion' : typeof (value['kind'] ?? '') !== 'string' ? 'kind' : undefined;
   return wrong === undefined

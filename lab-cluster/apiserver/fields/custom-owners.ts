@@ -5,7 +5,7 @@ import type { ManagedFieldsList } from '../../api/shared/object/managed-fields.t
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Task } from '../../sim/sim.ts';
 import type { ResourceCall } from '../call.ts';
-import { convertObjects } from '../custom/convert.ts';
+import { convertObjects } from '../webhooks/conversion.ts';
 import type { Server } from '../server-state.ts';
 import { appliedSet, type ApplyOutcome, type ApplyRequest, presentEntries, settleOwners } from './apply.ts';
 import { compareObjects } from './compare.ts';

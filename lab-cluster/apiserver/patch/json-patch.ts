@@ -8,7 +8,7 @@ import { jsonTypeName } from '../encoding/json-value.ts';
 /** Models maxJSONPatchOperations. */
 const MAX_OPERATIONS = 10_000;
 /** Models JSONPatchMaxCopyBytes. */
-const MAX_COPIED_BYTES = 3 * 1024 * 1024;
+export const MAX_COPIED_BYTES = 3 * 1024 * 1024;
 const OPERATIONS = new Set(['add', 'remove', 'replace', 'move', 'copy', 'test']);
 
 const FIELDS: readonly string[] = ['op', 'path', 'from', 'value'];

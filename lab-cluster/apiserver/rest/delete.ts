@@ -12,6 +12,7 @@ import { noteSecret } from '../audit/audit.ts';
 import type { ResourceCall } from '../call.ts';
 import { warn } from '../pipeline.ts';
 import { registryKey } from '../storage/registry-key.ts';
+import { storeDeletion } from '../webhooks/deletion.ts';
 import { hooksOf } from '../write/allocate.ts';
 import { noteStorage } from '../write/store.ts';
 import { parseListQuery } from './options.ts';
@@ -86,7 +87,8 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
     return { type: 'write', object: step.object };
   };
   const key = registryKey(kind, namespace, name);
-  const marked = yield* server.storage.update(call.ctx, kind, namespace, name, mark, { dryRun: options.dryRun });
+  const deletion = { call, server, name, options };
+  const marked = yield* storeDeletion(deletion, mark, { dryRun: options.dryRun });
   noteStorage(call, key, marked);
   const hooks = hooksOf(kind);
   if (hooks !== undefined && marked.ok && marked.value.changed && marked.value.deleted)
@@ -98,7 +100,7 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
     existing.metadata.uid === last.metadata.uid
       ? { type: 'delete', object: existing }
       : { type: 'fail', status: gone(kind, existing, last) };
-  const removed = yield* server.storage.update(call.ctx, kind, namespace, name, sameAgain, { dryRun: false, from: last });
+  const removed = yield* storeDeletion(deletion, sameAgain, { dryRun: false, from: last });
   noteStorage(call, key, removed);
   // If another request has deleted the object first, the deletion still succeeded.
   return !removed.ok && removed.status.reason === 'NotFound' ? { ok: true, value: { ...marked.value, deleted: true } } : removed;

@@ -40,6 +40,7 @@ export function refusal(call: Call, status: Status): Answer {
   // Upstream answers unknown paths and failed filters with a line of text instead of a Status.
   const isPlain =
     status.reason === undefined &&
+    status.message?.startsWith('admission webhook ') !== true &&
     (status.code === 404 || status.code === 503 || status.message?.startsWith('Internal Server Error: ') === true);
   const raw = isPlain ? { contentType: PLAIN_TEXT, text: `${status.message}\n` } : undefined;
   return {

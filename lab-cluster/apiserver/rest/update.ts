@@ -13,6 +13,7 @@ import type { ResourceCall } from '../call.ts';
 import { warn } from '../pipeline.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
+import { hasWebhooks } from '../webhooks/other-requests.ts';
 import { changeObject, createObject } from '../write/steps.ts';
 import type { Wanted } from '../write/write.ts';
 import { created } from './create.ts';
@@ -28,7 +29,7 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace, name = '', subresource } = call.route;
   const query = parseWriteQuery(call.request.query, 'UpdateOptions');
   if (!query.ok) return finished(refusal(call, query.status));
-  const request = subresource === 'status' ? withoutSpec(call.request) : call.request;
+  const request = subresource === 'status' && !hasWebhooks(call, server, 'UPDATE') ? withoutSpec(call.request) : call.request;
   const stored = storedKindOf(kind);
   const present = server.cache.get(stored, registryKey(stored, namespace, name));
   const renewal = renewalOf(call, query.value, present, server.sim.clock.timestamp);

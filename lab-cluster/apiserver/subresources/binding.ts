@@ -7,7 +7,6 @@ import { bindings } from '../../api/core/binding/kind.ts';
 import type { Condition, KubeObject, ObjectMeta } from '../../api/shared/object/object.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { Task } from '../../sim/sim.ts';
-import { admitSubresource } from '../admission/admit.ts';
 import type { ResourceCall } from '../call.ts';
 import { parseWriteQuery } from '../rest/options.ts';
 import { brokenPrecondition, otherUid } from '../rest/preconditions.ts';
@@ -16,6 +15,7 @@ import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { Attempt } from '../storage/storage.ts';
 import { noteStorage } from '../write/store.ts';
+import { admitPosted } from '../webhooks/other-requests.ts';
 import { readPosted } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
 
@@ -35,10 +35,11 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
   if (!sent.ok) return refusal(call, sent.status);
   const binding = sent.value;
   const { kind, namespace, name = '' } = call.route;
+  const posted = { kind: bindings, object: binding, query: query.value };
   const problem =
-    admitSubresource(original, server, binding, query.value.dryRun, 'mutate') ??
+    (yield* admitPosted(original, server, posted, 'mutate')) ??
     checkBinding(call, binding) ??
-    admitSubresource(original, server, binding, query.value.dryRun, 'validate');
+    (yield* admitPosted(original, server, posted, 'validate'));
   if (problem !== undefined) return refusal(call, problem);
   // The binding has passed all checks, so the pod is written without the steps of other writes. Models setPodNodeAndMetadata.
   const attempt = (existing: KubeObject): Attempt => {

@@ -16,7 +16,6 @@ import type { Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
 import { readBody } from '../encoding/decode.ts';
 import { type DeleteQuery, deleteOptionsOf } from '../rest/delete-options.ts';
-import { admitSubresource } from '../admission/admit.ts';
 import type { ResourceCall } from '../call.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import { removeObject } from '../rest/delete.ts';
@@ -24,6 +23,7 @@ import { parseWriteQuery } from '../rest/options.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
 import type { Written } from '../storage/storage.ts';
+import { admitPosted } from '../webhooks/other-requests.ts';
 import { type Eviction, evictionKind, readPosted } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
 
@@ -47,11 +47,12 @@ function* evict(call: ResourceCall, server: Server): Task<Answer> {
   if (!posted.ok) return refusal(call, posted.status);
   const eviction = posted.value;
   const isDryRun = query.value.dryRun;
-  const refused = admitSubresource(call, server, eviction, isDryRun, 'mutate');
+  const body = { kind: evictionKind, object: eviction, query: query.value };
+  const refused = yield* admitPosted(call, server, body, 'mutate');
   if (refused !== undefined) return refusal(call, refused);
   const options = readOptions(call, eviction, isDryRun);
   if (!options.ok) return refusal(call, options.status);
-  const rejected = admitSubresource(call, server, eviction, isDryRun, 'validate');
+  const rejected = yield* admitPosted(call, server, body, 'validate');
   if (rejected !== undefined) return refusal(call, rejected);
   const { kind, namespace, name = '' } = call.route;
   for (let attempt = 1; ; attempt++) {

@@ -53,7 +53,8 @@ function* readLog(call: ResourceCall, server: Server): Task<Answer> {
   if (!container.ok) return refusal(call, container.status);
   const nodeName = pod.spec.nodeName ?? '';
   // A pod without a node has printed nothing.
-  if (nodeName === '') return whole(call, '');
+  if (nodeName === '')
+    return { response: { code: 204, body: undefined, raw: { contentType: PLAIN, text: '' } }, end: { code: 204, detail: call.detail } };
   if (server.cache.get(nodes, registryKey(nodes, undefined, nodeName)) === undefined) {
     return refusal(call, notFoundStatus(nodes, nodeName));
   }

@@ -17,6 +17,7 @@ import { isSet, queryText, queryTexts } from '../rest/options.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
+import { hasWebhooks, passConnection } from '../webhooks/other-requests.ts';
 import { chooseContainer } from './log.ts';
 import { defineSubresource, type ReadParameter, type Subresource } from './subresource.ts';
 import { reportsInSession, translated } from './translated-session.ts';
@@ -50,9 +51,31 @@ function defineSession(name: string, kind: string, parameters: readonly ReadPara
 }
 
 function* connectPod(call: ResourceCall, server: Server, optionsKind: string): Task<Answer> {
-  const { kind, namespace = '', name = '' } = call.route;
   const rejected = admit(call, server, optionsKind);
   if (rejected !== undefined) return refusal(call, rejected);
+  if (!hasWebhooks(call, server, 'CONNECT')) return yield* connectAdmitted(call, server);
+  const passed = yield* passConnection(call, server, optionsKind, optionsOf(call));
+  if (!passed.ok) return refusal(call, passed.status);
+  const { container = '', command = [], stdin = false, tty = false } = passed.value;
+  const query = { ...call.request.query, container, command, stdin: String(stdin), tty: String(tty) };
+  return yield* connectAdmitted({ ...call, request: { ...call.request, query } }, server);
+}
+
+type SessionOptions = Partial<
+  StandardStreams & { readonly container: string; readonly command: readonly string[]; readonly ports: readonly number[] }
+>;
+
+/** The fields of PodExecOptions, PodAttachOptions or PodPortForwardOptions that are not empty. */
+function optionsOf({ request: { query }, route: { subresource } }: ResourceCall): SessionOptions {
+  const ports = queryTexts(query, 'ports').flatMap((text) => text.split(',').map(Number).filter(Number.isInteger));
+  if (subresource === 'portforward') return ports.length === 0 ? {} : { ports };
+  const streams = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isSet(query, name)).map((name) => [name, true] as const);
+  const [container, command] = [queryText(query, 'container'), subresource === 'exec' ? queryTexts(query, 'command') : []];
+  return { ...Object.fromEntries(streams), ...(container !== '' && { container }), ...(command.length > 0 && { command }) };
+}
+
+function* connectAdmitted(call: ResourceCall, server: Server): Task<Answer> {
+  const { kind, namespace = '', name = '' } = call.route;
   const pod = server.cache.get(kind, registryKey(kind, namespace, name)) as Pod | undefined;
   if (pod === undefined) return refusal(call, notFoundStatus(kind, name));
   const target = targetOf(call, pod);

@@ -11,7 +11,11 @@ import type { WriteQuery } from '../rest/options.ts';
 import { negotiateWithoutTable } from '../rest/tables.ts';
 
 /** No URL names these kinds, so they are not in the registry. */
-const unlisted = { shortNames: [], categories: [], namespaced: true, subresources: [], columns: [] } as const;
+export function unlistedKind<T extends KubeObject>(group: string, kind: string): Kind<T> {
+  const singular = kind.toLowerCase();
+  const names = { group, version: 'v1', kind, plural: `${singular}s`, singular };
+  return defineKind<T>({ ...names, shortNames: [], categories: [], namespaced: true, subresources: [], columns: [] });
+}
 
 export interface TokenRequest extends KubeObject {
   readonly spec: {
@@ -21,27 +25,13 @@ export interface TokenRequest extends KubeObject {
   };
 }
 
-export const tokenRequestKind: Kind<TokenRequest> = defineKind<TokenRequest>({
-  group: 'authentication.k8s.io',
-  version: 'v1',
-  kind: 'TokenRequest',
-  plural: 'tokenrequests',
-  singular: 'tokenrequest',
-  ...unlisted,
-});
+export const tokenRequestKind: Kind<TokenRequest> = unlistedKind('authentication.k8s.io', 'TokenRequest');
 
 export interface Eviction extends KubeObject {
   readonly deleteOptions?: Readonly<Record<string, unknown>>;
 }
 
-export const evictionKind: Kind<Eviction> = defineKind<Eviction>({
-  group: 'policy',
-  version: 'v1',
-  kind: 'Eviction',
-  plural: 'evictions',
-  singular: 'eviction',
-  ...unlisted,
-});
+export const evictionKind: Kind<Eviction> = unlistedKind('policy', 'Eviction');
 
 /** Returns a private object of the kind, in the namespace of the URL. */
 export function readPosted<T extends KubeObject>(call: ResourceCall, kind: Kind<T>, { fieldValidation }: WriteQuery): Result<T> {

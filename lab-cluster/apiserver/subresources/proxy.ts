@@ -14,6 +14,7 @@ import { noteStep } from '../pipeline.ts';
 import { proxiedPath, resourcePath } from '../request/proxied-path.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
+import { hasWebhooks, passConnection } from '../webhooks/other-requests.ts';
 import type { Headers, OutboundAnswer, RestOfAnswer } from './outbound.ts';
 import { proxiedLink, type ProxyPlace, withProxiedLinks } from './proxy-links.ts';
 import { findProxyTarget, type ProxyTarget, unreachable } from './proxy-target.ts';
@@ -34,9 +35,14 @@ export const proxy = defineSubresource({
 function* passOn(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace = '', name = '' } = call.route;
   const { request } = call;
-  const path = proxiedPath(request.path);
+  let path = proxiedPath(request.path);
   const rejected = noteStep(call, 'validating admission', admit(call, server, path));
   if (rejected !== undefined) return refusal(call, rejected);
+  if (hasWebhooks(call, server, 'CONNECT')) {
+    const passed = yield* passConnection<{ path?: string }>(call, server, `${kind.kind}ProxyOptions`, path === '' ? {} : { path });
+    if (!passed.ok) return refusal(call, passed.status);
+    path = passed.value.path ?? '';
+  }
   const found = findProxyTarget(server, kind.plural, namespace, name);
   if (!found.ok) return refusal(call, found.status);
   const isRead = request.method === 'GET' || String(request.method) === 'HEAD';

@@ -114,7 +114,13 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
     if (problem !== undefined) return { ok: false, status: problem };
     for (const text of changed.value.warnings) warn(call, text);
     const owners = ownersOfScaled(managedFields, changed.value.owners, kind, replicasPath) ?? [];
-    return { ok: true, value: { object: scaled(kind, existing, changed.value.scale as Scalable, replicasPath), owners } };
+    const whole = (one: KubeObject): KubeObject => scaled(kind, existing, one as Scalable, replicasPath);
+    const toWhole = (one: KubeObject): Result<KubeObject> => {
+      const status = kind.custom === undefined ? checkScale(kind, one, existing) : undefined;
+      return status === undefined ? { ok: true, value: whole(one) } : { ok: false, status };
+    };
+    const part = { kind: scaleKind, sent: changed.value.scale, owners: changed.value.owners, present, toWhole };
+    return { ok: true, value: { object: whole(changed.value.scale), owners, part } };
   };
   const shownAs = (object: KubeObject): KubeObject => scaleFor(kind, object);
   const written = yield* changeObject(call, server, query.value, want, shownAs);

@@ -11,13 +11,13 @@ import { ISSUER, type TokenSubject } from '../../api/core/service-account/token.
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import { writable } from '../../api/shared/object/writable.ts';
 import type { Task } from '../../sim/sim.ts';
-import { admitSubresource } from '../admission/admit.ts';
 import type { ResourceCall } from '../call.ts';
-import { parseWriteQuery, type WriteQuery } from '../rest/options.ts';
+import { parseWriteQuery } from '../rest/options.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import { type Answer, refusal } from '../rest/read.ts';
 import type { Server } from '../server-state.ts';
 import type { TokenSpec } from '../authn/tokens.ts';
+import { admitPosted } from '../webhooks/other-requests.ts';
 import { readPosted, type TokenRequest, tokenRequestKind } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
 
@@ -56,20 +56,21 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   if (!server.cache.isFresh && !(yield* server.cache.waitUntilFresh(call.ctx))) return refusal(call, notFoundStatus(kind, name));
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
-  const wanted = readWanted(call, query.value);
-  if (!wanted.ok) return refusal(call, wanted.status);
-  const { request, audiences, expirationSeconds, bound } = wanted.value;
+  const posted = readPosted(call, tokenRequestKind, query.value);
+  if (!posted.ok) return refusal(call, posted.status);
+  writable(posted.value.spec).expirationSeconds ??= DEFAULT_SECONDS;
+  const sent = { kind: tokenRequestKind, object: posted.value, query: query.value };
+  const refused = yield* admitPosted(call, server, sent, 'mutate');
+  const wanted = wantedBy(posted.value);
+  const { request, audiences, expirationSeconds, bound } = wanted;
   const account = server.cache.get(kind, registryKey(kind, namespace, name));
-  const problem =
-    admitSubresource(call, server, request, query.value.dryRun, 'mutate') ??
-    checkRequest(call, wanted.value, account) ??
-    admitSubresource(call, server, request, query.value.dryRun, 'validate');
+  const problem = refused ?? checkRequest(call, wanted, account) ?? (yield* admitPosted(call, server, sent, 'validate'));
   if (problem !== undefined || account === undefined) return refusal(call, problem ?? notFoundStatus(kind, name));
   const parts = bound === undefined ? { ok: true as const, value: {} } : boundParts(call, server, bound);
   if (!parts.ok) return refusal(call, parts.status);
   const { uid } = account.metadata;
   const subject: TokenSubject = { namespace, serviceAccount: { name, uid }, ...parts.value };
-  const { status, credentialId } = server.tokens.issue(subject, wanted.value, server.sim.clock);
+  const { status, credentialId } = server.tokens.issue(subject, wanted, server.sim.clock);
   call.detail.annotate('authentication.kubernetes.io/issued-credential-id', credentialId);
   const boundObjectRef = bound === undefined ? {} : { boundObjectRef: shownRef(bound) };
   const body = {
@@ -90,15 +91,11 @@ function shownRef({ kind, apiVersion, name, uid }: BoundRef): object {
   return { kind, apiVersion, name, ...(uid === '' ? {} : { uid }) };
 }
 
-function readWanted(call: ResourceCall, query: WriteQuery): Result<Wanted> {
-  const posted = readPosted(call, tokenRequestKind, query);
-  if (!posted.ok) return posted;
-  const request = posted.value;
+function wantedBy(request: TokenRequest): Wanted {
   const { audiences = [], expirationSeconds = DEFAULT_SECONDS, boundObjectRef } = request.spec;
-  writable(request.spec).expirationSeconds = expirationSeconds;
   const { kind = '', apiVersion = '', name = '', uid = '' } = boundObjectRef ?? {};
   const bound = boundObjectRef === undefined ? undefined : { kind, apiVersion, name, uid };
-  return { ok: true, value: { audiences: audiences.length === 0 ? OWN_AUDIENCE : audiences, expirationSeconds, bound, request } };
+  return { audiences: audiences.length === 0 ? OWN_AUDIENCE : audiences, expirationSeconds, bound, request };
 }
 
 /** Checks the names, then the account, then the rules of the request. Returns the first error. */

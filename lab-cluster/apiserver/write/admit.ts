@@ -16,6 +16,7 @@ export function awaitPlugins(write: Write): Task<undefined> | undefined {
 }
 
 export function mutate(write: Write): Status | undefined {
+  if (write.isMutated) return undefined;
   const { call, env, object, oldObject } = write;
   noteSecret(call, object, oldObject);
   // Upstream generates names after this step. Models extractResourceName of apiserver/pkg/admission/errors.go.

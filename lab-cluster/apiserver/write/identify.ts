@@ -37,13 +37,17 @@ export function identify(write: Write): undefined {
   // An update or apply that creates the object may name a version. In a dry run the version is never checked.
   write.isVersioned = write.call.route.verb === 'create' && !write.dryRun && isVersion(metadata.resourceVersion);
   const { resourceVersion } = metadata;
-  for (const field in metadata) if (SERVER_FIELDS.has(field)) delete metadata[field as keyof DraftMeta];
+  dropServerFields(metadata);
   // Only etcd would replace it.
   if (write.dryRun && resourceVersion) metadata.resourceVersion = resourceVersion;
   if (!kind.namespaced) delete metadata.namespace;
   metadata.uid = server.sim.rng.uuid();
   metadata.creationTimestamp = server.sim.clock.timestamp;
   if (kind.namesItself === true && !metadata.name) metadata.name = server.sim.rng.uuid();
+}
+
+export function dropServerFields(metadata: DraftMeta): void {
+  for (const field in metadata) if (SERVER_FIELDS.has(field)) delete metadata[field as keyof DraftMeta];
 }
 
 function isVersion(text: string | undefined): boolean {
@@ -72,7 +76,7 @@ function versionMissing(kind: Kind, existing: KubeObject): Status {
 }
 
 /** If the client sends a uid, a deletion time or a grace period that the stored object does not have, validation checks it. */
-function withSystemFields(wanted: ObjectMeta, existing: ObjectMeta): ObjectMeta {
+export function withSystemFields(wanted: ObjectMeta, existing: ObjectMeta): ObjectMeta {
   const metadata: OpenMeta = { ...wanted };
   metadata.name = existing.name;
   if (existing.namespace !== undefined) metadata.namespace = existing.namespace;

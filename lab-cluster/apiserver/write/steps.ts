@@ -13,6 +13,7 @@ import type { WriteQuery } from '../rest/options.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { Stored, Written } from '../storage/storage.ts';
+import { hasWebhooks } from '../webhooks/other-requests.ts';
 import { admit, awaitPlugins, mutate, reserve } from './admit.ts';
 import { allocate } from './allocate.ts';
 import { checkDefinition } from './definition.ts';
@@ -21,6 +22,7 @@ import { decideCustomOwners, ownChangedFields, ownSentFields } from './field-own
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
 import { noteStorage, storeChange, storeNew } from './store.ts';
 import { checkSize, validate, validateRenewal } from './validate.ts';
+import { askValidating, mutateChanged, mutateNew } from './webhooks.ts';
 import { type Change, newWrite, type Wanted, type Write, type WriteRequest } from './write.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 
@@ -42,14 +44,17 @@ const steps: readonly Row[] = [
   { create: checkDefinition }, // of a custom kind, which may be terminating
   { create: once(ownSentFields), change: decideCustomOwners }, // metadata.managedFields
   { create: awaitPlugins }, // objects that plugins need and a controller creates
+  { change: mutateChanged }, // mutating webhooks get the object as it was sent
   { create: once(identify), change: keepIdentity }, // uid, creation time, version
   { create: mutate }, // admission plugins complete the object
+  { create: once(mutateNew) }, // mutating webhooks
   { create: allocate, change: allocate }, // cluster IPs and node ports
   { create: once(prepareNew), change: prepareChanged }, // what the kind sets, keeps or drops whatever the client sent
   { change: ownChangedFields },
   { change: mutate },
   { create: validate, change: validate }, // the rules of the kind
   { create: admit, change: admit }, // admission plugins accept the object
+  { create: askValidating, change: askValidating }, // validating webhooks
   { create: checkSize, change: checkSize },
   { create: reserve, change: reserve }, // the quotas of the namespace
   { create: storeNew, change: storeChange }, // etcd
@@ -119,11 +124,14 @@ export function* changeObject(
   const attempt = (existing: KubeObject, wanted = want(existing)): Task<Stored> => {
     if ('next' in wanted) return attemptLater(existing, wanted);
     if (!wanted.ok) return finished({ type: 'refused', status: wanted.status });
-    const { object, owners } = wanted.value;
+    const { object, owners, isRenewal } = wanted.value;
+    // Webhooks are also asked about a renewal, and about a write that changes nothing.
+    if ((isRenewal || object === existing) && hasWebhooks(call, server, 'UPDATE'))
+      return takeSteps(newWrite(request, { ...wanted.value, object: cloneValue(object) }, existing), changeSteps);
     // If the request decides the owners of fields, the owners can change even if nothing else does.
     if (object === existing && owners === undefined)
       return server.storage.replace(call.ctx, kind, existing, { type: 'write', object }, query);
-    return takeSteps(newWrite(request, wanted.value, existing), wanted.value.isRenewal ? renewalSteps : changeSteps);
+    return takeSteps(newWrite(request, wanted.value, existing), isRenewal ? renewalSteps : changeSteps);
   };
   function* attemptLater(existing: KubeObject, wanting: Task<Result<Wanted>>): Task<Stored> {
     return yield* attempt(existing, yield* wanting);

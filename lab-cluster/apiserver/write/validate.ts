@@ -57,13 +57,13 @@ function versionRules({ kind, object, oldObject }: Write): readonly FieldError[]
 const MAX_STORED_BYTES = 1.5 * 1024 * 1024;
 /** The largest request that etcd's client sends. */
 const MAX_SENT_BYTES = 2 * 1024 * 1024;
-/** Only a long body can make an object too large, so other objects are not measured. */
+/** Only a long body or a webhook can make an object too large, so other objects are not measured. */
 const SUSPICIOUS_LENGTH = 1024 * 1024;
 
-export function checkSize({ call, object, dryRun }: Write): Status | undefined {
+export function checkSize({ call, object, dryRun, isMutated }: Write): Status | undefined {
   const { body } = call.request;
   const length = typeof body === 'string' || body instanceof Uint8Array ? body.length : 0;
-  const bytes = dryRun || length <= SUSPICIOUS_LENGTH ? 0 : JSON.stringify(object).length;
+  const bytes = dryRun || (length <= SUSPICIOUS_LENGTH && !isMutated) ? 0 : JSON.stringify(object).length;
   if (bytes <= MAX_STORED_BYTES) return undefined;
   const unsent = `rpc error: code = ResourceExhausted desc = trying to send message larger than max (${bytes} vs. ${MAX_SENT_BYTES})`;
   return noteStep(call, 'storage', etcdFailure(bytes > MAX_SENT_BYTES ? unsent : 'etcdserver: request is too large'));

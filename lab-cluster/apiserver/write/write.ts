@@ -1,5 +1,6 @@
 // The state of one write of one object: what the client wants, and what the steps have made of it so far.
 import type { Kind } from '../../api/kind.ts';
+import type { Result } from '../../api/shared/errors/status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../api/shared/object/object.ts';
 import { storedKindOf } from '../../api/stored-version.ts';
 import { writeOptions } from '../admission/admit.ts';
@@ -19,6 +20,17 @@ export interface Wanted {
   readonly owners?: readonly ManagedFieldsEntry[];
   /** The object is the stored Lease with a later time and its owner, and shares its other parts. */
   readonly isRenewal?: true;
+  readonly part?: WantedPart;
+}
+
+/** The body of a subresource with a kind of its own, such as a Scale. Webhooks get it instead of the object. */
+export interface WantedPart {
+  readonly kind: Kind;
+  readonly sent: KubeObject;
+  readonly owners: readonly ManagedFieldsEntry[] | undefined;
+  readonly present: KubeObject;
+  /** The object for a part that webhooks have changed. */
+  readonly toWhole: (part: KubeObject) => Result<KubeObject>;
 }
 
 /** The data that stays the same when a request tries its write again. */
@@ -37,6 +49,7 @@ export interface Write extends WriteRequest, AdmissionRequest {
   object: KubeObject;
   /** Empty until a name is generated. */
   name: string;
+  requestName: string;
   /** The kind as which the object is stored. `kind` is the version that the client uses. */
   readonly storedKind: Kind;
   /** Mutating webhooks may replace it. */
@@ -49,6 +62,8 @@ export interface Write extends WriteRequest, AdmissionRequest {
   isVersioned: boolean;
   /** True if the first generated name was taken, and the object is stored under another one. */
   isRenamed: boolean;
+  /** True if the object has passed mutating webhooks, and the plugins before them. */
+  isMutated: boolean;
   /** The result of storing the object. */
   stored: Stored | undefined;
 }
@@ -91,6 +106,7 @@ export function newWrite<Old extends KubeObject | undefined>(
     claim: NOTHING_TAKEN,
     isVersioned: false,
     isRenamed: false,
+    isMutated: false,
     stored: undefined,
   };
 }

@@ -21,7 +21,7 @@ export interface Surroundings {
 const OF_MACHINES = 'it describes a machine of the other cluster; this cluster has its own';
 const OF_THE_PAST = 'it records what happened in the other cluster';
 const ALLOCATED = 'this cluster allocates its own addresses';
-const CALLS_OUT = 'it would send requests to a server that this cluster does not call';
+const CALLS_OUT = 'it would send requests to a server of the other cluster';
 const NEVER_IMPORTED: Readonly<Record<string, string>> = {
   nodes: OF_MACHINES,
   csinodes: OF_MACHINES,

@@ -1,6 +1,7 @@
 // Runs the server of an image in a container: the simulated program that the image file names, or one that shows a page.
+import { answerReview } from '../../operators/answer-review.ts';
 import type { Task } from '../../sim/sim.ts';
-import { toBytes } from '../../unix/bytes.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
@@ -50,7 +51,9 @@ function serveDescribed(
   return loadPrograms().describedServer({
     ports,
     tlsPorts,
-    acceptsTls: plainPorts.length + tlsPorts.length === 0,
+    plainPorts,
+    acceptsTls: true,
+    review: (path, body) => answerReview(toText(path), toText(body)),
     exitCode,
     requestMs,
     ...(requestLog === undefined ? {} : { logLine }),

@@ -55,7 +55,7 @@ export class Masks {
     if (typeof value === 'string') return this.#string(value, key);
     if (Array.isArray(value)) return this.#list(value, key);
     if (!isPlainObject(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, this.json(part, name)]));
+    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name.replace(RANDOM_UID, '<uid>'), this.json(part, name)]));
   }
 
   #string(text: string, key: string): string {

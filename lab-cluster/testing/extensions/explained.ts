@@ -1,6 +1,7 @@
 // The reasons for known differences from the recordings, by entry.
 
 const AFTER_SCALE_APPLY = 'the apply to /scale before it succeeded here';
+const CACHE_CONVERTS = 'the real server also converts its cached copy back before it deletes; the responses are equal';
 
 export const EXPLAINED: Readonly<Record<string, string>> = {
   'status-scale/scale-apply': 'the real server answers 500 by accident; ours applies the Scale',
@@ -8,5 +9,8 @@ export const EXPLAINED: Readonly<Record<string, string>> = {
   'status-scale/managed-fields': AFTER_SCALE_APPLY,
   'status-scale/replicas-removed': AFTER_SCALE_APPLY,
   'status-scale/scale-wrong-kind': 'both reject the body with 400; the real message names a line of its own source',
+  'configurations/table': 'the description of a column is in our own words',
+  'conversion-fails/labels-delete-v2': CACHE_CONVERTS,
+  'conversion-fails/invalid-delete-v2': CACHE_CONVERTS,
   'object-errors/protobuf': 'the real server panics and closes the connection; ours answers with an error',
 };

@@ -19,7 +19,7 @@ const NOT_FOUND = { status: 404, body: { kind: 'Status', apiVersion: 'v1', statu
 /** Undefined if the server closes the connection instead. The first part of the path chooses the answer. */
 export function webhookAnswer({ serve }: Recording, { path, request }: HookCall): MockAnswer | undefined {
   const [name = ''] = /^\/[^/?]*/.exec(path) ?? [];
-  const served = name.startsWith('/convert') ? conversion(name, request.body) : (serve[name] ?? NOT_FOUND);
+  const served: ServedAnswer = name.startsWith('/convert') ? conversion(name, request.body) : (serve[name] ?? NOT_FOUND);
   if (served.drop === true) return undefined;
   const answer = answerOf(served);
   return { ...answer, text: answer.text.replaceAll('${request.uid}', String(valueAt(request.body, '/request/uid'))) };
@@ -52,7 +52,7 @@ function answerOf({ status = 200, delayMs = 0, headers, body = '' }: ServedAnswe
 }
 
 function conversion(name: string, review: unknown): ServedAnswer {
-  if (name === '/convert-500') return { status: 500, headers: { 'Content-Type': 'text/plain' }, body: 'converter is ill' };
+  if (name === '/convert-500') return { status: 500, body: 'converter is ill' };
   if (name === '/convert-garbage') return { headers: { 'Content-Type': 'text/plain' }, body: 'ok' };
   const objects = valueAt(review, '/request/objects') as readonly Site[];
   const all = objects.map((site) => converted(name, site, String(valueAt(review, '/request/desiredAPIVersion'))));
@@ -73,7 +73,7 @@ function converted(name: string, site: Site, apiVersion: string): object {
   const [hostPart, portPart] = address.split(':');
   const own = apiVersion.endsWith('/v2')
     ? { address: `${host}:${port}` }
-    : { host: hostPart, port: name === '/convert-invalid' ? 'eighty' : Number(portPart) };
+    : { host: hostPart, port: name === '/convert-invalid' ? portPart : Number(portPart) };
   const metadata = {
     ...site.metadata,
     ...(name === '/convert-renames' ? { name: 'renamed' } : {}),

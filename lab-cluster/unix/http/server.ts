@@ -50,8 +50,9 @@ export interface HttpServer {
   readonly grpcHealth?: HealthCheck;
   /** Finds the certificate for a server name. Without it, clients see none. */
   readonly certificateOf?: CertificateOf;
-  /** Other ports accept HTTPS too. */
+  /** Other ports accept HTTPS too, except the `plainPorts`. */
   readonly acceptsTls?: boolean;
+  readonly plainPorts?: readonly number[];
 }
 
 /** Answers requests until a side closes the connection. */
@@ -80,8 +81,8 @@ export function* serveHttp(worker: Process, connection: Connection, server: Http
   }
 }
 
-function tlsUse({ tlsPorts, acceptsTls }: HttpServer, port: number): TlsUse {
-  return tlsPorts?.includes(port) === true ? 'required' : acceptsTls === true ? 'optional' : 'none';
+function tlsUse({ tlsPorts, acceptsTls, plainPorts = [] }: HttpServer, port: number): TlsUse {
+  return tlsPorts?.includes(port) === true ? 'required' : acceptsTls === true && !plainPorts.includes(port) ? 'optional' : 'none';
 }
 
 export function textResponse(body: Bytes, status = 200, type: Bytes = 'text/plain; charset=utf-8'): HttpResponse {

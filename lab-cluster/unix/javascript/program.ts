@@ -7,7 +7,7 @@ import { addGlobals } from './builtins/globals.ts';
 import { addHost, Exit, versionOf } from './builtins/host.ts';
 import { runBody } from './execute.ts';
 import { inspect, isError } from './inspect.ts';
-import { addFetch, httpModule } from './modules/http.ts';
+import { addFetch, httpModule, httpsModule } from './modules/http.ts';
 import { load, setLibrary } from './modules/modules.ts';
 import { childProcessModule, fileModule, osModule, pathModule, timersModule, utilModule } from './modules/system.ts';
 import { parseJavaScript } from './parse.ts';
@@ -60,6 +60,7 @@ export function* runNode(process: Process): Task<number> {
     fs: fileModule,
     'fs/promises': (own: Realm) => fileModule(own).properties.get('promises') as JsObject,
     http: httpModule,
+    https: httpsModule,
     os: osModule,
     path: pathModule,
     process: (own: Realm) => own.globals.properties.get('process') as JsObject,

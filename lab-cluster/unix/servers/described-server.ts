@@ -1,5 +1,6 @@
 // The server of an image that is only described: one page for all paths, or no protocol at all.
 import type { Task } from '../../sim/sim.ts';
+import { toBytes } from '../bytes.ts';
 import { headerOf } from '../http/message.ts';
 import { formValues } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
@@ -12,8 +13,14 @@ import { runHttpServer } from './http-program.ts';
 export interface DescribedServer {
   readonly ports: readonly number[];
   readonly tlsPorts: readonly number[];
-  /** It is not known which ports are for HTTPS, so all accept it. */
+  /** It is not known which ports are for HTTPS, so all but the `plainPorts` accept it. */
   readonly acceptsTls?: boolean;
+  readonly plainPorts?: readonly number[];
+  /** Answers a POST as a webhook. Undefined: the body is no review. */
+  readonly review?: (
+    path: Bytes,
+    body: Bytes,
+  ) => Task<{ readonly status: number; readonly text: string; readonly delayMs: number } | undefined>;
   /** With `{pod}`, `{path}`, `{ip}`, `{client}`, `{iso}` and `{services}`. Absent: the program does not speak HTTP. */
   readonly page?: Bytes;
   readonly routes?: readonly ScriptRoute[];
@@ -35,6 +42,8 @@ export function describedServer({
   ports,
   tlsPorts,
   acceptsTls = false,
+  plainPorts = [],
+  review,
   page,
   routes = [],
   exitCode,
@@ -48,9 +57,17 @@ export function describedServer({
     yield* worker.compute(requestMs);
     const line = logLine?.().replaceAll('{count}', String(++count));
     if (line !== undefined) yield* worker.print(`${line.replaceAll('{path}', () => request.path)}\n`);
-    return yield* route === undefined ? answer(request, worker, page) : runScript(request, worker, route);
+    if (route !== undefined) return yield* runScript(request, worker, route);
+    const reviewed = request.method === 'POST' && review !== undefined ? yield* review(request.path, request.body) : undefined;
+    if (reviewed === undefined) return yield* answer(request, worker, page);
+    if (reviewed.delayMs > 0) yield* worker.sleep(reviewed.delayMs);
+    return textResponse(
+      toBytes(reviewed.text),
+      reviewed.status,
+      reviewed.status === 200 ? 'application/json' : 'text/plain; charset=utf-8',
+    );
   };
-  return (process) => runHttpServer(process, { ports, tlsPorts, acceptsTls, handle, exitCode });
+  return (process) => runHttpServer(process, { ports, tlsPorts, acceptsTls, plainPorts, handle, exitCode });
 }
 
 /** The protocol is unknown, so the server reads what a client sends and says nothing. */

@@ -18,6 +18,7 @@ export interface HttpProgram {
   readonly grpcHealth?: HealthCheck;
   readonly tlsPorts?: readonly number[];
   readonly acceptsTls?: boolean;
+  readonly plainPorts?: readonly number[];
   readonly certificateOf?: CertificateOf;
   readonly headers?: Headers;
   readonly headerOrder?: readonly string[];

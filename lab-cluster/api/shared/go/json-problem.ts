@@ -47,10 +47,18 @@ class Scanner {
     if (sign === '{') return this.#members(depth);
     if (sign === '[') return this.#elements(depth);
     if (sign === '"') return this.#string('looking for beginning of value');
-    for (const word of ['true', 'false', 'null']) if (this.#text.startsWith(word, this.#at)) return void (this.#at += word.length);
+    const word = ['true', 'false', 'null'].find((each) => each.startsWith(sign));
+    if (word !== undefined) return this.#literal(word);
     const number = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?/.exec(this.#text.slice(this.#at, this.#at + 400));
     if (number === null) this.#refuse('looking for beginning of value');
     else this.#at += number[0].length;
+  }
+
+  #literal(word: string): void {
+    for (const letter of word) {
+      if (this.#peek() !== letter) this.#refuse(`in literal ${word} (expecting '${letter}')`);
+      this.#at++;
+    }
   }
 
   #members(depth: number): void {

@@ -42,7 +42,7 @@ export function evaluatePolicy(spec: PolicySpec, request: RequestValues, params:
   const failed = (message: string): Verdict =>
     isForgiving ? NOTHING : { ...NOTHING, violations: [{ index: 0, message, reason: INVALID }] };
   const values = { ...request, params: params === undefined ? null : fromJson(params) };
-  const matched = matches(spec, values);
+  const matched = matchesConditions(spec, values);
   if (matched !== true) return matched === false ? NOTHING : failed(matched);
   const scope = policyScope(spec);
   const { validations = [], auditAnnotations = [] } = spec;
@@ -69,8 +69,8 @@ export function evaluatePolicy(spec: PolicySpec, request: RequestValues, params:
   return notes === undefined ? failed(OUT_OF_BUDGET) : { violations, ...writeNotes(spec, notes.results, isForgiving) };
 }
 
-/** Returns whether the policy applies, or an error. A condition that is false outweighs errors in others. */
-function matches(spec: PolicySpec, values: RequestValues): boolean | string {
+/** Returns whether the policy or webhook applies, or an error. A condition that is false outweighs errors in others. */
+export function matchesConditions(spec: PolicySpec, values: RequestValues): boolean | string {
   const conditions = spec.matchConditions ?? [];
   if (conditions.length === 0) return true;
   const outcome = evaluateAll(

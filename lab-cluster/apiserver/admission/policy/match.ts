@@ -34,7 +34,7 @@ export function matchedKind(match: MatchResources, request: AdmissionRequest, en
 const others = new Map<Kind, readonly Kind[]>();
 
 /** Other kinds that serve the same stored objects, in another group or version. */
-function otherVersionsOf(kind: Kind, { cache }: AdmissionEnv): readonly Kind[] {
+export function otherVersionsOf(kind: Kind, { cache }: Pick<AdmissionEnv, 'cache'>): readonly Kind[] {
   if (kind.custom !== undefined) return cache.catalog.versionsOf(kind.resource).filter(({ version }) => version !== kind.version);
   let known = others.get(kind);
   if (known === undefined) {
@@ -63,7 +63,8 @@ function has(list: readonly string[] | undefined, value: string): boolean {
   return (list ?? []).some((one) => one === '*' || one === value);
 }
 
-function matchesRule(rule: Rule, kind: Kind, { operation, subresource = '', requestName: name }: AdmissionRequest): boolean {
+export function matchesRule(rule: Rule, kind: Kind, request: Pick<AdmissionRequest, 'operation' | 'subresource' | 'requestName'>): boolean {
+  const { operation, subresource = '', requestName: name } = request;
   if (rule.scope === 'Namespaced' && !kind.namespaced) return false;
   if (rule.scope === 'Cluster' && kind.namespaced) return false;
   if (!has(rule.operations, operation) || !has(rule.apiGroups, kind.group)) return false;

@@ -12,18 +12,29 @@ import { namespaceOf } from './match.ts';
 
 export type RequestValues = Readonly<Record<string, Value>>;
 
-/** `seenAs` is the version of the request's kind that the policy's rules name. */
-export function requestValues(request: AdmissionRequest, seenAs: Kind, env: AdmissionEnv): RequestValues {
-  const { kind, operation, subresource = '', namespace = '', requestName: name, user } = request;
+/** `seenAs` is the version of the request's kind that the policy's rules name. `objects` are the objects in that version. */
+export function requestValues(
+  request: AdmissionRequest,
+  seenAs: Kind,
+  env: AdmissionEnv,
+  objects = objectValues(request, seenAs),
+): RequestValues {
+  const { kind, subresource = '', namespace = '', requestName: name, user, dryRun } = request;
   const ask = (question: AccessQuestion): AccessAnswer => answer(question, user, env);
   const about = { group: kind.group, resource: kind.plural, subresource, namespace, name };
   return {
-    object: operation === 'DELETE' ? null : fromJson(shownAs(seenAs, kind, request.object)),
-    oldObject: request.oldObject === undefined ? null : fromJson(shownAs(seenAs, kind, request.oldObject)),
+    ...objects,
     namespaceObject: fromJson(shownNamespace(namespaceOf(request, env))),
-    request: fromJson(shownRequest(request, seenAs)),
+    request: fromJson({ uid: '', ...requestFacts(request, seenAs), object: null, oldObject: null, dryRun, options: request.options() }),
     authorizer: authorizerValue(ask),
     'authorizer.requestResource': requestResourceValue(ask, about),
+  };
+}
+
+function objectValues({ kind, operation, object, oldObject }: AdmissionRequest, seenAs: Kind): RequestValues {
+  return {
+    object: operation === 'DELETE' ? null : fromJson(shownAs(seenAs, kind, object)),
+    oldObject: oldObject === undefined ? null : fromJson(shownAs(seenAs, kind, oldObject)),
   };
 }
 
@@ -39,8 +50,9 @@ function namesOf({ group, version, kind, plural }: Kind): { readonly kind: objec
   return { kind: { group, version, kind }, resource: { group, version, resource: plural } };
 }
 
-function shownRequest(
-  { kind, operation, subresource = '', namespace = '', requestName: name, user, dryRun, object, options }: AdmissionRequest,
+/** The fields of an AdmissionRequest that say who asks for what, in Go's order. */
+export function requestFacts(
+  { kind, operation, subresource = '', namespace = '', requestName: name, user, object }: AdmissionRequest,
   seenAs: Kind,
 ): object {
   // The body of a subresource has a kind of its own.
@@ -49,11 +61,11 @@ function shownRequest(
   // A Namespace object counts as being in the namespace of its own name.
   const inside = kind.group === '' && kind.plural === 'namespaces' ? object.metadata.name : namespace;
   return {
-    uid: '',
     ...(isPart ? names : namesOf(seenAs)),
-    ...(subresource === '' ? {} : { subResource: subresource, requestSubResource: subresource }),
+    ...(subresource === '' ? {} : { subResource: subresource }),
     requestKind: names.kind,
     requestResource: names.resource,
+    ...(subresource === '' ? {} : { requestSubResource: subresource }),
     ...(name === '' ? {} : { name }),
     ...(inside === '' ? {} : { namespace: inside }),
     operation,
@@ -63,10 +75,6 @@ function shownRequest(
       groups: user.groups,
       ...(user.extra === undefined ? {} : { extra: user.extra }),
     },
-    object: null,
-    oldObject: null,
-    dryRun,
-    options: options(),
   };
 }
 

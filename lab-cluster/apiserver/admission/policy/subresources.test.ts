@@ -154,7 +154,7 @@ describe('a policy', () => {
       'UPDATE namespaces/finalize /v1.Namespace n n Namespace Namespace UpdateOptions',
     ],
     ['nothing of a review', 'POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', review, '- 201'],
-    ['nothing of a request for logs', 'GET', `${CORE}/pods/p/log`, undefined, '- 200'],
+    ['nothing of a request for logs', 'GET', `${CORE}/pods/p/log`, undefined, '- 204'],
   ])('sees %s', (_, method, path, body, expected) => {
     expect(seen(method, path, body)).toBe(expected);
   });

@@ -1,10 +1,10 @@
-// The module http, and `fetch`.
+// The modules http and https, and `fetch`.
 import type { Task } from '../../../sim/sim.ts';
 import { Promised } from '../../../sim/task.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
-import { type HttpHandler, type HttpRequest, type HttpResponse, serveHttp } from '../../http/server.ts';
+import { type HttpRequest, type HttpResponse, type HttpServer, serveHttp } from '../../http/server.ts';
 import { reasonOf } from '../../http/status.ts';
 import { hostWithPort, parseUrl } from '../../http/url.ts';
 import { keepSocket, openConnection } from '../../sockets/descriptors.ts';
@@ -17,7 +17,7 @@ import { toText } from '../operators.ts';
 import { createPromise, reject, resolve } from '../promises.ts';
 import { getProperty, keysOf } from '../properties.ts';
 import type { Realm } from '../realm.ts';
-import { JsBuffer, JsFunction, JsObject, Thrown, type Value } from '../values.ts';
+import { JsBuffer, JsFunction, JsObject, NotSimulated, Thrown, type Value } from '../values.ts';
 import { addEvents, emit } from './events.ts';
 
 /** The descriptor of a connection in the thread that serves it. */
@@ -43,17 +43,24 @@ export function httpModule(realm: Realm): JsObject {
       return startRequest(realm, { target, options, callback, endsItself: isGet });
     };
   return realm.functions({
-    createServer: (_, given) =>
-      createServer(
-        realm,
-        given.find((value) => value instanceof JsFunction),
-      ),
+    createServer: (_, given) => createServer(realm, given, 'http'),
     get: request(true),
     request: request(false),
   });
 }
 
-function createServer(realm: Realm, handler: Value): JsObject {
+/** Simplified: only servers, and they show no certificate. */
+export function httpsModule(realm: Realm): JsObject {
+  const request = (): never => {
+    throw new NotSimulated('requests with the module https');
+  };
+  return realm.functions({ createServer: (_, given) => createServer(realm, given, 'https'), get: request, request });
+}
+
+type Scheme = 'http' | 'https';
+
+function createServer(realm: Realm, options: readonly Value[], scheme: Scheme): JsObject {
+  const handler = options.find((value) => value instanceof JsFunction);
   const server = addEvents(realm, realm.object());
   if (handler !== undefined) realm.callNow(getProperty(realm, server, 'on'), server, ['request', handler]);
   let port = 0;
@@ -70,7 +77,7 @@ function createServer(realm: Realm, handler: Value): JsObject {
         const [first] = given;
         port = Number(first instanceof JsObject ? getProperty(realm, first, 'port') : first) || 3000;
         const host = first instanceof JsObject ? getProperty(realm, first, 'host') : given[1];
-        stop = listen(realm, server, port, typeof host === 'string' ? host : undefined);
+        stop = listen(realm, server, port, typeof host === 'string' ? host : undefined, scheme);
         const callback = given.find((value) => value instanceof JsFunction);
         realm.post(function* () {
           if (callback !== undefined) yield* realm.call(callback, self, []);
@@ -84,7 +91,7 @@ function createServer(realm: Realm, handler: Value): JsObject {
 }
 
 /** Accepts connections in a thread. The requests become events of the program. Returns a function that ends it. */
-function listen(realm: Realm, server: JsObject, port: number, host: string | undefined): () => void {
+function listen(realm: Realm, server: JsObject, port: number, host: string | undefined, scheme: Scheme): () => void {
   const { process } = realm;
   const listening = process.system.network.listen(port);
   if (!listening.ok) {
@@ -105,7 +112,8 @@ function listen(realm: Realm, server: JsObject, port: number, host: string | und
     return yield* answer.wait();
   };
   realm.handles++;
-  process.fork((thread) => acceptAll(thread, listener, handle), { isThread: true, descriptors: new Map([[number, undefined]]) });
+  const http = { handle, tlsPorts: scheme === 'https' ? [port] : [] };
+  process.fork((thread) => acceptAll(thread, listener, http), { isThread: true, descriptors: new Map([[number, undefined]]) });
   return () => {
     if (!listener.isClosed) realm.handles--;
     process.descriptors.delete(number);
@@ -113,7 +121,7 @@ function listen(realm: Realm, server: JsObject, port: number, host: string | und
   };
 }
 
-function* acceptAll(thread: Process, listener: Listener, handle: HttpHandler): Task<number> {
+function* acceptAll(thread: Process, listener: Listener, http: HttpServer): Task<number> {
   let workers: Child[] = [];
   thread.onSignal('CHLD', 'ignore');
   while (!listener.isClosed) {
@@ -121,7 +129,7 @@ function* acceptAll(thread: Process, listener: Listener, handle: HttpHandler): T
     workers = workers.filter(({ isRunning }) => isRunning);
     if (connection === undefined) continue;
     const serve = function* (worker: Process): Task<number> {
-      yield* serveHttp(worker, connection, { handle });
+      yield* serveHttp(worker, connection, http);
       return 0;
     };
     workers.push(thread.fork(serve, { isThread: true, descriptors: new Map([[FIRST_SOCKET, connection]]) }));

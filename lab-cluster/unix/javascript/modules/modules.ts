@@ -22,7 +22,7 @@ export function setLibrary(realm: Realm, library: Library): void {
 
 /** Modules of Node that the interpreter does not have. */
 const MISSING =
-  /^(?:assert|async_hooks|buffer|cluster|crypto|dgram|diagnostics_channel|dns|domain|events|http2|https|inspector|module|net|perf_hooks|punycode|querystring|readline|repl|sqlite|stream|string_decoder|test|tls|tty|url|v8|vm|wasi|worker_threads|zlib)(?:\/|$)/;
+  /^(?:assert|async_hooks|buffer|cluster|crypto|dgram|diagnostics_channel|dns|domain|events|http2|inspector|module|net|perf_hooks|punycode|querystring|readline|repl|sqlite|stream|string_decoder|test|tls|tty|url|v8|vm|wasi|worker_threads|zlib)(?:\/|$)/;
 
 export function* load(realm: Realm, name: string): Task<Value> {
   const found = libraries.get(realm);

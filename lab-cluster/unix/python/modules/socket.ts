@@ -8,7 +8,7 @@ import { withDeadline } from '../../sockets/deadline.ts';
 import { keepSocket, openConnection } from '../../sockets/descriptors.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
-import { askForCertificate } from '../../sockets/tls.ts';
+import { acceptTls, askForCertificate } from '../../sockets/tls.ts';
 import { createException, exceptions, PyError, raise } from '../errors.ts';
 import { createFile } from '../file-object.ts';
 import type { Interpreter } from '../interpreter.ts';
@@ -26,6 +26,7 @@ class Socket extends Instance {
   port = 0;
   timeoutMs: number | undefined;
   descriptor = -1;
+  requiresTls = false;
 }
 
 function socketOf(self: Value): Socket {
@@ -67,6 +68,15 @@ function* connect({ run, given }: Call, self: Value): Task<Value> {
   return null;
 }
 
+/** Closes the connections of clients that do not begin TLS. */
+function* acceptSecure(listener: Listener): Task<Connection | undefined> {
+  for (;;) {
+    const connection = yield* listener.accept();
+    if (connection === undefined || !(yield* acceptTls(connection, 'required')).isRefused) return connection;
+    connection.close();
+  }
+}
+
 const methods: Methods = {
   __enter__: (_, self) => self,
   __exit__(_, self) {
@@ -74,13 +84,18 @@ const methods: Methods = {
     socketOf(self).listener?.close();
     return false;
   },
+  _require_tls(_, self) {
+    socketOf(self).requiresTls = true;
+    return self;
+  },
   *accept({ run }, self) {
     const { listener } = socketOf(self);
     if (listener === undefined) throw systemError('EINVAL');
-    let connection = yield* listener.accept();
+    const accept = (): Task<Connection | undefined> => (socketOf(self).requiresTls ? acceptSecure(listener) : listener.accept());
+    let connection = yield* accept();
     while (connection === undefined && !listener.isClosed) {
       yield* run.handleSignals();
-      connection = yield* listener.accept();
+      connection = yield* accept();
     }
     if (connection === undefined) throw systemError('EBADF');
     const made = new Socket(socketOf(self).type);
