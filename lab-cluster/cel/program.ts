@@ -6,9 +6,9 @@ import { noSuchOperator } from './functions/operators.ts';
 import { ACCUMULATOR } from './macros.ts';
 import { accepts, type Overload } from './overload.ts';
 import { goRegex } from './regex.ts';
-import type { Call, Expr, Fold, ListLiteral, MapLiteral, Select } from './syntax.ts';
+import { type Call, type Expr, type Fold, type ListLiteral, type MapLiteral, partsOf, type Select } from './syntax.ts';
 import { TYPE_NAMES } from './types.ts';
-import { CelError, CelOptional, CelTypeValue, KeyedMap, keyName, typeNameOf, type Value } from './values.ts';
+import { CelError, CelOptional, CelTypeValue, KeyedMap, keyName, NONE, typeNameOf, type Value } from './values.ts';
 
 /** One evaluation: its variables, and the cost so far. */
 interface Run {
@@ -89,15 +89,12 @@ class Compiler {
     // A selection from an expression that is not a chain of names starts a new chain, which costs 1.
     const extra = isChain(expr.operand) ? 0 : 1;
     const operand = this.compile(expr.operand);
-    const paid = mode === 'test' ? extra : extra + 1;
     return (run) => {
       const value = operand(run);
       if (value instanceof CelError) return value;
-      const overLimit = charge(run, paid);
-      if (overLimit !== undefined) return overLimit;
-      if (mode === 'test') return isPresent(value, field);
-      if (mode === 'optional' || value instanceof CelOptional) return optionalElement(value, field);
-      return elementAt(value, field);
+      if (mode === 'test') return charge(run, extra) ?? isPresent(value, field);
+      const element = mode === 'optional' || value instanceof CelOptional ? optionalElement(value, field) : elementAt(value, field);
+      return charge(run, element === NONE ? extra : extra + 1) ?? element;
     };
   }
 
@@ -229,9 +226,8 @@ class Compiler {
       if (value instanceof CelError) return value;
       const at = key(run);
       if (at instanceof CelError) return at;
-      const overLimit = charge(run, paid);
-      if (overLimit !== undefined) return overLimit;
-      return isOptional || value instanceof CelOptional ? optionalElement(value, at) : elementAt(value, at);
+      const element = isOptional || value instanceof CelOptional ? optionalElement(value, at) : elementAt(value, at);
+      return charge(run, element === NONE ? paid - 1 : paid) ?? element;
     };
   }
 
@@ -281,16 +277,16 @@ class Compiler {
 
   #list(expr: ListLiteral): Step {
     const items = this.#items(expr);
-    if (expr.items.every(({ value, isOptional }) => value.kind === 'literal' && !isOptional)) return items;
+    if (isConstant(expr)) return items;
     return (run) => {
       const list = items(run);
       return list instanceof CelError ? list : (charge(run, LIST_COST) ?? list);
     };
   }
 
-  #map({ entries }: MapLiteral): Step {
-    const steps = entries.map(({ key, value, isOptional }) => ({ key: this.compile(key), value: this.compile(value), isOptional }));
-    const cost = entries.every(({ key, value }) => key.kind === 'literal' && value.kind === 'literal') ? 0 : MAP_COST;
+  #map(expr: MapLiteral): Step {
+    const steps = expr.entries.map(({ key, value, isOptional }) => ({ key: this.compile(key), value: this.compile(value), isOptional }));
+    const cost = isConstant(expr) ? 0 : MAP_COST;
     return (run) => {
       const map = new KeyedMap();
       for (const { key, value, isOptional } of steps) {
@@ -366,7 +362,7 @@ function named(name: string): Step {
   const isGlobal = plain !== name;
   const type = Object.hasOwn(TYPE_NAMES, plain) ? new CelTypeValue(plain) : undefined;
   return (run) => {
-    const overLimit = charge(run, 1);
+    const overLimit = charge(run, type === undefined ? 1 : 0);
     if (overLimit !== undefined) return overLimit;
     if (!isGlobal) {
       for (let index = run.locals.length - 1; index >= 0; index--) {
@@ -378,6 +374,11 @@ function named(name: string): Step {
     const found = value === undefined ? type : value;
     return found === undefined ? new CelError(`no such attribute(s): ${plain}`) : found;
   };
+}
+
+/** Upstream builds such lists and maps at compile time, so they cost nothing. */
+function isConstant(expr: Expr): boolean {
+  return expr.kind === 'literal' || ((expr.kind === 'list' || expr.kind === 'map') && partsOf(expr).every(isConstant));
 }
 
 /** True for names, and for selections and index operations that start with a name. */

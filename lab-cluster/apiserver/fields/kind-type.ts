@@ -3,7 +3,16 @@
 import type { JSONSchemaProps } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Scalar } from '../../api/shared/schema/schema-types.ts';
-import { builtInType, FREE, type ListType, type MergeType, type ObjectType, type RootType } from './merge-type.ts';
+import {
+  builtInType,
+  FREE,
+  type ListType,
+  type MergeField,
+  type MergeType,
+  type ObjectType,
+  type RootType,
+  type StructType,
+} from './merge-type.ts';
 
 const roots = new WeakMap<JSONSchemaProps, ObjectType>();
 
@@ -44,12 +53,26 @@ function objectType(schema: JSONSchemaProps, isInOpen: boolean): ObjectType {
   const isOpen = isInOpen || schema['x-kubernetes-preserve-unknown-fields'] === true;
   const fields = new Map(Object.entries(schema.properties ?? {}).map(([name, property]) => [name, typeOf(property, isOpen)]));
   if (schema['x-kubernetes-embedded-resource'] === true) {
-    const builtIn = builtInType({ apiVersion: 'v1', kind: 'ConfigMap' });
-    for (const name of ['apiVersion', 'kind', 'metadata']) fields.set(name, builtIn.fields[name]?.type ?? FREE);
+    fields.set('apiVersion', scalar('string')).set('kind', scalar('string')).set('metadata', metadataType());
   }
   const { additionalProperties: values = isOpen || fields.size === 0 } = schema;
   const rest = typeof values === 'object' ? typeOf(values, isOpen) : values ? FREE : undefined;
   return { form: 'object', fields, rest, isUntyped: schema.type !== 'object' };
+}
+
+let metadata: StructType | undefined;
+
+/** That of built-in kinds, but an empty map of labels or annotations is a value, too. */
+function metadataType(): StructType {
+  if (metadata !== undefined) return metadata;
+  const builtIn = builtInType({ apiVersion: 'v1', kind: 'ConfigMap' }).fields['metadata']?.type as StructType;
+  const fields: Record<string, MergeField> = Object.create(null);
+  for (const field of Object.values(builtIn.fields)) {
+    const { type } = field;
+    fields[field.name] =
+      type.form === 'map' ? { ...field, type: { form: 'object', fields: new Map(), rest: type.item, isUntyped: false } } : field;
+  }
+  return (metadata = { ...builtIn, fields });
 }
 
 function listType(schema: JSONSchemaProps, isOpen: boolean): MergeType {

@@ -6,7 +6,7 @@ import { CelError, CelObject, CelOptional, NONE, sizeOf, type Value } from '../v
 import { parseTimestamp } from './time.ts';
 
 const TYPE = 'kubernetes.NamedFormat';
-const DATE_TIME_SIZE = 67;
+const DATE_TIME_SIZE = 71;
 
 class CelFormat extends CelObject {
   readonly typeName = TYPE;
@@ -57,7 +57,7 @@ const FORMATS = new Map<string, CelFormat>(
       if (text === '') return [`parse "": empty url`];
       return /^(?:[a-zA-Z][a-zA-Z0-9+.-]*:\/|\/)/.test(text) ? [] : [`parse ${JSON.stringify(text)}: invalid URI for request`];
     }),
-    uuid: new CelFormat('uuid', 68, shaped(UUID, 'does not match the UUID format')),
+    uuid: new CelFormat('uuid', 70, shaped(UUID, 'does not match the UUID format')),
     byte: new CelFormat('byte', 84, shaped(BASE64, 'invalid base64')),
     date: new CelFormat('date', DATE_TIME_SIZE, (text) =>
       /^\d{4}-\d\d-\d\d$/.test(text) && isInstant(`${text}T00:00:00Z`) ? [] : ['invalid date'],

@@ -54,7 +54,7 @@ export const STANDARD: readonly Overload[] = [
   overload('(string).contains(string): bool', (text: string, part: string) => text.includes(part), searches),
   overload('(string).startsWith(string): bool', (text: string, part: string) => text.startsWith(part), traverses(0)),
   overload('(string).endsWith(string): bool', (text: string, part: string) => text.endsWith(part), traverses(0)),
-  overload('matches(string, string): bool', matches, matchesPattern),
+  overload('matches(string, string): bool', matches),
   overload('(string).matches(string): bool', matches, matchesPattern),
 ];
 

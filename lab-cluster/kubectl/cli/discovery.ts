@@ -38,12 +38,6 @@ interface DiscoveredGroups {
 
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-interface Discovery {
-  readonly resources: readonly ApiResource[];
-  /** The group versions whose aggregated server does not answer. */
-  readonly stale: readonly string[];
-}
-
 /**
  * Like kubectl's cache on disk, this saves two requests for each command. Custom kinds come and go, so a cluster that has some is asked
  * once by each command.
@@ -52,29 +46,28 @@ const cache = new WeakMap<ClusterLink | Context, readonly ApiResource[]>();
 
 /** All versions of all resources, in the server's order of preference. */
 export function* discover(ctx: Context): Task<readonly ApiResource[]> {
-  return cache.get(ctx) ?? (extendingLinks.has(ctx.link) ? undefined : cache.get(ctx.link)) ?? (yield* discoverAgain(ctx)).resources;
+  return cache.get(ctx) ?? (extendingLinks.has(ctx.link) ? undefined : cache.get(ctx.link)) ?? (yield* discoverAgain(ctx));
 }
 
-export function* discoverAgain(ctx: Context): Task<Discovery> {
+export function* discoverAgain(ctx: Context): Task<readonly ApiResource[]> {
   const resources: ApiResource[] = [];
-  const stale: string[] = [];
   for (const path of ['/api', '/apis']) {
     const { items } = yield* ctx.request<DiscoveredGroups>({ method: 'GET', path, headers: { accept: AGGREGATED } });
     for (const { metadata, versions } of items)
       for (const { version, freshness, resources: rows = [] } of versions) {
-        if (freshness === 'Stale') stale.push(`${metadata.name}/${version}`);
-        else resources.push(...rows.map((row) => resourceOf(metadata.name ?? '', version, row)));
+        // A version is stale while its aggregated server does not answer.
+        if (freshness !== 'Stale') resources.push(...rows.map((row) => resourceOf(metadata.name ?? '', version, row)));
       }
   }
   cache.set(ctx, resources);
   if (resources.every(({ group }) => isBuiltInGroup(group) || group === 'metrics.k8s.io')) cache.set(ctx.link, resources);
   else cache.delete(ctx.link);
-  return { resources, stale };
+  return resources;
 }
 
 /** Asks the server only if the cache has no answer. */
 function* lookUp<T>(ctx: Context, find: (resources: readonly ApiResource[]) => T | undefined): Task<T | undefined> {
-  return find(yield* discover(ctx)) ?? (cache.has(ctx) ? undefined : find((yield* discoverAgain(ctx)).resources));
+  return find(yield* discover(ctx)) ?? (cache.has(ctx) ? undefined : find(yield* discoverAgain(ctx)));
 }
 
 /** The resources of a category such as `all`, or else the one resource with this name. */

@@ -31,8 +31,7 @@ kubectl api-resources --namespaced=false`,
       fail(`unable to match a printer suitable for the output format "${output}", allowed formats are: json,name,wide,yaml`);
     if (!['', 'name', 'kind'].includes(flags['sort-by'])) fail('--sort-by accepts only name or kind');
     const key = (one: ApiResource): string => `${{ name: '', kind: one.kind }[flags['sort-by']] ?? one.group} ${one.plural}`;
-    const { resources: all, stale } = yield* discoverAgain(ctx);
-    const resources = preferredResources(all)
+    const resources = preferredResources(yield* discoverAgain(ctx))
       .filter(
         (one) =>
           (!given.has('api-group') || one.group === flags['api-group']) &&
@@ -42,29 +41,25 @@ kubectl api-resources --namespaced=false`,
         (one) => flags.verbs.every((verb) => one.verbs.includes(verb)) && flags.categories.every((name) => one.categories.includes(name)),
       )
       .sort((left, right) => Number(key(left) > key(right)) - Number(key(left) < key(right)));
-    yield* ctx.print(listText(resources, output, flags['no-headers'] ? [] : [HEADER]));
-    const problems = stale.map((name) => `${name}: stale GroupVersion discovery: ${name}`).sort();
-    if (problems.length > 0) fail(`unable to retrieve the complete list of server APIs: ${problems.join(', ')}`);
+    if (output === 'name') return yield* ctx.print(resources.map((one) => `${qualified(one.plural, one)}\n`).join(''));
+    if (output === 'json' || output === 'yaml') {
+      const list = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources: resources.map(entryOf) };
+      return yield* ctx.print(output === 'json' ? `${structJsonText(list)}\n` : yamlText(list));
+    }
+    const rows = resources.map((one) => [
+      one.plural,
+      one.shortNames.join(','),
+      apiVersionOf(one),
+      String(one.namespaced),
+      one.kind,
+      one.verbs.join(','),
+      one.categories.join(','),
+    ]);
+    return yield* ctx.print(
+      tableText([...(flags['no-headers'] ? [] : [HEADER]), ...rows].map((cells) => (output === 'wide' ? cells : cells.slice(0, 5)))),
+    );
   },
 });
-
-function listText(resources: readonly ApiResource[], output: string, headers: readonly string[][]): string {
-  if (output === 'name') return resources.map((one) => `${qualified(one.plural, one)}\n`).join('');
-  if (output === 'json' || output === 'yaml') {
-    const list = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources: resources.map(entryOf) };
-    return output === 'json' ? `${structJsonText(list)}\n` : yamlText(list);
-  }
-  const rows = resources.map((one) => [
-    one.plural,
-    one.shortNames.join(','),
-    apiVersionOf(one),
-    String(one.namespaced),
-    one.kind,
-    one.verbs.join(','),
-    one.categories.join(','),
-  ]);
-  return tableText([...headers, ...rows].map((cells) => (output === 'wide' ? cells : cells.slice(0, 5))));
-}
 
 function entryOf({ plural, singular, namespaced, group, version, kind, verbs, shortNames, categories }: ApiResource): object {
   const unlessEmpty = <T extends { readonly length: number }>(value: T): T | undefined => (value.length === 0 ? undefined : value);

@@ -8,8 +8,7 @@ export const apiVersions = defineCommand({
   summary: 'Print the supported API versions on the server, in the form of "group/version"',
   *run(ctx, { args }) {
     if (args.length > 0) throw ctx.usageError(`unexpected arguments: [${args.join(' ')}]`);
-    const { resources, stale } = yield* discoverAgain(ctx);
-    const versions = new Set([...resources.map(apiVersionOf), ...stale]);
+    const versions = new Set((yield* discoverAgain(ctx)).map(apiVersionOf));
     yield* ctx.print(`${[...versions].sort().join('\n')}\n`);
   },
 });
