@@ -24,7 +24,7 @@ const MAX_NOTE = 10 * 1024;
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   simplified:
-    'CEL supports UTC and offsets but no names of time zones, and reports only the first syntax error; it sees custom objects of another version without their conversion webhook',
+    'CEL knows only the present rules of time zones, and reports only the first syntax error; it sees custom objects of another version without their conversion webhook',
   // Policies do not apply to policies and bindings. Otherwise a faulty policy could block its own repair.
   handles: ({ kind }, { cache }) =>
     kind !== validatingAdmissionPolicies &&
