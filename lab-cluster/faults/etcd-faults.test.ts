@@ -26,7 +26,7 @@ describe('with three members on machines of their own', () => {
     ['lose-quorum', ['requestsFailed'], false],
     ['corrupt-log FOLLOWER', ['logged'], true],
     ['tear-log FOLLOWER', ['logged'], true],
-    ['slow-disk LEADER', ['slower'], true],
+    ['slow-disk LEADER', [], true],
     ['fill-disk LEADER', ['logged', 'etcdLeaderChanged'], true],
   ])('%s comes true and is repaired', (order, signs, hasQuorum) => {
     const record = lab.begin(named(order));
@@ -35,6 +35,12 @@ describe('with three members on machines of their own', () => {
     expect(write(lab) === 201).toBe(hasQuorum);
     lab.expectRecovery();
     lab.run(10);
+  });
+
+  test('writes wait when the majority needs a slow disk', () => {
+    lab.begin('slow-disk etcd-1');
+    expect(lab.expectForecast(lab.begin('slow-disk etcd-2'))).toEqual(['slower']);
+    lab.expectRecovery();
   });
 
   test('a restore removes newer objects, brings deleted ones back, and has a reverse', () => {

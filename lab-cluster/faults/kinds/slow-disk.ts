@@ -44,11 +44,11 @@ export const slowDisk = defineFault({
 });
 
 function writes(world: World, machine: Machine): Prediction {
-  const { leader, quorum } = viewEtcd(world);
+  const { quorum } = viewEtcd(world);
   const member = memberName(machine);
   const isFast = (name: string): boolean => name !== member && diskCondition(machineOfMember(world, name) ?? machine).syncDelayUs === 0;
-  if (leader !== member && new Reach(world).quorum.filter(isFast).length >= quorum)
+  // A leader sends its entries before it has flushed them, so the others can commit without it, too.
+  if (new Reach(world).quorum.filter(isFast).length >= quorum)
     return { text: `${member} falls behind. The other members are a majority, so only the clients of ${member} wait longer.` };
-  const why = leader === member ? `${member} leads etcd` : `the majority of etcd needs ${member}`;
-  return { text: `Writes wait for these flushes, because ${why}.`, sign: 'slower' };
+  return { text: `Writes wait for these flushes, because the majority of etcd needs ${member}.`, sign: 'slower' };
 }
