@@ -94,7 +94,9 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
 /** Says which settings the kept cluster does not have. Returns true if the user wants a new cluster instead. */
 async function offerReset(kept: LabOptions, wanted: LabOptions): Promise<boolean> {
   const keptValues = new Map(Object.entries(kept));
-  const others = Object.entries(wanted).filter(([name, value]) => !['speed', 'timeOfDay'].includes(name) && keptValues.get(name) !== value);
+  const others = Object.entries(wanted).filter(
+    ([name, value]) => !['speed', 'timeOfDay', 'historyMegabytes'].includes(name) && keptValues.get(name) !== value,
+  );
   if (others.length === 0) return false;
   const names = others.map(([name]) => `kubelab.${name}`).join(', ');
   const text = `The saved cluster continues as it was created. Your settings (${names}) apply to a new cluster.`;
