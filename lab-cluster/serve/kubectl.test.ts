@@ -1,7 +1,7 @@
 // Tests an unmodified kubectl with a served cluster: it creates, reads, watches and deletes objects.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findKubectl, type KubectlOptions, type Ran, runKubectl } from '../testing/kubectl.ts';
+import { findAnyKubectl, findKubectl, type KubectlOptions, type Ran, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
 
 let lab: ServedLab;
@@ -75,3 +75,24 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
     await expect.poll(nodes).toMatch(/(?:^node-\d +Ready .*\n){3}/m);
   });
 });
+
+test.skipIf(findAnyKubectl() === undefined).each(['rewind', 'fork'] as const)(
+  '"get -w" ends at a %s, and the next one sees the past',
+  async (way) => {
+    const options = { kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, 'cache') };
+    const kubectl = (args: string, enough = (_: string): boolean => false): Promise<Ran> =>
+      runKubectl(findAnyKubectl() ?? '', args.split(' '), { ...options, enough });
+    const { timeUs } = await lab.call('skip', { ms: 1_000 });
+    await lab.call('skip', { ms: 1_000 });
+    await kubectl(`create configmap before-${way}`);
+    let printed = '';
+    const watched = kubectl('get configmaps -w', (out) => (printed = out) === '');
+    await expect.poll(() => printed).toContain(`before-${way}`);
+    await kubectl(`create configmap watched-${way}`);
+    await expect.poll(() => printed).toContain(`watched-${way}`);
+    await lab.call(way, { timeUs });
+    expect((await watched).out).toMatch(/Expired +The resourceVersion for the provided watch is too old/);
+    const again = await kubectl('get configmaps -w', (out) => out.includes('kube-root-ca.crt'));
+    expect(again.out).not.toContain(way);
+  },
+);

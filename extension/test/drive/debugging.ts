@@ -39,7 +39,12 @@ export const debugging: readonly Step[] = [
         if ((await variables.first().getAttribute('aria-expanded')) === 'false') await variables.first().click();
         await variables.filter({ hasText: /decided.*node-\d/ }).waitFor({ timeout });
       });
-      await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor();
+      // After a reload, a busy VS Code registers its provider of debug sources late.
+      await retry(async (timeout) => {
+        const again = page.getByRole('button', { name: 'Try Again' });
+        if (await again.isVisible()) await again.click({ timeout });
+        await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor({ timeout });
+      });
       await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
     },
   },
