@@ -1,5 +1,7 @@
 // Converts the owners of a workload's replicas to owners of its scale, and back.
 // Models apimachinery/pkg/util/managedfields/scalehandler.go ScaleHandler, which also loses some times.
+import { fieldsOfPath } from '../../api/custom/scale.ts';
+import { versionNamed } from '../../api/custom/versions.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ManagedFieldsEntry } from '../../api/shared/object/object.ts';
 import { difference, type FieldSet, isMember, LEAF } from './field-set.ts';
@@ -13,11 +15,11 @@ const SCALE_VERSION = 'autoscaling/v1';
 
 type List = readonly ManagedFieldsEntry[] | undefined;
 
-/** The owners of the scale of a workload. Entries in other versions of a built-in workload are ignored. */
-export function ownersOfScale(parent: List, { apiVersion, custom }: Kind, path: Path): readonly OwnerEntry[] {
+/** The owners of the scale of a workload. */
+export function ownersOfScale(parent: List, kind: Kind): readonly OwnerEntry[] {
   const entries = decodeEntries(parent) ?? [];
   return entries
-    .filter((entry) => (custom !== undefined || entry.apiVersion === apiVersion) && owns(entry, path))
+    .filter((entry) => owns(entry, pathIn(kind, entry.apiVersion) ?? []))
     .map((entry) => owningReplicas(entry, SCALE_VERSION, entry.time, IN_SCALE));
 }
 
@@ -25,21 +27,22 @@ export function ownersOfScale(parent: List, { apiVersion, custom }: Kind, path: 
  * The owners of a workload after a change of its scale. To upstream, a manager that updated the workload is another owner than
  * the same manager in the scale. So fields that it still owns in the scale get a separate entry.
  */
-export function ownersOfScaled(parent: List, scale: List, { apiVersion: parentVersion, custom }: Kind, path: Path): List {
-  // The owners of a custom object may have used any of its versions.
-  const keepsOthers = custom !== undefined;
-  const entries = (decodeEntries(parent) ?? []).filter((entry) => keepsOthers || entry.apiVersion === parentVersion);
+export function ownersOfScaled(parent: List, scale: List, kind: Kind): List {
+  const path = pathIn(kind, kind.apiVersion) ?? [];
+  const entries = (decodeEntries(parent) ?? []).filter((entry) => pathIn(kind, entry.apiVersion) !== undefined);
   const ofScale = (decodeEntries(scale) ?? []).filter((entry) => owns(entry, IN_SCALE));
   const known = (owner: OwnerEntry): OwnerEntry | undefined => entries.find((entry) => isSameOwner(entry, owner));
   const next: OwnerEntry[] = [];
   for (const entry of entries) {
-    const isKept = !owns(entry, path) || ofScale.some((owner) => isSameOwner(owner, entry));
-    const rest = isKept ? entry.fieldsV1 : difference(entry.fieldsV1, setOf(path));
+    const own = pathIn(kind, entry.apiVersion) ?? [];
+    const isKept = !owns(entry, own) || ofScale.some((owner) => isSameOwner(owner, entry));
+    const rest = isKept ? entry.fieldsV1 : difference(entry.fieldsV1, setOf(own));
     if (rest !== undefined) next.push(rest === entry.fieldsV1 ? entry : entryOf(entry, entry.time, rest));
   }
   for (const owner of ofScale) {
     const before = known(owner);
-    if (before === undefined || !owns(before, path)) next.push(owningReplicas(owner, parentVersion, before?.time, path));
+    if (before === undefined || !owns(before, pathIn(kind, before.apiVersion) ?? []))
+      next.push(owningReplicas(owner, kind.apiVersion, before?.time, path));
   }
   const list = listOf(next);
   // The next reader must decode the list again, because it merges two entries of the same owner.
@@ -47,9 +50,17 @@ export function ownersOfScaled(parent: List, scale: List, { apiVersion: parentVe
   return isDoubled && list !== undefined ? Array.from(list) : list;
 }
 
+/** Empty for a version without a scale. Undefined for a version whose entries are dropped, such as a removed one. */
+function pathIn({ apiVersion: own, custom }: Kind, apiVersion: string): Path | undefined {
+  if (custom === undefined) return apiVersion === own ? IN_SCALE : undefined;
+  const version = versionNamed(custom.spec, apiVersion);
+  const path = version?.subresources?.scale?.specReplicasPath;
+  return version && (path === undefined ? [] : fieldsOfPath(path));
+}
+
 function owns({ fieldsV1 }: OwnerEntry, path: Path): boolean {
   const replicas = path.reduce<FieldSet | undefined>((set, field) => set?.[`f:${field}`], fieldsV1);
-  return replicas !== undefined && isMember(replicas);
+  return path.length > 0 && replicas !== undefined && isMember(replicas);
 }
 
 function owningReplicas(owner: OwnerEntry, apiVersion: string, time: string | undefined, path: Path): OwnerEntry {

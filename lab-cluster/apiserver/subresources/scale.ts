@@ -101,7 +101,7 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
   const replicasPath = fieldsOfPath(pathsOf(kind)?.specReplicasPath ?? '.spec.replicas');
   const want = (existing: KubeObject): Result<Wanted> => {
     const { managedFields } = existing.metadata;
-    const present = scaleFor(kind, existing, ownersOfScale(managedFields, kind, replicasPath));
+    const present = scaleFor(kind, existing, ownersOfScale(managedFields, kind));
     const missing = missingReplicas(kind, existing);
     const changed = read.value(missing === undefined ? present : ({ ...present, spec: { replicas: UNSET } } as KubeObject), writer);
     if (!changed.ok) return changed;
@@ -113,7 +113,7 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
       (kind.custom === undefined ? checkScale(kind, changed.value.scale, existing) : undefined);
     if (problem !== undefined) return { ok: false, status: problem };
     for (const text of changed.value.warnings) warn(call, text);
-    const owners = ownersOfScaled(managedFields, changed.value.owners, kind, replicasPath) ?? [];
+    const owners = ownersOfScaled(managedFields, changed.value.owners, kind) ?? [];
     const whole = (one: KubeObject): KubeObject => scaled(kind, existing, one as Scalable, replicasPath);
     const toWhole = (one: KubeObject): Result<KubeObject> => {
       const status = kind.custom === undefined ? checkScale(kind, one, existing) : undefined;
