@@ -4,6 +4,7 @@
 // --packaged tests the .vsix that exists, without
 // a new build. --update-media copies a screenshot to the README's picture.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
+// --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
 import { copyFile, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,7 +19,8 @@ import { createReport } from './lib/report.mjs';
 import { withVscode } from './lib/session.mjs';
 import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
 
-const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : '';
+const flag = (name) => (process.argv.includes(name) ? process.argv[process.argv.indexOf(name) + 1] : '');
+const only = flag('--only');
 const screenshots = path.join(out, 'screenshots');
 const report = createReport();
 const say = (line) => console.log(line);
@@ -42,6 +44,7 @@ try {
   }
   if (!only || only === 'screens') await runInNewWindow('extension/test/drive/screens.ts', 'screenSizes');
   if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
+  if (only === 'course') await solveLessons();
   if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
   if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');
   if (!only || only === 'restricted') await runInUntrustedFolder();
@@ -83,6 +86,19 @@ async function runInNewWindow(file, name) {
   await withVscode({}, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
     await runSteps(steps, { page, folder, screenshots, problems });
+  });
+}
+
+/** A failed lesson does not stop the next one. */
+async function solveLessons() {
+  const { solving } = await import(pathToFileURL(await bundleForNode('extension/test/drive/solving.ts')));
+  await mkdir(screenshots, { recursive: true });
+  await withVscode({}, async ({ folder, server }) => {
+    const { page, problems } = await openWorkbench(browser, server, { folder });
+    for (const part of ['lessons', 'drills']) {
+      for (const number of flag(`--${part}`).match(/\d+/g) ?? [])
+        await runSteps([solving(part, Number(number))], { page, folder, screenshots, problems });
+    }
   });
 }
 

@@ -1,9 +1,9 @@
 // Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
 import type { Page } from 'playwright-core';
 import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
-import { inspect, lessonPage, lessonText, press, typeInTerminal, untilText } from './lesson.ts';
+import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { openSideBar, pick, retry, runCommand, treeRow, until } from './workbench-actions.ts';
+import { pick, runCommand, until } from './workbench-actions.ts';
 
 export const etcdLessons: readonly Step[] = [
   {
@@ -11,7 +11,7 @@ export const etcdLessons: readonly Step[] = [
     async act(context) {
       const { page } = context;
       await page.setViewportSize({ width: 1366, height: 768 });
-      await startLesson(page, 29);
+      await startLesson(page, 'lessons', 29);
       await runTask(page);
       await untilPrinted(page, /configmap\/today created/);
       await answer(page, 'No, one of three');
@@ -56,7 +56,7 @@ export const etcdLessons: readonly Step[] = [
     name: 'the commands for rewind, look and undo finish the tasks of a lesson',
     async act(context) {
       const { page } = context;
-      await startLesson(page, 33);
+      await startLesson(page, 'lessons', 33);
       await goToInstant(page, 'Kubelab: Rewind Time', '1:10');
       await nextTask(page);
       await goToInstant(page, 'Kubelab: Look at a Past Revision', '0:50');
@@ -96,22 +96,6 @@ export const etcdLessons: readonly Step[] = [
   },
 ];
 
-async function startLesson(page: Page, number: number): Promise<void> {
-  const { title, chapter } = lessonText('lessons', number);
-  await openSideBar(page, 'Lessons');
-  await retry(async (timeout) => {
-    // The tree draws only the rows in sight, so all chapters are collapsed first.
-    await page.locator('.part.sidebar .monaco-list-row').first().waitFor({ timeout });
-    await page.locator('.part.sidebar .monaco-list').first().press('Control+ArrowLeft', { timeout });
-    await treeRow(page, chapter).locator('.monaco-tl-twistie.collapsed').click({ timeout });
-    await treeRow(page, title).click({ timeout });
-  });
-  const frame = await lessonPage(page);
-  await frame.getByRole('heading', { name: title }).waitFor();
-  await press(frame, /^Start lesson$/);
-  await untilText(frame, 'Task 1 of');
-}
-
 async function nextTask(page: Page): Promise<void> {
   await press(await lessonPage(page), 'Next task');
 }
@@ -119,13 +103,6 @@ async function nextTask(page: Page): Promise<void> {
 async function runTask(page: Page): Promise<void> {
   await press(await lessonPage(page), /^Run/);
   await nextTask(page);
-}
-
-async function answer(page: Page, choice: string): Promise<void> {
-  const frame = await lessonPage(page);
-  await frame.getByRole('radio', { name: choice }).check();
-  await press(frame, 'Check answer');
-  await untilText(frame, 'Right:');
 }
 
 async function goToInstant(page: Page, command: string, instant: string): Promise<void> {

@@ -5,22 +5,58 @@ import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { parse } from 'yaml';
 import type { StepContext } from './step.ts';
-import { until, webview } from './workbench-actions.ts';
+import { openSideBar, retry, treeRow, until, webview } from './workbench-actions.ts';
 
 interface LessonText {
   readonly title: string;
   readonly chapter: string;
-  readonly tasks: readonly { readonly title: string; readonly solution: string }[];
+  readonly tasks: readonly TaskText[];
 }
 
+export interface TaskText {
+  readonly title: string;
+  readonly solution?: string;
+  readonly question?: { readonly choices: readonly { readonly right?: boolean }[] };
+}
+
+export type CoursePart = 'lessons' | 'drills';
+
 /** The lesson.yaml of a lesson or drill of the course, by its number. The tests take titles from it, so that authors can change them. */
-export function lessonText(part: 'lessons' | 'drills', number: number): LessonText {
+export function lessonText(part: CoursePart, number: number): LessonText {
   const folder = path.join('walkthroughs', part);
   return parse(readFileSync(path.join(folder, readdirSync(folder).sort()[number - 1] ?? '', 'lesson.yaml'), 'utf8')) as LessonText;
 }
 
 export function lessonPage(page: Page): Promise<Frame> {
   return webview(page, 'main.page, .start');
+}
+
+export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
+  const { title, chapter } = lessonText(part, number);
+  await openSideBar(page, 'Lessons');
+  await retry(async (timeout) => {
+    // The tree draws only the rows in sight, so all chapters are collapsed first.
+    await page.locator('.part.sidebar .monaco-list-row').first().waitFor({ timeout });
+    await page.locator('.part.sidebar .monaco-list').first().press('Control+ArrowLeft', { timeout });
+    for (const row of part === 'drills' ? ['Drills', chapter] : [chapter]) {
+      const rows = page.locator('.part.sidebar .monaco-list-row').filter({ hasText: row });
+      await rows.last().locator('.monaco-tl-twistie.collapsed').click({ timeout });
+    }
+    for (let turns = 0; turns < 20 && (await treeRow(page, title).count()) === 0; turns++) await page.mouse.wheel(0, 200);
+    await treeRow(page, title).click({ timeout });
+  });
+  const frame = await lessonPage(page);
+  await frame.getByRole('heading', { name: title }).waitFor();
+  await press(frame, /^Start (?:lesson|drill)$/);
+  await untilText(frame, part === 'drills' ? 'End and see why' : 'Task 1 of');
+}
+
+/** `choice`: its text, or its place. */
+export async function answer(page: Page, choice: string | number): Promise<void> {
+  const frame = await lessonPage(page);
+  await (typeof choice === 'string' ? frame.getByRole('radio', { name: choice }) : frame.getByRole('radio').nth(choice)).check();
+  await press(frame, 'Check answer');
+  await untilText(frame, 'Right:');
 }
 
 export async function press(frame: Frame, name: string | RegExp): Promise<void> {
