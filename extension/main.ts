@@ -13,6 +13,7 @@ import { Manifests } from './editor/manifests.ts';
 import { Refusals } from './editor/refusals.ts';
 import { KindNotes } from './kube/kind-notes.ts';
 import { LiveStore } from './kube/live-store.ts';
+import { definitionsPlural } from './kube/resources.ts';
 import { RestMapper } from '../lab-cluster/kubectl/resources.ts';
 import { ClusterKeeper } from './lab/cluster-keeper.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';
@@ -138,6 +139,7 @@ async function confirm({ message, detail, action }: Question): Promise<boolean> 
 /** The copies of objects are valid only for the running cluster. */
 function connectStore(lab: Lab, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
   return [
+    store.hold(definitionsPlural),
     lab.onNewCluster(() => {
       mapper.reset();
       store.connect();

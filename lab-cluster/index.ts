@@ -87,6 +87,7 @@ export { type PodHealth, podHealth } from './view/pod-health.ts';
 export type * from './view/etcd-types.ts';
 export type * from './view/picture-types.ts';
 export { type Analogy, type Role, roleOf } from './view/roles.ts';
+export { customState } from './view/custom-state.ts';
 export { taskState } from './view/task-state.ts';
 export { actorTitle } from './view/titles.ts';
 export type { Why } from './view/why/why.ts';

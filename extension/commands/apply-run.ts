@@ -3,7 +3,8 @@
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { applyManifests, deleteManifests, flattenLists, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
-import { type ObjectRef, refOfManifest } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { refOfManifest } from '../kube/resources.ts';
 import { stringAt, valueAt } from '../../lab-cluster/kubectl/values.ts';
 import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
@@ -32,7 +33,7 @@ export async function deleteText(app: App, manifest: ManifestText): Promise<void
   if (sent !== undefined) showOutcomes(app, sent.outcomes, sent);
 }
 
-/** The objects that manifests of built-in kinds describe. */
+/** The objects that manifests of known kinds describe. */
 function refsOf(app: App, manifests: readonly unknown[]): readonly ObjectRef[] {
   return flattenLists(manifests).flatMap((manifest) => {
     const metadata = valueAt(manifest, ['metadata']);

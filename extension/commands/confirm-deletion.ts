@@ -1,5 +1,6 @@
 // Asks the user before a deletion if the cluster would also delete dependent objects, and names them. Other deletions need no question.
-import { type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { resourceByPlural } from '../kube/resources.ts';
 import type { App, Question } from '../app.ts';
 import { findDependents } from '../kube/dependents.ts';
 

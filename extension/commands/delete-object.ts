@@ -2,7 +2,8 @@
 import { vscode } from '../vscode.ts';
 import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { objectPath, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { objectPath } from '../../lab-cluster/kubectl/resources.ts';
+import { resourceByPlural } from '../kube/resources.ts';
 import { defineCommand, when } from './command.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { objectTarget } from './targets.ts';

@@ -3,7 +3,8 @@ import { vscode } from '../vscode.ts';
 import type { KubeObject, Why } from '../../lab-cluster/index.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
 import { keyText, ownersOf, refOf } from '../kube/owners.ts';
-import { type ObjectRef, refOfManifest, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { refOfManifest } from '../kube/resources.ts';
 import type { Pod } from '../kube/shapes.ts';
 import { countOf, summarize } from '../kube/summary.ts';
 import { WhyAnswers } from '../kube/why-answers.ts';
@@ -102,6 +103,7 @@ class LensProvider implements vscode.CodeLensProvider {
       manifests.onDidClose(() => this.#forgetClosed()),
       vscode.Disposable.from(store.onChange((changes) => this.#note(changes))),
       vscode.Disposable.from(store.onListed((plural) => this.#held.has(plural) && this.#changed.fire())),
+      vscode.Disposable.from(store.onResources(() => this.#refresh())),
       vscode.Disposable.from(lab.onState(() => this.#notePhase())),
       vscode.Disposable.from(addresses.onChange(() => this.#refresh())),
       vscode.Disposable.from(this.#answers.onChange(() => this.#refresh())),

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { Status } from '../../lab-cluster/index.ts';
 import type { Outcome } from '../../lab-cluster/kubectl/apply.ts';
-import { resourceByKind } from '../../lab-cluster/kubectl/resources.ts';
+import { pluralOfKind } from '../kube/resources.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { ManifestOutline, Problem } from '../../lab-cluster/manifests/manifest-types.ts';
 import type { Manifests } from './manifests.ts';
@@ -62,7 +62,7 @@ export class Refusals implements vscode.Disposable {
     const outlines = this.#manifests.of(document)?.documents ?? [];
     return outlines.find(
       ({ apiVersion, kind, name, namespace }) =>
-        name === ref.name && (namespace === '' || namespace === ref.namespace) && resourceByKind(apiVersion, kind)?.plural === ref.plural,
+        name === ref.name && (namespace === '' || namespace === ref.namespace) && pluralOfKind(apiVersion, kind) === ref.plural,
     );
   }
 

@@ -1,36 +1,37 @@
-// Finds the objects that the cluster deletes together with an object: those that it owns, directly or not, and the content of a namespace.
+// Finds the objects that the cluster deletes together with an object: those that it owns, directly or not, and the content of a namespace
+// or of a custom resource.
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import { type ObjectRef, refText, storedResources } from '../../lab-cluster/kubectl/resources.ts';
 import type { LiveStore } from './live-store.ts';
 import { keyText, refOf } from './owners.ts';
+import { customPlurals, isCustomObject, resourceByPlural } from './resources.ts';
 
 /** The cluster writes and deletes these objects itself, and they contain no data of the user. */
 const bookkeeping: ReadonlySet<string> = new Set(['events', 'endpoints', 'endpointslices', 'leases', 'controllerrevisions']);
-const plurals = storedResources.map(({ plural }) => plural).filter((plural) => !bookkeeping.has(plural));
-const namespaced = storedResources
-  .filter((resource) => resource.namespaced && plurals.includes(resource.plural))
-  .map(({ plural }) => plural);
+const builtIn = storedResources.map(({ plural }) => plural).filter((plural) => !bookkeeping.has(plural));
 
 /** A running cluster lists its objects much sooner. One that stops meanwhile never does. */
 const timeoutMs = 3000;
 
 /** Returns the dependents of all these objects, each once, without the objects themselves. */
 export async function findDependents(store: LiveStore, refs: readonly ObjectRef[]): Promise<readonly ObjectRef[]> {
+  const plurals = [...builtIn, ...customPlurals()];
   const held = store.hold(...plurals);
   try {
-    await untilListed(store);
-    return dependentsOf(store, refs);
+    await untilListed(store, plurals);
+    return dependentsOf(store, refs, plurals);
   } finally {
     held.dispose();
   }
 }
 
-function dependentsOf(store: LiveStore, refs: readonly ObjectRef[]): readonly ObjectRef[] {
+function dependentsOf(store: LiveStore, refs: readonly ObjectRef[], plurals: readonly string[]): readonly ObjectRef[] {
+  const namespaced = plurals.filter((plural) => resourceByPlural(plural)?.namespaced);
   const known = new Set(refs.map(refText));
   const found: ObjectRef[] = [];
   const queue = refs.flatMap((ref) => store.get(ref.plural, keyText(ref)) ?? []);
   for (let object = queue.shift(); object !== undefined; object = queue.shift()) {
-    for (const [plural, dependent] of directDependents(store, object)) {
+    for (const [plural, dependent] of directDependents(store, object, namespaced)) {
       const ref = refOf(plural, dependent);
       if (known.has(refText(ref))) continue;
       known.add(refText(ref));
@@ -41,11 +42,14 @@ function dependentsOf(store: LiveStore, refs: readonly ObjectRef[]): readonly Ob
   return found;
 }
 
-function directDependents(store: LiveStore, { kind, metadata }: KubeObject): readonly (readonly [string, KubeObject])[] {
+function directDependents(store: LiveStore, owner: KubeObject, namespaced: readonly string[]): readonly (readonly [string, KubeObject])[] {
+  const { metadata } = owner;
+  const kind = isCustomObject(owner) ? '' : owner.kind;
   const all = (from: readonly string[], list: (plural: string) => readonly KubeObject[]): (readonly [string, KubeObject])[] =>
     from.flatMap((plural) => list(plural).map((object) => [plural, object] as const));
   if (kind === 'Namespace')
     return all(namespaced, (plural) => store.inNamespace(plural, metadata.name)).filter(([, object]) => !isDefaultObject(object));
+  if (kind === 'CustomResourceDefinition') return all([metadata.name], (plural) => store.list(plural));
   if (kind === 'Node') return all(['pods'], () => store.onNode(metadata.name));
   return all(namespaced, (plural) => store.ownedBy(plural, metadata.uid));
 }
@@ -55,7 +59,7 @@ function isDefaultObject({ kind, metadata }: KubeObject): boolean {
   return (kind === 'ConfigMap' && metadata.name === 'kube-root-ca.crt') || (kind === 'ServiceAccount' && metadata.name === 'default');
 }
 
-function untilListed(store: LiveStore): Promise<void> {
+function untilListed(store: LiveStore, plurals: readonly string[]): Promise<void> {
   const isDone = (): boolean => plurals.every((plural) => store.isListed(plural));
   return new Promise((resolve) => {
     if (isDone()) return resolve();

@@ -3,7 +3,8 @@ import type { KubeObject } from '../../lab-cluster/index.ts';
 import { loadDescriber } from './load-describer.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { objectPath, type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { objectPath, type ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { resourceByPlural } from './resources.ts';
 
 /** `localAddresses`: where a Service is on this computer. */
 export async function describe(api: KubeApi, ref: ObjectRef, nowMs: number, localAddresses: readonly string[] = []): Promise<string> {

@@ -2,7 +2,8 @@
 import { controllerOf, failedProbeOf, type KubeObject, type WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import type { KubeApi, WatchSession } from '../../lab-cluster/kubectl/kube-api.ts';
-import { collectionPath, resourceByKind, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { collectionPath, resourceByKind } from '../../lab-cluster/kubectl/resources.ts';
+import { type Definition, definitionsPlural, isCustomObject, resourceByPlural, setDefinitions } from './resources.ts';
 import type { KubeEvent, Pod } from './shapes.ts';
 import { keyText } from './owners.ts';
 import { healthOf } from './summary.ts';
@@ -41,6 +42,7 @@ export class LiveStore {
   readonly #held = new Map<string, Held>();
   readonly #changes = new Emitter<readonly Change[]>();
   readonly #listings = new Emitter<string>();
+  readonly #resources = new Emitter<void>();
   #connected = false;
 
   constructor(api: KubeApi) {
@@ -50,6 +52,9 @@ export class LiveStore {
   readonly onChange = this.#changes.event;
   /** Fires with the resource when its existing objects have arrived. */
   readonly onListed = this.#listings.event;
+
+  /** Fires when custom resources appear, change or disappear. Their definitions must be held. */
+  readonly onResources = this.#resources.event;
 
   /** Call this when a cluster is ready. Opens the watches of all held resources. */
   connect(): void {
@@ -207,7 +212,26 @@ export class LiveStore {
       this.#remove(held, key, object);
       changes.push({ plural, type: 'deleted', object, lost: true });
     }
-    if (changes.length > 0) this.#changes.fire(changes);
+    this.#report(plural, changes);
+  }
+
+  #report(plural: string, changes: readonly Change[]): void {
+    if (changes.length === 0) return;
+    if (plural === definitionsPlural) this.#followDefinitions();
+    this.#changes.fire(changes);
+  }
+
+  /** A resource with another version needs another watch. */
+  #followDefinitions(): void {
+    const changed = setDefinitions(this.list(definitionsPlural) as readonly Definition[]);
+    for (const plural of changed) {
+      const held = this.#held.get(plural);
+      if (held === undefined) continue;
+      this.#close(held);
+      this.#drop(plural, held, [...held.objects.keys()]);
+      if (this.#connected) this.#open(plural, held);
+    }
+    if (changed.length > 0) this.#resources.fire();
   }
 
   #receive(plural: string, held: Held, frames: readonly WatchEvent[]): void {
@@ -228,7 +252,7 @@ export class LiveStore {
       if (plural === 'events') changes.push(...this.#noteFailedProbe(object));
       changes.push(previous === undefined ? { plural, type: 'added', object } : { plural, type: 'changed', object, previous });
     }
-    if (changes.length > 0) this.#changes.fire(changes);
+    this.#report(plural, changes);
     if (held.isListed) return;
     held.isListed = true;
     this.#listings.fire(plural);
@@ -274,6 +298,7 @@ function entriesOf(object: KubeObject): readonly string[] {
     if (owner === undefined || resourceByKind(owner.apiVersion, owner.kind)?.namespaced !== true) entries.push(`unowned:${namespace}`);
   }
   if (owner !== undefined) entries.push(`owner:${owner.uid}`);
+  if (isCustomObject(object)) return entries;
   if (owner !== undefined && object.kind === 'Pod' && isBroken(object)) entries.push(`broken:${owner.uid}`);
   if (spec?.nodeName !== undefined) entries.push(`node:${spec.nodeName}`);
   const event: KubeEvent = object;

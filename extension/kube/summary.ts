@@ -1,5 +1,6 @@
 // Summarises an object in a short line with its health, for rows of the explorer and CodeLenses. Pure.
 import {
+  customState,
   type KubeObject,
   type PodHealth,
   podHealth,
@@ -10,6 +11,7 @@ import {
 } from '../../lab-cluster/index.ts';
 import { shortDifference } from '../editor/kind-difference.ts';
 import { claimSummary, volumeSummary } from './claim-summary.ts';
+import { isCustomObject } from './resources.ts';
 import { stateWords } from './state-words.ts';
 import type { KubeEvent, Node, Pod, Service, Workload } from './shapes.ts';
 import { isMap } from '../../lab-cluster/kubectl/values.ts';
@@ -35,6 +37,7 @@ export interface Surroundings {
 }
 
 export function summarize(object: KubeObject, { note = '', brokenPod }: Surroundings = {}): Summary {
+  if (isCustomObject(object)) return customSummary(object);
   switch (object.kind) {
     case 'Pod':
       return summarizePod(object);
@@ -63,6 +66,9 @@ export function summarize(object: KubeObject, { note = '', brokenPod }: Surround
       return claimSummary(object);
     case 'PersistentVolume':
       return volumeSummary(object);
+    case 'CustomResourceDefinition':
+    case 'APIService':
+      return customSummary(object);
     default:
       return otherSummary(object, note);
   }
@@ -77,6 +83,11 @@ function taskSummary(object: KubeObject, brokenPod: Pod | undefined): Summary {
     health: 'bad',
     reason: `${brokenPod.metadata.name}: ${podReason(brokenPod, healthReason) || healthReason}`,
   };
+}
+
+function customSummary(object: KubeObject): Summary {
+  const { text, health, problem } = customState(object);
+  return { text, health: health === 'unknown' ? 'plain' : marks[health], reason: problem };
 }
 
 /** The health is `plain`: without a controller for the kind, the state will not change. */

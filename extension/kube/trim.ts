@@ -1,6 +1,7 @@
 // Removes the parts of a watched object that the extension does not need, so that 10,000 pods use little memory. The explorer, the
 // CodeLenses use the rest.
 import type { KubeObject, ObjectMeta } from '../../lab-cluster/index.ts';
+import { type Definition, definitionsPlural } from './resources.ts';
 import type { ContainerStatus, Pod } from './shapes.ts';
 
 /** Returns a smaller object of the same type. */
@@ -19,6 +20,11 @@ export function trim(plural: string, object: KubeObject): KubeObject {
       const { data } = object as KubeObject & { readonly data?: Readonly<Record<string, string>> };
       const keys = Object.fromEntries(Object.keys(data ?? {}).map((key) => [key, '']));
       return { apiVersion: object.apiVersion, kind: object.kind, metadata: trimMeta(object.metadata, false), data: keys } as KubeObject;
+    }
+    case definitionsPlural: {
+      const { spec } = object as Definition;
+      const versions = spec.versions.map(({ name, served, storage }) => ({ name, served, storage }));
+      return { ...object, metadata: trimMeta(object.metadata, false), spec: { ...spec, versions } } as Definition;
     }
     default:
       return { ...object, metadata: trimMeta(object.metadata, false) };

@@ -1,7 +1,8 @@
 // Remembers the file and line from which each object was last applied, so that the user can open them in the cluster view after a failure.
 import { vscode } from '../vscode.ts';
 import type { Source, SourceLines } from '../../webview/protocol.ts';
-import { type ObjectRef, refText, resourceByKind } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { pluralOfKind } from '../kube/resources.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
 
 interface Place {
@@ -16,7 +17,7 @@ export class AppliedSources {
   note(document: vscode.TextDocument, outlines: readonly ManifestOutline[], refs: readonly ObjectRef[]): void {
     const sent = new Map(refs.map((ref) => [`${ref.plural} ${ref.name}`, refText(ref)]));
     for (const { apiVersion, kind, name, start, end } of outlines) {
-      const object = sent.get(`${resourceByKind(apiVersion, kind)?.plural} ${name}`);
+      const object = sent.get(`${pluralOfKind(apiVersion, kind)} ${name}`);
       if (object === undefined) continue;
       const text = document.getText().slice(start, end);
       const lineOf = (field: RegExp): number | undefined => {

@@ -5,6 +5,7 @@ import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts'
 import type { KindNotes } from '../kube/kind-notes.ts';
 import type { LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';
+import { customPlurals } from '../kube/resources.ts';
 import type { Health } from '../kube/summary.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -110,6 +111,12 @@ function watchWhileVisible(
 ): vscode.Disposable {
   let held: Subscription | undefined;
   let timer: NodeJS.Timeout | undefined;
+  const hold = (): Subscription => store.hold(...watchedByTree, ...customPlurals());
+  const holdAgain = (): void => {
+    const before = held;
+    held &&= hold();
+    before?.dispose();
+  };
   const release = (): void => {
     clearTimeout(timer);
     held?.dispose();
@@ -118,12 +125,13 @@ function watchWhileVisible(
   const update = (visible: boolean): void => {
     clearTimeout(timer);
     for (const list of lists) list.setVisible(visible);
-    if (visible) held ??= store.hold(...watchedByTree);
+    if (visible) held ??= hold();
     else timer = setTimeout(release, lingerMs);
   };
   update(view.visible);
   return vscode.Disposable.from(
     view.onDidChangeVisibility((event) => update(event.visible)),
+    store.onResources(holdAgain),
     { dispose: release },
   );
 }

@@ -1,8 +1,9 @@
 // Assigns each kind to a group of the explorer, by its API group. Pure.
 import { type Resource, storedResources } from '../../lab-cluster/kubectl/resources.ts';
+import { customPlurals } from '../kube/resources.ts';
 
 /** The groups below a namespace, in order. */
-export const groups = ['workloads', 'services', 'configuration', 'storage', 'access', 'events'] as const;
+export const groups = ['workloads', 'services', 'configuration', 'storage', 'access', 'custom', 'events'] as const;
 export type Group = (typeof groups)[number];
 
 /** Not shown: the cluster writes these often for its own use, and the user sees their content at a Service or a workload. */
@@ -32,19 +33,23 @@ const byCoreKind: Readonly<Record<string, Group>> = {
 const shown = storedResources.filter(({ plural }) => !internal.has(plural));
 const clusterWide = shown.filter(({ namespaced, kind }) => !namespaced && kind !== 'Node' && kind !== 'Namespace');
 
-/** The resources that the explorer watches. */
+/** The built-in resources that the explorer watches. It also watches all custom ones. */
 export const watchedByTree: readonly string[] = shown.map(({ plural }) => plural);
-export const clusterWidePlurals: readonly string[] = clusterWide.map(({ plural }) => plural);
 
 const plurals = new Map(groups.map((group) => [group, pluralsOf(group)]));
-const places = new Map(groups.flatMap((group) => pluralsIn(group).map((plural) => [plural, group] as const)));
+const places = new Map(groups.flatMap((group) => pluralsOf(group).map((plural) => [plural, group] as const)));
 
-export function pluralsIn(group: Group): readonly string[] {
-  return plurals.get(group) ?? [];
+export function clusterWidePlurals(): readonly string[] {
+  return [...clusterWide.map(({ plural }) => plural), ...customPlurals(false)];
 }
 
-export function groupOf(plural: string): Group | undefined {
-  return places.get(plural);
+export function pluralsIn(group: Group): readonly string[] {
+  return group === 'custom' ? customPlurals(true) : (plurals.get(group) ?? []);
+}
+
+/** Undefined for an object without a namespace. */
+export function groupOf(plural: string, namespace: string): Group | undefined {
+  return namespace === '' ? undefined : (places.get(plural) ?? 'custom');
 }
 
 /** Pods come last, because most of them are below their owner and not directly in the group. */

@@ -63,6 +63,30 @@ const pod = (name: string, node?: string): KubeObject =>
     status: { phase: 'Pending' },
   }) as unknown as KubeObject;
 
+const definition = (scope: string, plural: string, kind: string): object => ({
+  kind: 'CustomResourceDefinition',
+  metadata: { name: `${plural}.harbor.example` },
+  spec: { group: 'harbor.example', scope, versions: [{ name: 'v1', served: true, storage: true }] },
+  status: { acceptedNames: { plural, kind }, conditions: [{ type: 'Established', status: 'True' }] },
+});
+
+test('a custom object has a row with its condition, also if its kind has the name of a built-in one', () => {
+  const { model, send, store } = setup();
+  const definitions = [definition('Namespaced', 'services', 'Service'), definition('Cluster', 'docks', 'Dock')];
+  send('customresourcedefinitions', 'ADDED', ...definitions);
+  store.hold('services.harbor.example', 'docks.harbor.example');
+  const conditions = [{ type: 'Ready', status: 'False', reason: 'NoCrew', message: 'nobody is on board' }];
+  const service = { apiVersion: 'harbor.example/v1', kind: 'Service', metadata: meta('ferry'), status: { conditions } };
+  expect(send('services', 'ADDED', service)).toContain('group:default/custom');
+  const [id = ''] = model.children('group:default/custom');
+  expect(model.row(id)).toMatchObject({ label: 'ferry', description: 'Service not Ready (NoCrew)', health: 'bad' });
+  send('docks', 'ADDED', { apiVersion: 'harbor.example/v1', kind: 'Dock', metadata: { name: 'north' }, status: { conditions: 7 } });
+  expect(model.children('section:cluster-wide').map((kind) => model.row(kind)?.label)).toEqual(['CustomResourceDefinition', 'Dock']);
+  expect(model.row('object::docks.harbor.example/north')?.health).toBe('plain');
+  send('customresourcedefinitions', 'DELETED', ...definitions);
+  expect(model.children('group:default/custom')).toEqual([]);
+});
+
 function filledTree() {
   const tree = setup();
   tree.send(

@@ -196,7 +196,7 @@ export class TreeModel {
         return [...this.#ownerRows(object, namespace), ...(node === undefined ? [] : [nodeId(node)])];
       }
       default: {
-        const group = groupOf(plural);
+        const group = groupOf(plural, namespace);
         if (group === undefined) return [kindId(plural), clusterWideId];
         return group === 'workloads' ? this.#ownerRows(object, namespace) : this.#groupRows(namespace, group);
       }
@@ -217,7 +217,10 @@ export class TreeModel {
     if (section === 'faults') return this.#faults().map(({ id }) => faultId(id));
     if (section === 'control-plane') return this.#controlPlane().map((component) => componentId(component.name));
     if (section === 'nodes') return names(this.#source.list('nodes')).map(nodeId);
-    if (section === 'cluster-wide') return clusterWidePlurals.filter((plural) => this.#source.list(plural).length > 0).map(kindId);
+    if (section === 'cluster-wide')
+      return clusterWidePlurals()
+        .filter((plural) => this.#source.list(plural).length > 0)
+        .map(kindId);
     // The user's namespaces come before those of the system.
     return names(this.#source.list('namespaces'))
       .sort((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)))

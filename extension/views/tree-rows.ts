@@ -1,7 +1,8 @@
 // Creates the rows of the explorer from their objects. The texts are short, with the important part first, because the side bar is narrow.
 // Pure.
 import { type ComponentRow, controllerOf, type FaultMark, type KubeObject } from '../../lab-cluster/index.ts';
-import { type ObjectRef, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { resourceByPlural } from '../kube/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
 import { portOf } from '../lab/service-addresses.ts';
 import { countOf, type Surroundings, summarize, summarizePod } from '../kube/summary.ts';
@@ -37,6 +38,7 @@ const groupIcons: Readonly<Record<Group, string>> = {
   configuration: 'settings',
   storage: 'archive',
   access: 'key',
+  custom: 'extensions',
   events: 'history',
 };
 
@@ -46,6 +48,7 @@ const groupLabels: Readonly<Record<Group, string>> = {
   configuration: 'Configuration',
   storage: 'Storage',
   access: 'Access',
+  custom: 'Custom resources',
   events: 'Events',
 };
 
@@ -149,7 +152,7 @@ export function namespaceRow(namespace: KubeObject, open: TreeNode['open']): Tre
 }
 
 export function groupRow(group: Group, count: number): TreeNode {
-  const open = group === 'workloads' || group === 'services' ? 'open' : 'closed';
+  const open = ['workloads', 'services', 'custom'].includes(group) ? 'open' : 'closed';
   return { ...plainRow, label: groupLabels[group], description: String(count), icon: groupIcons[group], open, context: 'group' };
 }
 

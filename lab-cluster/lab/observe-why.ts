@@ -28,7 +28,9 @@ export function explain(
 function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
   const { store } = parts;
   const { trace } = parts.kernel;
+  const catalog = store.catalogAt(timeUs);
   return {
+    catalog,
     span: (id) => storedRow(trace, id),
     detail: (id) => trace.get(id)?.end.detail,
     *stepsAbout(object) {
@@ -42,7 +44,7 @@ function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
       return undefined;
     },
     object: (object) => store.objectAt(object, timeUs),
-    deletion: (object) => findDeletion(trace, object, timeUs),
+    deletion: (object) => findDeletion(trace, object, catalog, timeUs),
     versions: (object, revision) => store.versionsAround(object, revision),
     ownRole: (component) => controllers.find(({ name }) => name === component)?.role,
     schedulerTable: explainDecision,

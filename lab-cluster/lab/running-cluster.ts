@@ -312,7 +312,7 @@ export class RunningCluster implements Cluster {
     for (const root of this.#roots.newestFirst()) {
       const record = this.#kernel.trace.get(root);
       if (record === undefined || newest.length >= limit) break;
-      newest.push({ root: record.id, title: episodeTitle(spanRow(record)), startUs: record.startUs });
+      newest.push({ root: record.id, title: episodeTitle(spanRow(record), this.#store.catalog), startUs: record.startUs });
     }
     return newest;
   }
@@ -322,8 +322,8 @@ export class RunningCluster implements Cluster {
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
     const step = spanRow(record);
     const later = this.#rows(record.startUs, this.nowUs, step.background);
-    if (step.kind === 'input') return collectEpisode(step, later, limit);
-    return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit);
+    if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);
+    return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit, this.#store.catalog);
   }
 
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[] {

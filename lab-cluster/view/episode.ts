@@ -1,11 +1,12 @@
 // Collects an episode: all steps that one input caused, in causal order. Other work in the same time is left out.
+import type { Catalog } from '../api/catalog.ts';
 import type { SpanId } from '../sim/sim.ts';
 import type { Episode, SpanRow } from './picture-types.ts';
 import { objectTitle, parseObject } from './titles.ts';
 import { withActions } from './step-actions.ts';
 
 /** `later` are the steps after the root, oldest first. Each step comes after its cause. */
-export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: number): Episode {
+export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: number, catalog: Catalog): Episode {
   const spans: SpanRow[] = [root];
   const members = new Set([root.id]);
   const lists = new HeldLists();
@@ -25,9 +26,9 @@ export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: n
   spans.sort((one, other) => one.startUs - other.startUs || one.id - other.id);
   return {
     root: root.id,
-    title: episodeTitle(root),
+    title: episodeTitle(root, catalog),
     startUs: root.startUs,
-    spans: withActions({ root, spans, truncated }),
+    spans: withActions({ root, spans, truncated }, catalog),
     truncated,
   };
 }
@@ -39,13 +40,19 @@ const MOST_CAUSES = 120;
  * The episode around a step that is no input: the chain of its causes, the step, and all that it caused. Heartbeats may be among the
  * causes, so no step counts as background work.
  */
-export function episodeAround(step: SpanRow, span: (id: SpanId) => SpanRow | undefined, later: Iterable<SpanRow>, limit: number): Episode {
+export function episodeAround(
+  step: SpanRow,
+  span: (id: SpanId) => SpanRow | undefined,
+  later: Iterable<SpanRow>,
+  limit: number,
+  catalog: Catalog,
+): Episode {
   const causes: SpanRow[] = [];
   for (let cause = span(step.cause); cause !== undefined && causes.length < MOST_CAUSES; cause = span(cause.cause)) causes.unshift(cause);
-  const effects = collectEpisode(step, asForeground(later), limit);
+  const effects = collectEpisode(step, asForeground(later), limit, catalog);
   const spans = [...asForeground([...causes, ...effects.spans])];
   const [first = step] = spans;
-  return { ...effects, startUs: first.startUs, spans: withActions({ root: first, spans, truncated: effects.truncated }) };
+  return { ...effects, startUs: first.startUs, spans: withActions({ root: first, spans, truncated: effects.truncated }, catalog) };
 }
 
 function* asForeground(spans: Iterable<SpanRow>): Iterable<SpanRow> {
@@ -91,10 +98,10 @@ const SESSIONS: Readonly<Record<string, string>> = {
 };
 
 /** `apply deployments/default/web` becomes "apply Deployment web". */
-export function episodeTitle({ verb, object }: SpanRow): string {
+export function episodeTitle({ verb, object }: SpanRow, catalog: Catalog): string {
   if (object === '') return verb;
-  const { plural, name, subresource } = parseObject(object);
+  const { plural, name, subresource } = parseObject(object, catalog);
   if (subresource === 'eviction' || subresource === 'binding') return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
   if (verb === 'connect' && plural === 'pods') return `${SESSIONS[subresource] ?? 'connect to'} Pod ${name}`;
-  return verb === 'send' ? `send a packet to ${objectTitle(object)}` : `${verb} ${objectTitle(object)}`;
+  return verb === 'send' ? `send a packet to ${objectTitle(object, catalog)}` : `${verb} ${objectTitle(object, catalog)}`;
 }

@@ -1,5 +1,6 @@
 // Tests the texts of the inspector: what happened, why, and the command for a real cluster.
 import { describe, expect, test } from 'vitest';
+import { builtInCatalog } from '../api/catalog.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { Chain } from '../sim/netfilter.ts';
 import { objectTitle } from './titles.ts';
@@ -65,6 +66,7 @@ const noObjects: WhySource = {
 
 function source(part: Partial<ExplainSource> = {}): ExplainSource {
   return {
+    catalog: builtInCatalog,
     span: (id) => spans.find((each) => each.id === id),
     detail: () => undefined,
     stepsAbout: (object) => spans.filter((each) => each.object === object).toReversed(),
@@ -189,10 +191,10 @@ describe('an object', () => {
 
 test('an episode contains only the steps that its input caused', () => {
   const [root, ...later] = spans;
-  const episode = collectEpisode(root as SpanRow, later, 100);
+  const episode = collectEpisode(root as SpanRow, later, 100, builtInCatalog);
   expect(episode.title).toBe('apply Deployment web');
   expect(episode.spans.map(({ id }) => id)).toEqual([2, 4, 6, 8, 10, 12]);
-  expect(collectEpisode(root as SpanRow, later, 3)).toMatchObject({ truncated: true, spans: { length: 3 } });
+  expect(collectEpisode(root as SpanRow, later, 3, builtInCatalog)).toMatchObject({ truncated: true, spans: { length: 3 } });
 });
 
 test('the output of a run has a line for each span with a text', () => {
@@ -255,7 +257,7 @@ describe('roles', () => {
 });
 
 test('the title of an object without a name does not use the namespace as its name', () => {
-  expect(['configmaps/default/web', 'configmaps/default', 'nodes/node-1'].map(objectTitle)).toEqual([
+  expect(['configmaps/default/web', 'configmaps/default', 'nodes/node-1'].map((object) => objectTitle(object))).toEqual([
     'ConfigMap web',
     'ConfigMap in default',
     'Node node-1',

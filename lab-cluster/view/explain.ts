@@ -1,5 +1,5 @@
 // Builds the inspector's explanation of a step, an object or a component.
-import { findKind } from '../api/registry.ts';
+import type { Catalog } from '../api/catalog.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { Chain } from '../sim/netfilter.ts';
 import type { SpanId } from '../sim/sim.ts';
@@ -19,6 +19,7 @@ import { type Why, whyOf } from './why/why.ts';
 
 /** The data for explanations: the trace, and the stored objects with their history. */
 export interface ExplainSource {
+  readonly catalog: Catalog;
   /** Returns a step, if the trace still contains it. */
   span(id: SpanId): SpanRow | undefined;
   /** The detail that a step references. */
@@ -51,18 +52,19 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
   const detail = source.detail(id);
   const scheduler = span.kind === 'decide' ? source.schedulerTable(detail) : undefined;
   const chain = span.kind === 'sync' ? chainOf(detail) : undefined;
-  const versions = span.revision > 0 && span.kind !== 'watch' ? source.versions(plainObject(span.object), span.revision) : undefined;
+  const versions =
+    span.revision > 0 && span.kind !== 'watch' ? source.versions(plainObject(span.object, source.catalog), span.revision) : undefined;
   return {
     ...NOTHING,
     title: actorTitle(span.component),
-    subtitle: subtitleOf(span),
+    subtitle: subtitleOf(span, source.catalog),
     saw: span.saw,
     decided: span.decided,
     wrote: span.wrote,
-    reasons: causesOf(span, (cause) => source.span(cause)),
+    reasons: causesOf(span, (cause) => source.span(cause), source.catalog),
     pipeline: pipelineOf(span, detail),
     diff: versions === undefined ? [] : diffObjects(versions.before, versions.after),
-    command: spanCommand(span, chain?.chain ?? ''),
+    command: spanCommand(span, chain?.chain ?? '', source.catalog),
     ...(scheduler === undefined ? {} : { scheduler }),
     ...(chain === undefined ? {} : { chain }),
     ...roleTexts(roleName(span.component), source),
@@ -71,8 +73,8 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
 
 /** `name` is an object (`pods/default/web`) or a component (`kube-scheduler`, `kubelet/node-1`). */
 export function explainNamed(source: ExplainSource, name: string): Explanation {
-  const { plural } = parseObject(name);
-  return findKind(plural) === undefined ? explainComponent(source, name) : explainObject(source, name);
+  const { plural } = parseObject(name, source.catalog);
+  return source.catalog.kindOfCollection(plural) === undefined ? explainComponent(source, name) : explainObject(source, name);
 }
 
 function explainObject(source: ExplainSource, name: string): Explanation {
@@ -84,13 +86,13 @@ function explainObject(source: ExplainSource, name: string): Explanation {
   const isolation = source.isolation(object);
   return {
     ...NOTHING,
-    title: objectTitle(name),
+    title: objectTitle(name, source.catalog),
     subtitle: `revision ${object.metadata.resourceVersion}`,
     saw: trouble === '' ? state : `${state} ${trouble}`,
     ...(why.isProblem && { why: { text: why.text, next: why.next } }),
     reasons: reasonsFor(source, name, object, why),
-    diff: objectLines(object),
-    command: objectCommand(name, why.isProblem ? 'describe' : 'get'),
+    diff: objectLines(stored),
+    command: objectCommand(name, why.isProblem ? 'describe' : 'get', source.catalog),
     ...tableOf(source, name, object),
     ...(isolation === undefined ? {} : { isolation }),
     ...roleTexts(object.kind, source),
@@ -98,12 +100,12 @@ function explainObject(source: ExplainSource, name: string): Explanation {
 }
 
 function explainAbsent(source: ExplainSource, name: string): Explanation {
-  const absent = { ...NOTHING, title: objectTitle(name), subtitle: 'does not exist' };
+  const absent = { ...NOTHING, title: objectTitle(name, source.catalog), subtitle: 'does not exist' };
   const deletion = source.deletion(name);
   const step = deletion && source.span(deletion.span);
   if (deletion === undefined || step === undefined) return { ...absent, saw: 'This object does not exist at this time.' };
   const did = `${deletion.who} ${deletion.verb === 'evict' ? 'evicted' : 'deleted'}`;
-  const reasons = [{ text: `${did} ${deletion.title}`, span: step.id }, ...causesOf(step, (cause) => source.span(cause))];
+  const reasons = [{ text: `${did} ${deletion.title}`, span: step.id }, ...causesOf(step, (cause) => source.span(cause), source.catalog)];
   return { ...absent, saw: `${did} it.`, reasons };
 }
 
@@ -115,9 +117,9 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
   return {
     ...NOTHING,
     title: actorTitle(name),
-    subtitle: last === undefined ? '' : `last step: ${subtitleOf(last)}`,
+    subtitle: last === undefined ? '' : `last step: ${subtitleOf(last, source.catalog)}`,
     ...known,
-    command: last === undefined ? '' : spanCommand(last, ''),
+    command: last === undefined ? '' : spanCommand(last, '', source.catalog),
     ...roleTexts(role, source),
   };
 }
@@ -133,14 +135,14 @@ function reasonsFor(source: ExplainSource, name: string, object: KubeObject, why
   if (down !== undefined) {
     const [reason, end] = down;
     // The answer to "why?" also names the component that is down.
-    return [reason, ...causesOf(end, (cause) => source.span(cause))];
+    return [reason, ...causesOf(end, (cause) => source.span(cause), source.catalog)];
   }
   for (const step of source.stepsAbout(name)) {
     const text = step.wrote || step.decided || step.saw;
     // Reading an object is no reason for its state.
     if (text === '' || step.kind === 'watch' || step.kind === 'serve' || step.verb === 'get') continue;
     const nearest = { text: `${actorTitle(step.component)}: ${text.replace(/\.$/, '')}`, span: step.id };
-    return [...problemAt(step.id), nearest, ...causesOf(step, (cause) => source.span(cause))];
+    return [...problemAt(step.id), nearest, ...causesOf(step, (cause) => source.span(cause), source.catalog)];
   }
   return problemAt(0);
 }
@@ -161,8 +163,8 @@ function roleTexts(role: string, source: ExplainSource): Pick<Explanation, 'role
   return tellings === undefined ? { role: '' } : { role, tellings };
 }
 
-function subtitleOf({ verb, object, startUs, endUs, revision, code }: SpanRow): string {
-  const parts = [object === '' ? verb : `${verb} ${objectTitle(object)}`];
+function subtitleOf({ verb, object, startUs, endUs, revision, code }: SpanRow, catalog: Catalog): string {
+  const parts = [object === '' ? verb : `${verb} ${objectTitle(object, catalog)}`];
   if (endUs >= 0) parts.push(`${((endUs - startUs) / 1000).toFixed(1)} ms`);
   else parts.push('not finished');
   if (revision > 0) parts.push(`revision ${revision}`);
@@ -171,8 +173,8 @@ function subtitleOf({ verb, object, startUs, endUs, revision, code }: SpanRow): 
 }
 
 /** Without subresource: `pods/default/web/status` is stored as `pods/default/web`. */
-function plainObject(object: string): string {
-  const { plural, namespace, name } = parseObject(object);
+function plainObject(object: string, catalog: Catalog): string {
+  const { plural, namespace, name } = parseObject(object, catalog);
   return [plural, namespace, name].filter((part) => part !== '').join('/');
 }
 

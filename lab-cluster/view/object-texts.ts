@@ -3,7 +3,9 @@ import { printedNodeStatus } from '../api/core/node/kind.ts';
 import type { KubeNode } from '../api/core/node/types.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { Service } from '../api/core/service/types.ts';
+import { kindOf } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
+import { customState } from './custom-state.ts';
 import type { Workload } from './loop-row.ts';
 import { podRow } from './pod-row.ts';
 import { taskState } from './task-state.ts';
@@ -17,7 +19,17 @@ export interface ObjectTexts {
   readonly trouble: string;
 }
 
+function isCustomObject({ apiVersion, kind }: KubeObject): boolean {
+  return apiVersion.includes('.') && kindOf(apiVersion, kind) === undefined;
+}
+
+/** A custom object, or an object that adds kinds. Only their conditions say how they are. */
+export function isExtension(object: KubeObject): boolean {
+  return isCustomObject(object) || object.kind === 'CustomResourceDefinition' || object.kind === 'APIService';
+}
+
 export function objectTexts(object: KubeObject): ObjectTexts {
+  if (isExtension(object)) return extensionWords(object);
   switch (object.kind) {
     case 'Pod':
       return podWords(object as Pod);
@@ -34,6 +46,14 @@ export function objectTexts(object: KubeObject): ObjectTexts {
     default:
       return otherWords(object);
   }
+}
+
+function extensionWords(object: KubeObject): ObjectTexts {
+  const { text, problem } = customState(object);
+  if (text !== '') return { state: `Its status says: ${text}.`, trouble: sentence(problem) };
+  const stored = `${object.kind} ${object.metadata.name} is stored at revision ${object.metadata.resourceVersion}.`;
+  const alone = 'status' in object ? '' : ' It has no status. A custom object does nothing until a controller acts on it.';
+  return { state: `${stored}${alone}`, trouble: '' };
 }
 
 function otherWords(object: KubeObject): ObjectTexts {

@@ -1,5 +1,6 @@
 // Tests in one whole cluster what the view learns from its history: past requests with their traces, data flows, and versions of pods.
 import { beforeAll, describe, expect, test } from 'vitest';
+import { builtInCatalog } from '../api/catalog.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { ClusterClient } from '../testing/cluster-client.ts';
 import { deploymentManifest, workloadManifest } from '../testing/manifests.ts';
@@ -12,7 +13,7 @@ const PODS = '/api/v1/namespaces/default/pods';
 let client: ClusterClient;
 
 const podsOf = (name: string): readonly PodRow[] => client.cluster.picture().pods.filter(({ workload }) => workload.endsWith(`/${name}`));
-const find = (search: string) => findRequests(client.cluster.parts.kernel.trace, search, 100);
+const find = (search: string) => findRequests(client.cluster.parts.kernel.trace, search, 100, builtInCatalog);
 const lines = (search: string) => find(search).map(({ who, verb, title }) => `${who}: ${verb} ${title}`);
 const explain = (name: string) => client.cluster.explain({ object: `pods/default/${name}` });
 

@@ -1,4 +1,5 @@
 // Finds past requests to the API server in the trace. It keeps no list of its own, so a request costs nothing until a user searches.
+import type { Catalog } from '../api/catalog.ts';
 import type { SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import type { PastRequest } from './picture-types.ts';
@@ -17,7 +18,7 @@ const FILLERS: ReadonlySet<string> = new Set(['who', 'what', 'has', 'my', 'the',
 const SUBRESOURCE_VERBS: Readonly<Record<string, string>> = { eviction: 'evict', binding: 'bind' };
 
 /** The newest requests that match every word of the search, newest first. */
-export function findRequests(trace: TraceReader, search: string, limit: number): readonly PastRequest[] {
+export function findRequests(trace: TraceReader, search: string, limit: number, catalog: Catalog): readonly PastRequest[] {
   const words = (search.toLowerCase().match(/[^\s?,"'/]+/g) ?? []).filter((word) => !FILLERS.has(word));
   const isAskedFor = (name: string): boolean => words.some((word) => word === name || `${word}s` === name);
   const isListed = ({ verb, object, end }: SpanRecord): boolean => {
@@ -26,23 +27,28 @@ export function findRequests(trace: TraceReader, search: string, limit: number):
     return ROUTINE.every((name) => !(object.startsWith(`${name}/`) || object === name || object.endsWith(`/${name}`)) || isAskedFor(name));
   };
   const found: PastRequest[] = [];
-  for (const request of requests(trace, isListed)) {
+  for (const request of requests(trace, isListed, catalog)) {
     if (found.length >= limit) break;
     // The cluster's own housekeeping would fill the first screen.
     if (words.length === 0 && request.who !== 'You' && request.object.includes('/kube-')) continue;
-    const text = searchedText(request);
-    if (words.every((word) => text.includes(word))) found.push(withFirstCause(trace, request));
+    const text = searchedText(request, catalog);
+    if (words.every((word) => text.includes(word))) found.push(withFirstCause(trace, request, catalog));
   }
   return found;
 }
 
 /** The request that began the deletion of an object. The kubelet deletes a pod a second time when its containers have ended. */
-export function findDeletion(trace: TraceReader, object: string, untilUs = Number.POSITIVE_INFINITY): PastRequest | undefined {
+export function findDeletion(
+  trace: TraceReader,
+  object: string,
+  catalog: Catalog,
+  untilUs = Number.POSITIVE_INFINITY,
+): PastRequest | undefined {
   const plural = `${object.split('/')[0]}/`;
   const isCandidate = (span: SpanRecord): boolean =>
     span.startUs <= untilUs && `${span.object}/`.startsWith(plural) && (span.verb === 'create' || span.verb.startsWith('delete'));
   let first: PastRequest | undefined;
-  for (const request of requests(trace, isCandidate)) {
+  for (const request of requests(trace, isCandidate, catalog)) {
     if (request.object !== object || request.result !== 'done') continue;
     // Earlier deletions are those of another object with the same name.
     if (request.verb === 'create') break;
@@ -51,7 +57,7 @@ export function findDeletion(trace: TraceReader, object: string, untilUs = Numbe
   return first;
 }
 
-function* requests(trace: TraceReader, isWanted: (served: SpanRecord) => boolean): Iterable<PastRequest> {
+function* requests(trace: TraceReader, isWanted: (served: SpanRecord) => boolean, catalog: Catalog): Iterable<PastRequest> {
   /** The names in the keys that each request wrote. A commit is newer than its request, so it is read first. */
   const written = new Map<SpanId, string[]>();
   for (const span of bothRings(trace)) {
@@ -61,7 +67,7 @@ function* requests(trace: TraceReader, isWanted: (served: SpanRecord) => boolean
       const names = written.get(span.id) ?? [];
       written.delete(span.id);
       if (!span.component.startsWith(API_SERVER) || !isWanted(span)) continue;
-      for (const object of objectsOf(span, names)) yield requestOf(trace, span, object);
+      for (const object of objectsOf(span, names)) yield requestOf(trace, span, object, catalog);
     }
   }
 }
@@ -86,12 +92,12 @@ function objectsOf({ verb, object }: SpanRecord, names: readonly string[]): read
   return [name === undefined ? object : object.slice(0, start) + name];
 }
 
-function requestOf(trace: TraceReader, served: SpanRecord, target: string): PastRequest {
+function requestOf(trace: TraceReader, served: SpanRecord, target: string, catalog: Catalog): PastRequest {
   const sent = trace.get(served.cause);
   const cause = sent && trace.get(sent.cause);
   const input = cause?.kind === 'input' && sent?.component === 'kubectl' ? cause : undefined;
   const { user = '', pod = '' } = (served.end.detail ?? {}) as { readonly user?: string; readonly pod?: string };
-  const { subresource } = parseObject(target);
+  const { subresource } = parseObject(target, catalog);
   const object = subresource === '' ? target : target.slice(0, target.lastIndexOf(`/${subresource}`));
   const ownVerb = SUBRESOURCE_VERBS[subresource];
   const code = served.end.code ?? 0;
@@ -102,7 +108,7 @@ function requestOf(trace: TraceReader, served: SpanRecord, target: string): Past
     user,
     verb: ownVerb ?? (served.verb === 'deletecollection' ? 'delete' : served.verb),
     object,
-    title: `${objectTitle(object)}${ownVerb === undefined && subresource !== '' ? ` (${subresource})` : ''}`,
+    title: `${objectTitle(object, catalog)}${ownVerb === undefined && subresource !== '' ? ` (${subresource})` : ''}`,
     code,
     result: served.endUs < 0 ? 'pending' : code >= 400 ? 'rejected' : input?.verb === 'dry-run' ? 'dry run' : 'done',
     firstCause: '',
@@ -114,18 +120,18 @@ function senderOf(sent: SpanRecord | undefined, pod: string, user: string): stri
   return pod === '' ? user || actorTitle(API_SERVER) : `Pod ${pod}`;
 }
 
-function searchedText({ who, user, verb, object, title, code, result }: PastRequest): string {
+function searchedText({ who, user, verb, object, title, code, result }: PastRequest, catalog: Catalog): string {
   // The picture names pods without the hash of their ReplicaSet.
   const shortName = object.replace(/-[a-z0-9]+(-[a-z0-9]{5})$/, '$1');
-  const done = verb === 'evict' ? 'evicted deleted' : `${verb.replace(/e$/, '')}ed ${phrase(verb, '')}`;
+  const done = verb === 'evict' ? 'evicted deleted' : `${verb.replace(/e$/, '')}ed ${phrase(verb, '', catalog)}`;
   const outcome = result === 'rejected' ? `rejected refused failed${code === 403 ? ' forbidden' : ''}` : result;
   return `${who} ${user} ${verb} ${done} ${object} ${shortName} ${title} ${code} ${outcome}`.toLowerCase();
 }
 
-function withFirstCause(trace: TraceReader, request: PastRequest): PastRequest {
+function withFirstCause(trace: TraceReader, request: PastRequest, catalog: Catalog): PastRequest {
   const row = (id: SpanId) => storedRow(trace, id);
   const start = row(request.span);
-  const first = start === undefined || request.who === 'You' ? undefined : causesOf(start, row).findLast(({ span }) => span > 0);
+  const first = start === undefined || request.who === 'You' ? undefined : causesOf(start, row, catalog).findLast(({ span }) => span > 0);
   if (first === undefined) return request;
   const step = row(first.span);
   return {

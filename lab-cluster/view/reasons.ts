@@ -1,4 +1,5 @@
 // Builds the chain of reasons for a step or an object's state, nearest first.
+import type { Catalog } from '../api/catalog.ts';
 import type { SpanId } from '../sim/sim.ts';
 import { actorTitle, objectTitle } from './titles.ts';
 import { phrase } from './step-actions.ts';
@@ -10,7 +11,7 @@ const MAX_REASONS = 10;
 const MAX_STEPS = 2000;
 
 /** Returns the reasons for a step, without the step itself. `span` returns a step by its id, if the trace still contains it. */
-export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefined): readonly Reason[] {
+export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefined, catalog: Catalog): readonly Reason[] {
   const reasons: Reason[] = [];
   let below = start;
   let previous = '';
@@ -21,7 +22,7 @@ export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefin
       reasons.push({ text: 'The trace no longer contains the earlier steps', span: 0 });
       break;
     }
-    const text = reasonText(cause, below);
+    const text = reasonText(cause, below, catalog);
     below = cause;
     if (text === '') continue;
     // Repeated steps of one component about the same object are tries, and become one reason.
@@ -40,7 +41,7 @@ function repeatLast(reasons: Reason[], tries: number): void {
 }
 
 /** Steps that only transport a request or a change (serve, commit, watch) are not reasons. */
-function reasonText(span: SpanRow, below: SpanRow): string {
+function reasonText(span: SpanRow, below: SpanRow, catalog: Catalog): string {
   switch (span.kind) {
     case 'serve':
     case 'commit':
@@ -51,22 +52,22 @@ function reasonText(span: SpanRow, below: SpanRow): string {
     case 'request':
       // If the chain also contains the step that sent the request, the request would repeat its text.
       return below.kind === 'serve' && span.cause === 0
-        ? `${actorTitle(span.component)} sent a request to ${span.verb} ${objectTitle(span.object)}`
+        ? `${actorTitle(span.component)} sent a request to ${span.verb} ${objectTitle(span.object, catalog)}`
         : '';
     case 'input':
-      return `You ${phrase(span.verb, span.object) || `${span.verb} ${objectTitle(span.object)}`}`.trim();
+      return `You ${phrase(span.verb, span.object, catalog) || `${span.verb} ${objectTitle(span.object, catalog)}`}`.trim();
     case 'runtime':
       // The runtime only executes requests of its kubelet, so only its failures are reasons.
-      return span.code >= 400 ? `${actorTitle(span.component)}: ${textOf(span)}` : '';
+      return span.code >= 400 ? `${actorTitle(span.component)}: ${textOf(span, catalog)}` : '';
     case 'reconcile':
     case 'decide':
     case 'sync':
     case 'packet':
     case 'life':
-      return span.did === '' ? `${actorTitle(span.component)}: ${textOf(span)}` : `${actorTitle(span.component)} ${span.did}`;
+      return span.did === '' ? `${actorTitle(span.component)}: ${textOf(span, catalog)}` : `${actorTitle(span.component)} ${span.did}`;
   }
 }
 
-function textOf({ wrote, decided, saw, verb, object }: SpanRow): string {
-  return (wrote || decided || saw || `${verb} ${objectTitle(object)}`).replace(/\.$/, '');
+function textOf({ wrote, decided, saw, verb, object }: SpanRow, catalog: Catalog): string {
+  return (wrote || decided || saw || `${verb} ${objectTitle(object, catalog)}`).replace(/\.$/, '');
 }

@@ -1,6 +1,6 @@
 // Fills in a short text that says what each step of an episode did. Components set the text themselves if they know a reason.
 // For the other steps, it is derived from their requests.
-import { findKind } from '../api/registry.ts';
+import { builtInCatalog, type Catalog } from '../api/catalog.ts';
 import type { SpanId } from '../sim/sim.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
 import type { Episode, SpanRow } from './picture-types.ts';
@@ -49,7 +49,7 @@ interface Steps extends Pick<Episode, 'spans' | 'truncated'> {
 }
 
 /** Fills in `did` for steps that changed something and have no text. */
-export function withActions({ root, spans, truncated }: Steps): readonly SpanRow[] {
+export function withActions({ root, spans, truncated }: Steps, catalog: Catalog): readonly SpanRow[] {
   /** The first write that each step caused: a request of a component, or a commit for the API server. */
   const writes = new Map<SpanId, SpanRow>();
   /** The followers that have written the entry of each commit. */
@@ -65,25 +65,27 @@ export function withActions({ root, spans, truncated }: Steps): readonly SpanRow
     const write = writes.get(span.id);
     const followers = copies.get(span.id);
     if (followers !== undefined && span.did === '')
-      return { ...span, did: replicatedWrite(span, served.get(span.cause), [...followers].sort()) };
-    const did = span.did || (span.kind === 'serve' ? serverAction(root, span, { commit: write, truncated }) : actionOf(root, span, write));
+      return { ...span, did: replicatedWrite(span, served.get(span.cause), [...followers].sort(), catalog) };
+    const did =
+      span.did ||
+      (span.kind === 'serve' ? serverAction(root, span, { commit: write, truncated }, catalog) : actionOf(root, span, write, catalog));
     return did === span.did ? span : { ...span, did };
   });
 }
 
-function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined): string {
+function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined, catalog: Catalog): string {
   switch (span.kind) {
     case 'input':
-      return phrase(span.verb, span.object);
+      return phrase(span.verb, span.object, catalog);
     case 'request':
-      return span.cause === root.id ? phrase(root.verb, root.object) : phrase(span.verb, span.object);
+      return span.cause === root.id ? phrase(root.verb, root.object, catalog) : phrase(span.verb, span.object, catalog);
     case 'life':
     case 'runtime':
-      return phrase(span.verb, span.object);
+      return phrase(span.verb, span.object, catalog);
     case 'reconcile':
     case 'sync':
     case 'decide':
-      return write === undefined ? '' : phrase(write.verb, write.object);
+      return write === undefined ? '' : phrase(write.verb, write.object, catalog);
     case 'serve':
     case 'commit':
     case 'replicate':
@@ -95,9 +97,14 @@ function actionOf(root: SpanRow, span: SpanRow, write: SpanRow | undefined): str
 }
 
 /** `serve` is the step of the API server, if that sent the write. */
-function replicatedWrite({ code, endUs, object: key }: SpanRow, serve: SpanRow | undefined, followers: readonly string[]): string {
+function replicatedWrite(
+  { code, endUs, object: key }: SpanRow,
+  serve: SpanRow | undefined,
+  followers: readonly string[],
+  catalog: Catalog,
+): string {
   const object = serve?.object ?? key;
-  const copied = `copied the write${object === '' ? '' : ` of ${objectTitle(object)}`} from its leader to ${listed(followers)}`;
+  const copied = `copied the write${object === '' ? '' : ` of ${objectTitle(object, catalog)}`} from its leader to ${listed(followers)}`;
   if (endUs < 0) return `${copied}, and waits for a majority`;
   if (code >= 400) return `${copied}, but no majority confirmed it in time`;
   return (serve?.code ?? 0) >= 400 ? `${copied}, but did not store the change` : `${copied}, and committed it`;
@@ -110,9 +117,9 @@ interface Outcome {
 }
 
 /** What the API server did with a request. Empty for a read, which changes nothing. */
-function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outcome): string {
+function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outcome, catalog: Catalog): string {
   if (span.code >= 400) return `rejected the request: ${refusalIn(span)}`;
-  const title = objectTitle(span.object);
+  const title = objectTitle(span.object, catalog);
   if (root.verb === 'dry-run') return `checked ${title} and stored nothing, because this was a dry run`;
   if (commit !== undefined) {
     if (!span.verb.startsWith('delete')) return `stored ${title}`;
@@ -123,11 +130,11 @@ function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outco
 }
 
 /** `applied Deployment web`, or an empty text for a verb that changes nothing. */
-export function phrase(verb: string, object: string): string {
-  const { plural, subresource } = parseObject(object);
+export function phrase(verb: string, object: string, catalog = builtInCatalog): string {
+  const { plural, subresource } = parseObject(object, catalog);
   const past = subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
   if (past === undefined) return '';
-  return `${past} ${findKind(plural) === undefined ? actorTitle(object) : objectTitle(object)}`;
+  return `${past} ${catalog.kindOfCollection(plural) === undefined ? actorTitle(object) : objectTitle(object, catalog)}`;
 }
 
 /** The API server's reason, without the object's name, which the sentence already contains. */

@@ -1,5 +1,5 @@
 // Formats the names of components and objects for users: `kubelet/node-2` becomes "kubelet on node-2".
-import { kinds } from '../api/registry.ts';
+import { builtInCatalog } from '../api/catalog.ts';
 
 const PROCESSES: Readonly<Record<string, string>> = {
   'kube-apiserver': 'API server',
@@ -55,6 +55,7 @@ export function actorTitle(component: string): string {
   const tail = slash < 0 ? '' : component.slice(slash + 1);
   const known = PROCESSES[head];
   if (known !== undefined) return tail === '' ? known : `${known} ${IN_PODS.has(head) ? 'in' : 'on'} ${tail}`;
+  if (head === 'webhook') return `Webhook ${tail}`;
   if (head === 'kubelet' || head === 'kube-proxy') return tail === '' ? head : `${head} on ${tail}`;
   const name = tail === '' ? head : tail;
   if (!name.endsWith('-controller')) return name;
@@ -72,20 +73,20 @@ export interface ObjectName {
 }
 
 /** Parses `plural/namespace/name[/subresource]` or `plural/name[/subresource]`. A single word is a name without a plural. */
-export function parseObject(object: string): ObjectName {
+export function parseObject(object: string, catalog = builtInCatalog): ObjectName {
   const parts = object.split('/');
   const [plural = '', second = '', third = '', fourth = ''] = parts;
   if (parts.length === 1) return { plural: '', namespace: '', name: object, subresource: '' };
-  const kind = kinds.find((candidate) => candidate.plural === plural);
+  const kind = catalog.kindOfCollection(plural);
   if (kind?.namespaced === false) return { plural, namespace: '', name: second, subresource: third };
   if (parts.length === 2) return { plural, namespace: '', name: second, subresource: '' };
   return { plural, namespace: second, name: third, subresource: fourth };
 }
 
-/** `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. */
-export function objectTitle(object: string): string {
-  const { plural, name } = parseObject(object);
-  const kind = kinds.find((candidate) => candidate.plural === plural);
+/** `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. Custom objects need the catalog of their cluster. */
+export function objectTitle(object: string, catalog = builtInCatalog): string {
+  const { plural, name } = parseObject(object, catalog);
+  const kind = catalog.kindOfCollection(plural);
   const unnamed = kind?.namespaced === true && object === `${plural}/${name}`;
   return kind === undefined ? object : `${kind.kind} ${unnamed ? `in ${name}` : name}`;
 }

@@ -6,5 +6,5 @@ import { defineMethod } from './method.ts';
 export const requests = defineMethod({
   name: 'requests',
   params: { search: text, limit: wholeFrom(1, 1000, 'a whole number from 1 to 1,000') },
-  run: ({ cluster }, { search, limit }) => findRequests(cluster.parts.kernel.trace, search, limit),
+  run: ({ cluster: { parts } }, { search, limit }) => findRequests(parts.kernel.trace, search, limit, parts.store.catalog),
 });

@@ -1,4 +1,5 @@
 // The history of one object: each kept version with its writer, the reasons for the write, and what it changed.
+import type { Catalog } from '../../api/catalog.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros, SpanId } from '../../sim/sim.ts';
 import { diffObjects } from '../../view/diff.ts';
@@ -35,11 +36,11 @@ export function objectHistory(
 ): { readonly versions: readonly VersionRow[]; readonly count: number } {
   const all = store.versionsOf(object);
   const from = Math.max(0, all.length - limit);
-  const versions = all.slice(from).map((version, at) => rowOf(kernel.trace, version, all[from + at - 1]));
+  const versions = all.slice(from).map((version, at) => rowOf(kernel.trace, version, all[from + at - 1], store.catalog));
   return { versions: versions.reverse(), count: all.length };
 }
 
-function rowOf(trace: TraceReader, version: ObjectVersion, previous: ObjectVersion | undefined): VersionRow {
+function rowOf(trace: TraceReader, version: ObjectVersion, previous: ObjectVersion | undefined, catalog: Catalog): VersionRow {
   const { revision, timeUs, value, isFirst } = version;
   const before = previous?.value;
   const commit = storedRow(trace, version.span);
@@ -51,7 +52,7 @@ function rowOf(trace: TraceReader, version: ObjectVersion, previous: ObjectVersi
     change,
     isStatusOnly: change === 'changed' && diffObjects({ ...before, status: undefined }, { ...value, status: undefined }).length === 0,
     who: (commit && writerOf(trace, commit)) ?? newestManager(value),
-    why: commit === undefined ? [] : causesOf(commit, (id) => storedRow(trace, id)).map(({ text }) => text),
+    why: commit === undefined ? [] : causesOf(commit, (id) => storedRow(trace, id), catalog).map(({ text }) => text),
     span: commit?.id ?? 0,
     diff: diffObjects(before, value),
   };

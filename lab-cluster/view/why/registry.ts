@@ -1,6 +1,7 @@
 // Lists the questions about objects. The first one that finds a cause answers, so the questions that explain others come first.
 import { autoscalerIdle } from './autoscaler-idle.ts';
 import { claimPending } from './claim-pending.ts';
+import { conditionUnmet } from './condition-unmet.ts';
 import { containerFailing } from './container-failing.ts';
 import { cronJobIdle } from './cron-job-idle.ts';
 import { forbidden } from './forbidden.ts';
@@ -46,4 +47,5 @@ export const questions: readonly Question[] = [
   routeNotServed,
   claimPending,
   nodeNotReady,
+  conditionUnmet,
 ];
