@@ -17,7 +17,8 @@ export function solving(part: CoursePart, number: number): Step {
       for (const [index, { question, solution = '' }] of tasks.entries()) {
         const right = question?.choices.findIndex((choice) => choice.right === true);
         if (right !== undefined) await answer(page, right);
-        if (solution !== '') await typeInTerminal(page, solution);
+        // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
+        if (solution !== '') await typeInTerminal(page, `{\n${solution.trimEnd()}\n}`);
         const isLast = index === tasks.length - 1;
         await (isLast ? frame.getByText(`${number} passed`) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
         await inspect(context, `${part}-${number}-${index + 1}`);
