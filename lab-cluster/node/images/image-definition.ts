@@ -1,5 +1,6 @@
 // Describes one container image as plain data: its tags, its size and how its program behaves.
 import type { OperatorDefinition } from '../../operators/operator-definition.ts';
+import type { WebhookRules } from '../../operators/webhook-rules.ts';
 
 /** The parts of a cluster that can run in containers. */
 export const COMPONENTS = [
@@ -42,6 +43,8 @@ export interface ImageDefinition {
   readonly operator?: OperatorDefinition;
   /** An option such as `--providers.kubernetesgateway`. With it, `server` and `component` both run. Without it, neither does. */
   readonly onlyWith?: string;
+  /** How the program answers as a webhook. Absent: it allows every request. */
+  readonly webhookRules?: WebhookRules;
   /** The response to `GET /`. The program replaces `{pod}`, `{image}`, `{version}`, `{path}`, `{ip}`, `{client}` and `{services}`. */
   readonly page?: string;
   readonly routes: readonly ImageRoute[];

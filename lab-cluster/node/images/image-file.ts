@@ -1,6 +1,7 @@
 // Parses an image file (YAML) into a definition, or into a list of problems. docs/images.md describes the format.
 import { parseDocument } from 'yaml';
 import { operatorOf } from '../../operators/read-operator.ts';
+import { webhookRulesOf } from '../../operators/webhook-rules.ts';
 import { FieldReader } from './field-reader.ts';
 import {
   COMPONENTS,
@@ -50,6 +51,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const component = file.choice('component', COMPONENTS);
   const operator = file.group('operator', operatorOf);
   const onlyWith = file.text('onlyWith');
+  const webhookRules = webhookRulesOf(file);
   const command = file.has('command') ? file.requiredTexts('command') : undefined;
   const exit = file.group('exit', exitOf);
   const requiredEnv = file.group('requiredEnv', (group) => ({
@@ -88,6 +90,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     ...(component === undefined ? {} : { component }),
     ...(operator === undefined ? {} : { operator }),
     ...(onlyWith === undefined ? {} : { onlyWith }),
+    ...(webhookRules === undefined ? {} : { webhookRules }),
     ...(command === undefined ? {} : { command }),
     ...(workingDir === undefined ? {} : { workingDir }),
     ...(exit === undefined ? {} : { exit }),

@@ -43,7 +43,10 @@ export function* serveLater(process: Process, image: ImageDefinition, program: P
 function serveDescribed(
   process: Process,
   { ports, plainPorts = [], tlsPorts = [], page, onTerm }: Program,
-  { routes, requestMs, requestLog }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog'> = { routes: [], requestMs: 0 },
+  { routes, requestMs, requestLog, webhookRules }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog' | 'webhookRules'> = {
+    routes: [],
+    requestMs: 0,
+  },
 ): Task<number> {
   const exitCode = onTerm?.exitCode ?? 0;
   const { clock, hostname } = process.system;
@@ -53,7 +56,7 @@ function serveDescribed(
     tlsPorts,
     plainPorts,
     acceptsTls: true,
-    review: (path, body) => answerReview(toText(path), toText(body)),
+    review: (path, body) => answerReview(toText(path), toText(body), webhookRules),
     exitCode,
     requestMs,
     ...(requestLog === undefined ? {} : { logLine }),
