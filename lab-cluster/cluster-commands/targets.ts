@@ -1,4 +1,5 @@
 // Finds the object that an argument such as `pod/web` names.
+import type { CustomResourceDefinition } from '../api/apiextensions/custom-resource-definition/types.ts';
 import { findKind } from '../api/registry.ts';
 import { nearestName } from '../api/shared/names/nearest-name.ts';
 import type { ObjectList } from '../api/shared/requests/request.ts';
@@ -11,15 +12,31 @@ export interface Target {
   readonly name: string;
 }
 
-/** `object`: `pod/web` or `pod/shop/web`. */
-export function targetOf(object: string, namespace: string): Target {
+/** `object`: `pod/web` or `pod/shop/web`. `custom`: its resource, if that is not built in. */
+export function targetOf(object: string, namespace: string, custom?: Resource): Target {
   const [word = '', ...names] = object.split('/');
   const name = names.at(-1) ?? '';
   if (name === '' || names.length > 2 || names[0] === '')
     throw new Error(`"${object}" is not an object: write KIND/NAME, for example pod/web`);
-  const resource = resourceByPlural(kindNamed(word)?.plural ?? '');
+  const resource = custom ?? resourceByPlural(kindNamed(word)?.plural ?? '');
   if (resource === undefined) throw new Error(`the server doesn't have a resource type "${word}"`);
   return { resource, namespace: resource.namespaced ? (names.length === 2 ? names[0] : namespace) : undefined, name };
+}
+
+/** The custom resource that the kind in `object` names. Undefined if the kind is built in or unknown. */
+export function* customResourceOf(object: string): Asking<Resource | undefined> {
+  const [word = ''] = object.toLowerCase().split('/');
+  if (!object.includes('/') || kindNamed(word) !== undefined) return undefined;
+  const { code, text } = yield* read('/apis/apiextensions.k8s.io/v1/customresourcedefinitions');
+  if (code !== 200) return undefined;
+  for (const { spec } of (JSON.parse(text) as ObjectList<CustomResourceDefinition>).items) {
+    const { group, scope, versions } = spec;
+    const { kind, plural, singular = '', shortNames = [] } = spec.names;
+    const isNamed = [kind.toLowerCase(), plural, singular, ...shortNames].some((name) => word === name || word === `${name}.${group}`);
+    const version = versions.find(({ served }) => served)?.name;
+    if (isNamed && version !== undefined) return { group, version, kind, plural, namespaced: scope === 'Namespaced' };
+  }
+  return undefined;
 }
 
 /** `namespace/name`, or the name alone. */

@@ -1,13 +1,15 @@
 // `kubelab why`: says why an object is in its state.
 import type { WhyArguments } from './arguments.ts';
 import { type Asking, call, type Printed } from './questions.ts';
-import { keyOf, mustExist, targetOf } from './targets.ts';
+import { customResourceOf, keyOf, mustExist, targetOf } from './targets.ts';
 import { whyLines } from './why-lines.ts';
 
 export function* why(args: WhyArguments): Asking<Printed> {
   if (/^etcd([/-]|$)/.test(args.object)) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
-  const target = targetOf(args.object, args.namespace);
-  const answer = yield* call('why', { object: `${target.resource.plural}/${keyOf(target)}` });
+  const custom = yield* customResourceOf(args.object);
+  const target = targetOf(args.object, args.namespace, custom);
+  const collection = custom === undefined ? target.resource.plural : `${custom.plural}.${custom.group}`;
+  const answer = yield* call('why', { object: `${collection}/${keyOf(target)}` });
   if (answer === undefined) yield* mustExist(target);
   return { lines: answer === undefined ? [`${args.object} has no known problem.`] : whyLines(answer), exitCode: 0 };
 }
