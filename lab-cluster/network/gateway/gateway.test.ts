@@ -45,7 +45,8 @@ test('a Gateway gets a proxy and an address, and answers 404 without routes', ()
   expect(lab.run('kubectl get gtw')).toMatch(/^NAME +CLASS +ADDRESS +PROGRAMMED +AGE\nmain +kubelab +198\.51\.100\.\d+ +True/);
   expect(lab.run('kubectl get deploy,svc main-proxy -o name')).toBe('deployment.apps/main-proxy\nservice/main-proxy');
   expect(ask('any.example')).toBe('404');
-  expect(lab.why('gateways', 'default/main')).toBe('Gateway main has no known problem.');
+  expect(lab.run('kubelab why gtw/main')).toContain('Gateway main has no known problem.');
+  expect(lab.run('kubelab why Gateway.gateway.networking.k8s.io/mian')).toContain('not found. Did you mean main?');
 });
 
 test('the CRDs reject a backend without a port', () => {
@@ -110,6 +111,13 @@ test('a Service without pods gives 503, and a slow backend 504', () => {
   route('poor', ['p.example'], [to('empty'), { matches: [prefix('/slow')], timeouts: { request: '500ms' }, ...to('a') }]);
   expect([ask('p.example'), ask('p.example', '/slow?delay=1s'), ask('p.example', '/slow')]).toEqual(['503', '504', 'a']);
   expect(lab.why('httproutes', 'default/poor')).toMatch(/^HTTPRoute poor has a backend that fails: Service empty .*app=empty/);
+});
+
+test('a pod that refuses the connection gives 502', () => {
+  lab.run('kubectl expose pod c --name=closed --port=80 --target-port=81');
+  route('poor', ['p.example'], [to('closed')]);
+  expect(ask('p.example')).toBe('502');
+  expect(lab.why('httproutes', 'default/poor')).toMatch(/Service closed has a pod that did not answer the last request: .*81/);
 });
 
 test('filters redirect, rewrite, change headers, mirror and answer preflight requests', () => {

@@ -169,7 +169,7 @@ tasks:
   - title: Add a column
     open: crd.yaml
     text: |
-      `kubectl get websites` prints the columns in `additionalPrinterColumns`. Add one with the name `Replicas`, which shows the number. Apply it, and list the websites again.
+      `kubectl get websites` prints the columns in `additionalPrinterColumns`. Add one with the name `Replicas`, which shows the number. Click **Apply**, and list the websites again.
     goals:
       - title: The list shows the number of replicas
         printed: 'REPLICAS.*\nshop\s.*\b[1-5]\b'

@@ -203,7 +203,7 @@ tasks:
       kubelab why httproute/blog -n blog
       ```
 
-      You own the Gateway. Let it accept routes from `All` namespaces, and visit `blog.example` with `curl`.
+      You own the Gateway. Let it accept routes from `All` namespaces, and click **Apply**. Then visit `blog.example` with `curl`.
     goals:
       - title: The Gateway has accepted the route blog
         object: httproutes.gateway.networking.k8s.io/blog
