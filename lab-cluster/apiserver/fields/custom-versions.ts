@@ -4,6 +4,7 @@ import { schemaOf, versionNamed } from '../../api/custom/versions.ts';
 import type { CustomKind } from '../../api/kind.ts';
 import type { Result } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { type Changes, compareObjects } from './compare.ts';
 import { type FieldSet, isLeaf, LEAF, nodeOf, SELF, union } from './field-set.ts';
@@ -94,9 +95,11 @@ export class OwnerVersions {
     if (versionNamed(spec, apiVersion) === undefined) return `request to convert CR to an invalid group/version: ${apiVersion}`;
     let converted: object = { ...object, apiVersion };
     if (spec.conversion?.strategy === 'Webhook') {
-      const answer = yield* this.#convert(object as KubeObject, apiVersion);
+      // Pruning can remove the metadata for a moment. Upstream then rejects the webhook's answer, by accident.
+      const { metadata } = object as Json;
+      const answer = yield* this.#convert({ ...object, metadata: metadata ?? {} } as KubeObject, apiVersion);
       if (!answer.ok) return answer.status.message ?? '';
-      converted = answer.value;
+      converted = isPlainObject(metadata) ? answer.value : { ...answer.value, metadata };
     }
     const type = this.#type(apiVersion);
     return (fitsType(type, converted) ? undefined : typedProblem(type, converted, 'stored')) ?? (converted as Json);
