@@ -269,6 +269,12 @@ describe('expressions that could overload the server', () => {
     expect(run("'x'.find('[[:toString:]]')").value).toContain('invalid character class range: `[:toString:]`');
   });
 
+  it('trims and parses long texts in linear time', () => {
+    const long = (sign: string): string => `'${sign.repeat(500)}'.replace('${sign}', '${sign.repeat(600)}')`;
+    expect(run(`(' a' + ${long(' ')} + 'b ').trim().size()`).value).toBe(300_002n);
+    for (const type of ['duration', 'double']) expect(run(`${type}(${long('1')} + 'x')`).value).toContain('type conversion error');
+  });
+
   it('limits the precision of formatted numbers', () => {
     expect(run("'%.101f'.format([1.0])").value).toContain('precision 101 exceeds maximum allowed precision 100');
     expect(run("'%.100e'.format([1.0]).size() > 100").value).toBe(true);

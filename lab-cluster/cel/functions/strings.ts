@@ -6,9 +6,10 @@ import { goRegex, matchesIn } from '../regex.ts';
 import { CelError, charactersOf, keyName, type Value } from '../values.ts';
 import { formatText } from './string-format.ts';
 
-/** White space at both ends, as Go defines it. JavaScript's definition is slightly different. */
-const OUTER_SPACE =
-  /^[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]+|[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]+$/g;
+/** White space as Go defines it. JavaScript's definition is slightly different. */
+const SPACE = '[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]';
+/** Without the look behind, a long run of spaces inside a text would take quadratic time. */
+const OUTER_SPACE = new RegExp(`^${SPACE}+|(?<!${SPACE})${SPACE}+$`, 'g');
 
 export const STRINGS: readonly Overload[] = [
   overload('(string).charAt(int): string', charAt),

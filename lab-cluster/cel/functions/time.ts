@@ -16,7 +16,7 @@ const UNITS: Readonly<Record<string, bigint>> = {
   m: 60n * NANOS,
   h: 3600n * NANOS,
 };
-const DURATION = /^([+-]?)((?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/;
+const DURATION = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/;
 
 /** Parses a duration like `1h30m`, as Go does. Undefined for other texts. */
 export function parseDuration(text: string): Value | undefined {

@@ -8,7 +8,7 @@ import { goQuote } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
 import { bytesOfBase64, firstIllegalByte, isBase64 } from '../../shared/text/base64.ts';
-import { durationNanos } from './duration-format.ts';
+import { durationNanos } from '../schema/duration-format.ts';
 import { escapedName, propertyName } from './names.ts';
 import { asSeen, elementSchema, propertySchema } from './schema-types.ts';
 

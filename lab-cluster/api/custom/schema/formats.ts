@@ -1,11 +1,11 @@
 // The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32`.
 // Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
-import { parseDuration } from '../../../cel/functions/time.ts';
 import { goRegex } from '../../../cel/regex.ts';
 import { parseCidr, parseIp } from '../../shared/addresses/ip.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../shared/text/utf8.ts';
+import { durationNanos } from './duration-format.ts';
 
 export type Format = (text: string) => boolean;
 
@@ -37,7 +37,7 @@ const FORMATS: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['byte', (text) => text.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text)],
   ['password', () => true],
   ['date', isDate],
-  ['duration', isDuration],
+  ['duration', (text) => durationNanos(text) !== undefined],
   ['datetime', isDateTime],
   ['k8sshortname', (text) => dns1123Label(text).length === 0],
   ['k8slongname', (text) => dns1123Subdomain(text).length === 0],
@@ -121,14 +121,4 @@ function isDate(text: string): boolean {
 /** Upstream takes any sign before the fraction, and ignores what follows a second `T`. */
 function isDateTime(text: string): boolean {
   return /^.{10}t(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[^t\n]\d+)?(?:z|[+-]\d\d:\d\d)(?:t|$)/i.test(text) && isDate(text.slice(0, 10));
-}
-
-const UNIT = /^(?:(?:ns|us|µs|ms|s|m|h|hr|d|w|wk)$|nano|micro|milli|sec|min|hour|day|week)/i;
-const LONGEST_GO_DURATION = 100;
-
-/** A duration of Go, or any text that has a number with a unit, such as `3 weeks`. */
-function isDuration(text: string): boolean {
-  if (text.length <= LONGEST_GO_DURATION && parseDuration(text) !== undefined) return true;
-  const parts = Array.from(text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-zµ]+)/g));
-  return parts.every(([, number]) => Number(number) < 2 ** 63) && parts.some(([, , unit = '']) => UNIT.test(unit));
 }

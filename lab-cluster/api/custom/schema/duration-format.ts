@@ -3,6 +3,7 @@
 import { parseDuration } from '../../../cel/functions/time.ts';
 import { CelDuration } from '../../../cel/values.ts';
 
+const LONGEST_GO_DURATION = 100;
 const SECOND = 1_000_000_000n;
 const UNITS: readonly (readonly [RegExp, bigint])[] = [
   [/^(?:ns$|nano)/, 1n],
@@ -16,10 +17,11 @@ const UNITS: readonly (readonly [RegExp, bigint])[] = [
 ];
 
 export function durationNanos(text: string): bigint | undefined {
-  const plain = parseDuration(text);
+  const plain = text.length > LONGEST_GO_DURATION ? undefined : parseDuration(text);
   if (plain instanceof CelDuration) return plain.nanos;
   let nanos: bigint | undefined;
-  for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)\s*([A-Za-zµ]+)/g)) {
+  for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-zµ]+)/g)) {
+    if (Number(count) >= 2 ** 63) return undefined;
     const unit = UNITS.find(([names]) => names.test(word.toLowerCase()));
     if (unit !== undefined) nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(count) * unit[1]);
   }
