@@ -1,34 +1,25 @@
 // Reads the metrics of an autoscaler, and calculates the number of pods that each of them asks for.
 // Models computeStatusFor… of pkg/controller/podautoscaler/horizontal.go and its metrics client.
-import type { MetricSpec, MetricStatus, MetricTarget } from '../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { MetricSpec, MetricTarget } from '../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { podMetrics, type PodMetrics } from '../api/metrics/pod-metrics/kind.ts';
-import type { Pod } from '../api/core/pod/types.ts';
-import type { Status } from '../api/shared/errors/status.ts';
-import { goSelector } from '../api/shared/go/printed-selector.ts';
-import { canonicalQuantity, milliValue } from '../api/shared/quantities/quantity.ts';
-import type { LabelSelector } from '../api/shared/selectors/label-selector.ts';
+import { isPlainObject } from '../api/shared/object/plain-object.ts';
+import { canonicalQuantity, isQuantity, milliValue } from '../api/shared/quantities/quantity.ts';
 import type { Client } from '../client/client.ts';
 import type { Calendar } from '../sim/calendar.ts';
-import type { Context, Now, Task } from '../sim/sim.ts';
-import { type Proposal, replicasForAverage, replicasForUtilization, type Sample, type Samples } from './autoscaler-replicas.ts';
+import type { Context, Task } from '../sim/sim.ts';
+import { type Adapters, clientError, measureByAdapter } from './autoscaler-adapters.ts';
+import {
+  type Measured,
+  type Proposal,
+  replicasForAverage,
+  replicasForUtilization,
+  type Sample,
+  type Samples,
+  type Target,
+} from './autoscaler-replicas.ts';
 
-/** The workload whose metrics are read. */
-export interface Target {
-  readonly namespace: string;
-  /** Selects its pods, as text. */
-  readonly selector: string;
-  readonly pods: readonly Pod[];
-  readonly current: number;
-  readonly now: Now;
-}
-
-export type Measured =
-  | { readonly replicas: number; readonly metric: string; readonly status: MetricStatus }
-  /** `problem` is the text of the event, `whole` that of the error about all metrics. */
-  | { readonly reason: string; readonly problem: string; readonly whole: string };
-
-/** Simplified: no adapter serves custom or external metrics, so those fail as in a cluster without one. */
-export function* measure(client: Client, ctx: Context, spec: MetricSpec, target: Target): Task<Measured> {
+export function* measure(adapters: Adapters, spec: MetricSpec, target: Target): Task<Measured> {
+  const { client, ctx } = adapters;
   if (spec.resource !== undefined) {
     const { name, target: wanted } = spec.resource;
     const found = yield* measureResource(client, ctx, target, { name, wanted, container: '' });
@@ -56,7 +47,7 @@ export function* measure(client: Client, ctx: Context, spec: MetricSpec, target:
       status: { type: 'ContainerResource', containerResource: { name, container, current: currentOf(found) } },
     };
   }
-  return unavailable(spec, target.namespace);
+  return yield* measureByAdapter(adapters, spec, target);
 }
 
 interface ResourceTarget {
@@ -76,8 +67,9 @@ function* measureResource(
   const failed = `failed to get ${name} ${averageValue === undefined ? 'utilization' : 'usage'}`;
   const answer = yield* client.list(ctx, podMetrics, { namespace: target.namespace, labelSelector: target.selector });
   const unread = `${failed}: unable to get metrics for resource ${name}`;
-  if (!answer.ok) return `${unread}: unable to fetch metrics from resource metrics API: ${textOf(answer.status, 'pods.metrics.k8s.io')}`;
-  const { items } = answer.value;
+  if (!answer.ok)
+    return `${unread}: unable to fetch metrics from resource metrics API: ${clientError(answer.status, 'pods.metrics.k8s.io')}`;
+  const items = wellFormed(answer.value);
   if (items.length === 0) return `${unread}: no metrics returned from resource metrics API`;
   const { pods, current, now } = target;
   const question = { pods, samples: samplesOf(items, name, container, now.calendar), resource: name, current, now };
@@ -86,6 +78,22 @@ function* measureResource(
       ? replicasForUtilization(question, averageUtilization ?? 0, container)
       : replicasForAverage(question, milliValue(averageValue));
   return 'problem' in proposed ? `${failed}: ${proposed.problem}` : proposed;
+}
+
+/** A user's own server may be behind the APIService, and it can answer anything. */
+function wellFormed(list: unknown): readonly PodMetrics[] {
+  const items: unknown = isPlainObject(list) ? list['items'] : undefined;
+  const hasUsage = (container: unknown): boolean =>
+    isPlainObject(container) &&
+    isPlainObject(container['usage']) &&
+    Object.values(container['usage']).every((amount) => typeof amount === 'string' && isQuantity(amount));
+  return (Array.isArray(items) ? items : []).filter(
+    (item: Partial<PodMetrics> | null) =>
+      isPlainObject(item?.metadata) &&
+      typeof item.timestamp === 'string' &&
+      Array.isArray(item.containers) &&
+      item.containers.every(hasUsage),
+  ) as readonly PodMetrics[];
 }
 
 /** What pods used, or one of their containers. Pods without complete data are absent. */
@@ -103,37 +111,4 @@ function samplesOf(items: readonly PodMetrics[], resource: string, container: st
 
 function currentOf({ averageMilli, utilization }: Proposal): MetricTarget {
   return { averageValue: canonicalQuantity(`${averageMilli}m`), ...(utilization === undefined ? {} : { averageUtilization: utilization }) };
-}
-
-/** The message of a client in Go. If the server does not have the API, the client names the request. */
-function textOf({ code, message = '', reason, details }: Status, resource: string): string {
-  if (code === 503 && reason === undefined) return `the server is currently unable to handle the request (get ${resource})`;
-  return code === 404 && details?.name === undefined ? `the server could not find the requested resource (get ${resource})` : message;
-}
-
-const noCustomMetrics = 'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
-
-function unavailable({ type, pods, object, external }: MetricSpec, namespace: string): Measured {
-  if (pods !== undefined) {
-    const problem = `unable to get metric ${pods.metric.name}: ${noCustomMetrics}`;
-    return { reason: 'FailedGetPodsMetric', problem, whole: `failed to get pods metric value: ${problem}` };
-  }
-  if (object !== undefined) {
-    const { metric, describedObject, target } = object;
-    const problem = `unable to get metric ${metric.name} on ${describedObject.kind} ${namespace}/${describedObject.name}: ${noCustomMetrics}`;
-    const detail = target.type === 'AverageValue' ? `failed to get ${metric.name} object metric: ${problem}` : problem;
-    return { reason: 'FailedGetObjectMetric', problem, whole: `failed to get object metric value: ${detail}` };
-  }
-  if (external === undefined) return { reason: 'InvalidMetricSourceType', problem: `unknown metric source type "${type}"`, whole: type };
-  const { name, selector } = external.metric;
-  const missing = `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`;
-  const from = `unable to get external metric ${namespace}/${name}/${printed(selector)}`;
-  const problem = `${from}: unable to fetch metrics from external metrics API: ${missing}`;
-  const detail =
-    external.target.averageValue === undefined ? `failed to get external metric ${name}` : `failed to get ${name} external metric`;
-  return { reason: 'FailedGetExternalMetric', problem, whole: `failed to get ${name} external metric value: ${detail}: ${problem}` };
-}
-
-function printed(selector: LabelSelector | undefined): string {
-  return selector === undefined ? 'nil' : goSelector(selector);
 }

@@ -1,10 +1,26 @@
 // Calculates how many pods a workload needs for its load. Works with amounts in thousandths, as upstream does.
 // Models pkg/controller/podautoscaler/replica_calculator.go and metrics/utilization.go.
+import type { MetricStatus } from '../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { podCondition } from '../api/core/pod/readiness.ts';
 import { podRequests } from '../api/core/pod/pod-resources.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import { milliValue } from '../api/shared/quantities/quantity.ts';
 import type { Micros, Now } from '../sim/sim.ts';
+
+/** The workload whose metrics are read. */
+export interface Target {
+  readonly namespace: string;
+  /** Selects its pods, as text. */
+  readonly selector: string;
+  readonly pods: readonly Pod[];
+  readonly current: number;
+  readonly now: Now;
+}
+
+export type Measured =
+  | { readonly replicas: number; readonly metric: string; readonly status: MetricStatus }
+  /** `problem` is the text of the event, `whole` that of the error about all metrics. */
+  | { readonly reason: string; readonly problem: string; readonly whole: string };
 
 /** What a pod used in a window of time. */
 export interface Sample {
@@ -112,7 +128,7 @@ function propose(
   return isTolerated(careful.ratio) || turned || contradicts ? keep : { replicas, ...seen };
 }
 
-function isTolerated(ratio: number): boolean {
+export function isTolerated(ratio: number): boolean {
   return ratio >= 1 - TOLERANCE && ratio <= 1 + TOLERANCE;
 }
 

@@ -208,7 +208,7 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
   const failures: { readonly reason: string; readonly problem: string; readonly whole: string }[] = [];
   let best = { replicas: 0, metric: '' };
   for (const metric of metrics) {
-    const found = yield* measure(tools.client, ctx, metric, target);
+    const found = yield* measure({ client: tools.client, ctx, catalog: tools.custom.catalog }, metric, target);
     if ('problem' in found) {
       tools.recorder.event(ctx, stored, 'Warning', found.reason, found.problem);
       failures.push(found);
