@@ -2,6 +2,7 @@
 // Models cli-runtime/pkg/resource/builder.go.
 import { objectText } from '../../api/shared/go/json-text.ts';
 import { pathSegment } from '../../api/shared/names/names.ts';
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest, ObjectList } from '../../api/shared/requests/request.ts';
 import { parseLabelSelector } from '../../api/shared/selectors/label-selector-text.ts';
@@ -155,7 +156,7 @@ export function requestOf(query: Query, { selector, 'field-selector': fields }: 
 /** Sends the request of a query, and words a refusal like kubectl. */
 export function* fetchQuery(ctx: Context, { resource, namespace, name }: Query, request: ApiRequest): Task<KubeObject | ObjectList> {
   const response = yield* ctx.send(request);
-  if (response.code < 400) return response.body as KubeObject | ObjectList;
+  if (response.code < 400) return decoded(response.body, name);
   const status = statusOf(response);
   if (name === undefined && (status.code === 400 || status.code === 404)) {
     const what = `"${resource.group}/${resource.version}, Resource=${resource.plural}"`;
@@ -171,6 +172,19 @@ export function* fetchQuery(ctx: Context, { resource, namespace, name }: Query, 
     if (parent.code === 404) throw statusError(statusOf(parent));
   }
   throw statusError(status);
+}
+
+/** An aggregated server can answer anything. Go's decoder would fail, or leave the missing parts empty. */
+function decoded(body: unknown, name: string | undefined): KubeObject | ObjectList {
+  if (!isPlainObject(body)) return fail('the server sent a response that is no Kubernetes object');
+  const { kind, items } = body;
+  const isList = name === undefined && kind !== 'Table';
+  const whole = hasMetadata(body) ? body : { ...body, metadata: {} };
+  return (isList ? { ...whole, items: Array.isArray(items) ? items.filter(hasMetadata) : [] } : whole) as unknown as KubeObject;
+}
+
+function hasMetadata(item: unknown): boolean {
+  return isPlainObject(item) && isPlainObject(item['metadata']);
 }
 
 /** The objects of a response, each with its kind. */

@@ -218,8 +218,9 @@ export function accepted(response: ApiResponse): ApiResponse {
 
 /** The Status of a refusal. Models how client-go describes a response that has none. */
 export function statusOf({ code, body, raw }: ApiResponse): Status {
-  // The answer for an unknown path is plain text over HTTP.
-  if (body?.kind === 'Status' && (body as Status).message !== '404 page not found') return body as Status;
+  // The answers for an unknown path and for an aggregated server that is away are plain text over HTTP.
+  const isPlain = raw?.contentType.startsWith('text/') === true || (body as Status | undefined)?.message === '404 page not found';
+  if (body?.kind === 'Status' && !isPlain) return body as Status;
   const text = raw?.text.trim() ?? 'unknown';
   const known: Readonly<Record<number, readonly [string, string]>> = {
     400: ['BadRequest', 'the server rejected our request for an unknown reason'],

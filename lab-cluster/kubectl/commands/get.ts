@@ -24,7 +24,7 @@ import { printRaw } from '../cli/raw-request.ts';
 import { watchQuery } from '../cli/watch.ts';
 import { relaxedJsonPath } from '../../api/shared/jsonpath/jsonpath-parse.ts';
 import { createPrinter, listOf, type Printer, printFlags } from '../print/printer.ts';
-import { type Table, TABLE_ACCEPT, tableCells } from '../print/server-table.ts';
+import { asTable, type Table, TABLE_ACCEPT, tableCells } from '../print/server-table.ts';
 import { sortedBy } from '../print/sort-objects.ts';
 import { tableText } from '../print/tab-writer.ts';
 import { customColumnsPrinter, customColumnsSpec } from '../print/template-printers.ts';
@@ -167,7 +167,11 @@ function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly
   for (const [at, { query, body }] of answers.entries()) {
     // After a namespaced type, kubectl keeps the column for all later types.
     const hasNamespace = options['all-namespaces'] && answers.slice(0, at + 1).some((one) => one.query.resource.namespaced);
-    const [header = [], ...rows] = cellsOf(body, query, { ...options, 'show-kind': showsKind, 'all-namespaces': hasNamespace });
+    const [header = [], ...rows] = cellsOf(asTable(body, ctx.dateMs), query, {
+      ...options,
+      'show-kind': showsKind,
+      'all-namespaces': hasNamespace,
+    });
     if (rows.length === 0) continue;
     if (query.resource !== answers[at - 1]?.query.resource) blocks.push(options['no-headers'] ? [] : [header]);
     blocks.at(-1)?.push(...rows);
@@ -178,8 +182,7 @@ function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly
   yield* ctx.complain(isNamespaced ? `No resources found in ${ctx.namespace} namespace.\n` : 'No resources found\n');
 }
 
-function cellsOf(body: object, { resource }: Query, options: Options): readonly (readonly string[])[] {
-  const table = body as Table;
+function cellsOf(table: Table, { resource }: Query, options: Options): readonly (readonly string[])[] {
   return tableCells({ ...table, rows: sortedBy(table.rows, options['sort-by'], (row) => row.object) ?? [] }, resource, options);
 }
 
@@ -194,7 +197,7 @@ function* watch(ctx: Context, { queries }: Plan, printer: Printer | undefined, o
   const text = (type: string, object: object): string => {
     const hasEvents = options['output-watch-events'];
     if (printer !== undefined) return printer(hasEvents ? { type, object } : object);
-    const table = { ...(object as Table), columnDefinitions: (body as unknown as Table).columnDefinitions };
+    const table = { ...asTable(object, ctx.dateMs), columnDefinitions: asTable(body, ctx.dateMs).columnDefinitions };
     const hasNamespace = options['all-namespaces'] && query.resource.namespaced;
     const rows = cellsOf(table, query, { ...options, 'all-namespaces': hasNamespace }).map((cells, at) =>
       hasEvents ? [at === 0 ? 'EVENT' : type.padEnd(8), ...cells] : cells,
