@@ -128,6 +128,8 @@ export interface KindDefinition<T extends KubeObject> {
   warnings?(object: T, previous?: T): readonly string[];
   /** Warnings about updates of the status subresource. */
   statusWarnings?(object: T): readonly string[];
+  /** What the validation of this object has let pass. The client gets it even if another rule rejects the object. */
+  validationWarnings?(object: T): readonly string[];
   /** Warnings about a new object as the client sent it, before `prepareForCreate`. */
   arrivalWarnings?(object: T): readonly string[];
   /** For deprecated kinds, for example `deprecated in v1.33+; use …`. The server adds it as a warning to every response. */

@@ -57,7 +57,11 @@ export const webhookConfiguration = {
   validate: ({ webhooks = [] }: Configuration) => validateWebhooks(webhooks),
   columns: [
     nameColumn,
-    integerColumn('Webhooks', 'The number of its webhooks.', ({ webhooks }: KubeObject & Configuration) => webhooks?.length ?? 0),
+    integerColumn(
+      'Webhooks',
+      'Webhooks indicates the number of webhooks registered in this configuration',
+      ({ webhooks }: KubeObject & Configuration) => webhooks?.length ?? 0,
+    ),
     ageColumn,
   ],
 } satisfies Partial<KindDefinition<Configuration>>;

@@ -22,7 +22,7 @@ type Strategy = Pick<
   | 'validateUpdate'
   | 'validateStatusUpdate'
   | 'warnings'
-  | 'statusWarnings'
+  | 'validationWarnings'
 >;
 
 /** The failures of rules that validation accepted for an object, because the update did not change their values. */
@@ -63,8 +63,8 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
     validate: (object) => errorsOf(object, undefined, 'whole'),
     validateUpdate: (next, previous) => errorsOf(next, previous, 'whole'),
     validateStatusUpdate: (next, previous) => errorsOf(next, previous, 'status'),
-    warnings: (object, previous) => [...(ratcheted.get(object) ?? []), ...finalizerWarnings(object, previous)],
-    statusWarnings: (object) => ratcheted.get(object) ?? [],
+    warnings: finalizerWarnings,
+    validationWarnings: (object) => ratcheted.get(object) ?? [],
   };
 }
 

@@ -54,7 +54,7 @@ function* readLog(call: ResourceCall, server: Server): Task<Answer> {
   const nodeName = pod.spec.nodeName ?? '';
   // A pod without a node has printed nothing.
   if (nodeName === '')
-    return { response: { code: 204, body: undefined, raw: { contentType: PLAIN, text: '' } }, end: { code: 204, detail: call.detail } };
+    return { response: { code: 204, body: undefined, raw: { contentType: '', text: '' } }, end: { code: 204, detail: call.detail } };
   if (server.cache.get(nodes, registryKey(nodes, undefined, nodeName)) === undefined) {
     return refusal(call, notFoundStatus(nodes, nodeName));
   }

@@ -125,8 +125,8 @@ export function* changeObject(
     if ('next' in wanted) return attemptLater(existing, wanted);
     if (!wanted.ok) return finished({ type: 'refused', status: wanted.status });
     const { object, owners, isRenewal } = wanted.value;
-    // Webhooks are also asked about a renewal, and about a write that changes nothing.
-    if ((isRenewal || object === existing) && hasWebhooks(call, server, 'UPDATE'))
+    // Webhooks are also asked about a renewal, and about a write that changes nothing. So are the rules of a custom kind.
+    if ((isRenewal || object === existing) && (kind.custom !== undefined || hasWebhooks(call, server, 'UPDATE')))
       return takeSteps(newWrite(request, { ...wanted.value, object: cloneValue(object) }, existing), changeSteps);
     // If the request decides the owners of fields, the owners can change even if nothing else does.
     if (object === existing && owners === undefined)

@@ -17,6 +17,7 @@ const PASSED = 'no rule is broken';
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
   const broken = escalation(write, env.authorizers) ?? checkRules(write) ?? paramAccess(write, env);
+  if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object)) warn(call, text);
   if (broken === undefined && call.request.ignoresWarnings !== true)
     for (const text of warningsOf(storedKind, object, oldObject, subresource)) warn(call, text);
   return noteStep(call, STEP, broken ?? PASSED);
