@@ -2,15 +2,18 @@
 // Flags: --only TEXT (cases whose id or path contains it; `protocol` for the HTTP protocol alone), --https (the HTTP protocol with a
 // served cluster; `traces` or `traces/NAME` for recorded kubectl sessions), --show N (differences to print for each case, default 3).
 // --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of their files or groups.
-// With it, --order also prints objects whose keys have another order.
+// With it, --order also prints objects whose keys have another order, and --https uses real connections and the kubectl in PATH.
 // --keep DIR writes compact copies of the recorded sessions, for testing/testdata/sessions/.
 // --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
 // has its own network.
 import { join } from 'node:path';
 import process from 'node:process';
-import { readRecordings } from './extensions/recording.ts';
+import { readRecordings, type Recording } from './extensions/recording.ts';
 import { replayRecordings, replayReport } from './extensions/replay.ts';
 import { SimulatedTarget } from './extensions/simulated-target.ts';
+import { startServedTarget } from './extensions/served-target.ts';
+import type { Target } from './extensions/target.ts';
+import { findAnyKubectl } from './kubectl.ts';
 import { createHttpsConnection } from './https-connection.ts';
 import { createKubeconfigConnection } from './kubeconfig-connection.ts';
 import { createSimulatedConnection } from './simulated-connection.ts';
@@ -87,7 +90,12 @@ if (only === undefined) await reportExtensions('');
 async function reportExtensions(names: string): Promise<void> {
   const recordings = readRecordings(folder);
   if (recordings.length === 0) return console.log(`SKIPPED: no recordings in ${join(folder, 'crd')}; set ORACLE_DIR`);
-  const replayed = await replayRecordings(recordings, (each) => Promise.resolve(new SimulatedTarget(each)), names);
+  const isServed = process.argv.includes('--https');
+  const kubectl = isServed ? findAnyKubectl() : undefined;
+  if (isServed && kubectl === undefined) return console.log('SKIPPED: --https needs a kubectl in PATH');
+  const start = async (each: Recording): Promise<Target> =>
+    kubectl === undefined ? new SimulatedTarget(each) : await startServedTarget(each, kubectl);
+  const replayed = await replayRecordings(recordings, start, names);
   console.log(replayReport(replayed, shown, process.argv.includes('--order') ? 'shown' : 'hidden'));
 }
 

@@ -44,6 +44,11 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   { name: 'Owners of fields (managedFields)', test: `${here}/fields/recorded-owners.test.ts` },
   { name: 'Kinds served in two versions', test: `${here}/rest/versions.test.ts` },
   { name: 'Discovery, plain and aggregated', test: `${here}/discovery/discovery.test.ts` },
+  {
+    name: 'Aggregated API servers: availability, proxying, stale discovery',
+    test: `${here}/aggregation/aggregation.test.ts`,
+    simplified: 'No client certificate and no upgrades of the protocol; OpenAPI version 2 omits their schemas.',
+  },
   { name: 'OpenAPI v3 and v2', test: `${here}/openapi/openapi.test.ts` },
   { name: 'JSON, YAML, Table and metadata answers', test: `${here}/encoding/negotiation.test.ts` },
   {

@@ -19,6 +19,8 @@ type Comparison = Omit<EntryResult, 'id'>;
 /** The recorder's own pauses: after each entry, and after it has opened a watch. */
 const ENTRY_MS = 10;
 const OPENING_MS = 150;
+/** The recorded answers have this number instead of a placeholder. */
+const RECORDED_AGGREGATED_PORT = 28_444;
 const UNTIL_MS = 15_000;
 const LONGEST_RETRY_MS = 1_000;
 const CLOSING_TOLERANCE_MS = 400;
@@ -36,6 +38,7 @@ export class GroupPlayer {
     const { hooksPort, aggregatedPort, caBundle } = target.servers;
     const text = JSON.stringify(entries)
       .replaceAll('"${agg-port-number}"', String(aggregatedPort))
+      .replaceAll(`"port":${RECORDED_AGGREGATED_PORT}`, `"port":${aggregatedPort}`)
       .replaceAll('${agg-port}', String(aggregatedPort))
       .replaceAll('${hooks}', `https://127.0.0.1:${hooksPort}`)
       .replaceAll('${hooks-port}', String(hooksPort))

@@ -12,7 +12,7 @@ import { apiRequestOf, bodyOf } from '../../serve/http-request.ts';
 import { bootedCluster } from '../boot.ts';
 import { aggregatedAnswer, callOf, webhookAnswer } from './mock-servers.ts';
 import type { HookCall, RecordedRequest, Recording } from './recording.ts';
-import { type Answer, bodyText, type ClosedWatch, type KubectlResult, type Target } from './target.ts';
+import { type Answer, bodyText, type ClosedWatch, type KubectlResult, TAKEOVER_MS, type Target } from './target.ts';
 
 const ADMIN: UserInfo = { name: 'oracle-admin', uid: 'oracle-admin', groups: ['system:masters'] };
 const USERS = { admin: ADMIN, bob: { name: 'bob', groups: [] }, nobody: undefined } as const;
@@ -20,8 +20,6 @@ const NO_ANSWER: Answer = { status: 0, headers: {}, text: '' };
 const CALL_MS = 2;
 /** Longer than the API server's own limit for a request. */
 const LONGEST_MS = 70_000;
-/** A new controller manager waits for the lease of the old one. */
-const TAKEOVER_MS = 20_000;
 
 export class SimulatedTarget implements Target {
   readonly servers: Target['servers'];

@@ -1,6 +1,9 @@
 // The cluster to which a recording is replayed, together with the servers that it calls.
 import type { Headers, HookCall, RecordedRequest } from './recording.ts';
 
+/** A new controller manager waits for the lease of the old one. */
+export const TAKEOVER_MS = 20_000;
+
 /** Header names are in lower case. */
 export interface Answer {
   /** 0 if the server closed the connection. */
