@@ -149,7 +149,8 @@ operator:
                   ? 'repository not found: ' + source.repoURL + '. kubelab has no internet access. Provide its files in a ConfigMap in the namespace '
                   + pod.getNamespace() + ', with the annotations kubelab/git-url and kubelab/git-path'
                   : size(files) == 0 ? "unable to resolve '" + branch + "' to a commit SHA"
-                  : folder != '' && !files.exists(path, path.startsWith(folder + '/')) ? folder + ': app path does not exist' : read.error}
+                  : folder != '' && !files.exists(path, path.startsWith(folder + '/')) ? folder + ': app path does not exist'
+                  + (size(maps) == 0 ? ". kubelab's copy of this repository has only some of its folders" : '') : read.error}
             - if: problem != ''
               status: { sync: { status: Unknown }, health: { status: "${self.?status.health.status.orValue('Healthy')}" } }
               condition: { type: ComparisonError, message: "Failed to load target state: failed to generate manifest: ${problem}" }

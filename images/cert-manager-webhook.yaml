@@ -20,3 +20,32 @@ operator:
               name: ${pod.option('dynamic-serving-ca-secret-name', 'cert-manager-webhook-ca')}
               annotations: { cert-manager.io/allow-direct-injection: "true" }
             data: { ca.crt: "${files['ca.crt']}", tls.crt: "${files['ca.crt']}", tls.key: "${files['ca.key']}" }
+webhooks:
+  - path: /validate
+    code: 406
+    if: >-
+      request.kind.kind == 'Certificate'
+      && !['commonName', 'literalSubject', 'dnsNames', 'uris', 'ipAddresses', 'emailAddresses', 'otherNames'].exists(name, name in object.spec && size(object.spec[name]) > 0)
+    deny: 'spec: Invalid value: "": at least one of commonName (from the commonName field or from a literalSubject), dnsNames, uriSANs, ipAddresses, emailSANs or otherNames must be set'
+  - path: /validate
+    code: 400
+    if: request.kind.kind == 'Certificate' && !object.spec.?duration.orValue('0').matches('^(0|([0-9.]+(ns|us|ms|s|m|h))+)$')
+    deny: 'time: invalid duration "${object.spec.duration}"'
+  - path: /validate
+    code: 400
+    if: request.kind.kind == 'Certificate' && !object.spec.?renewBefore.orValue('0').matches('^(0|([0-9.]+(ns|us|ms|s|m|h))+)$')
+    deny: 'time: invalid duration "${object.spec.renewBefore}"'
+  - path: /validate
+    code: 406
+    if: request.kind.kind == 'Certificate' && duration(object.spec.?duration.orValue('2160h')) < duration('1h')
+    deny: "spec.duration: Invalid value: ${duration(object.spec.duration)}: certificate duration must be greater than 1h0m0s"
+  - path: /validate
+    code: 406
+    if: request.kind.kind == 'Certificate' && duration(object.spec.?renewBefore.orValue('0s')) >= duration(object.spec.?duration.orValue('2160h'))
+    deny: >-
+      spec.renewBefore: Invalid value: ${duration(object.spec.renewBefore)}: certificate duration ${duration(object.spec.?duration.orValue('2160h'))}
+      must be greater than renewBefore ${duration(object.spec.renewBefore)}
+  - path: /validate
+    code: 406
+    if: request.kind.kind.endsWith('Issuer') && !['acme', 'ca', 'selfSigned', 'vault', 'venafi'].exists(name, name in object.spec)
+    deny: "spec: Required value: at least one issuer must be configured"

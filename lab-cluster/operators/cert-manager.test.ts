@@ -3,9 +3,11 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { Secret } from '../api/core/secret/kind.ts';
 import { latinOfBase64 } from '../api/shared/text/base64.ts';
+import { ImageCatalogue } from '../node/images/image-catalogue.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { ClusterClient } from '../testing/cluster-client.ts';
 import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../testing/operator-lab.ts';
+import { answerReview } from './answer-review.ts';
 
 const API = '/apis/cert-manager.io/v1/namespaces/default';
 const client = new ClusterClient(bootedCluster());
@@ -92,4 +94,17 @@ test('the injector copies the authority into a webhook configuration', () => {
   client.run(1);
   const caBundle = client.get<Secret>('/api/v1/namespaces/default/secrets/root').data?.['tls.crt'];
   expect(client.get(`${path}/shop`)).toMatchObject({ webhooks: [{ clientConfig: { caBundle } }] });
+});
+
+test('the webhook rejects a Certificate without names, or with a lifetime below an hour', () => {
+  const webhook = new ImageCatalogue().find('quay.io/jetstack/cert-manager-webhook');
+  const rules = webhook !== undefined && 'definition' in webhook ? webhook.definition.webhookRules : undefined;
+  const answerTo = (spec: object): string | undefined => {
+    const review = { kind: 'AdmissionReview', request: { kind: { kind: 'Certificate' }, object: { spec } } };
+    const answer = answerReview('/validate', JSON.stringify(review), rules).next();
+    return answer.done === true ? answer.value?.text : undefined;
+  };
+  expect(answerTo({ dnsNames: ['a.example'] })).toContain('"allowed":true');
+  expect(answerTo({ dnsNames: [] })).toContain('at least one of commonName');
+  expect(answerTo({ commonName: 'a', duration: '5m' })).toContain('certificate duration must be greater than 1h0m0s');
 });
