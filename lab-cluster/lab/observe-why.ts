@@ -40,7 +40,7 @@ function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
       yield* steps(trace.newestFirst(true), timeUs, isAbout);
     },
     lastStepOf: (component) => {
-      for (const row of steps(trace.newestFirst(), timeUs, (each) => each.component === component)) return row;
+      for (const row of steps(trace.newestFirst(), timeUs, (each) => actorOf(each) === component)) return row;
       return undefined;
     },
     object: (object) => store.objectAt(object, timeUs),
@@ -56,6 +56,11 @@ function sourceAt(parts: WhyParts, timeUs: Micros | undefined): ExplainSource {
     },
     why: createWhySource(parts, timeUs),
   };
+}
+
+/** The picture draws each webhook as a component, though the API server records its calls. */
+function actorOf({ component, webhook }: SpanRow): string {
+  return webhook === undefined ? component : `webhook/${webhook.webhook}`;
 }
 
 function* steps(records: Iterable<SpanRecord>, timeUs: Micros | undefined, isWanted: (row: SpanRow) => boolean): Iterable<SpanRow> {

@@ -60,14 +60,14 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
     subtitle: subtitleOf(span, source.catalog),
     saw: span.saw,
     decided: span.decided,
-    wrote: span.wrote,
+    wrote: span.webhook?.patch ?? span.wrote,
     reasons: causesOf(span, (cause) => source.span(cause), source.catalog),
     pipeline: pipelineOf(span, detail),
     diff: versions === undefined ? [] : diffObjects(versions.before, versions.after),
     command: spanCommand(span, chain?.chain ?? '', source.catalog),
     ...(scheduler === undefined ? {} : { scheduler }),
     ...(chain === undefined ? {} : { chain }),
-    ...roleTexts(roleName(span.component), source),
+    ...roleTexts(span.kind === 'webhook' ? 'webhook' : roleName(span.component), source),
   };
 }
 

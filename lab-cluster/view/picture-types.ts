@@ -1,5 +1,6 @@
 // The types of the picture: rows that are computed from stored objects, running processes and the trace.
 // Plain data, because the worker sends it to the cluster view.
+import type { WebhookDetail } from '../api/admissionregistration/webhook-detail.ts';
 import type { Micros, SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
@@ -167,6 +168,8 @@ export interface SpanRow extends Omit<SpanRecord, 'end'> {
   readonly saw: string;
   readonly decided: string;
   readonly wrote: string;
+  /** Only in a call of a webhook that has ended. */
+  readonly webhook?: WebhookDetail;
 }
 
 /** A request that the API server received. */

@@ -24,6 +24,11 @@ const processes: Readonly<Record<string, Role>> = {
     port: 'The switchboard in front of the radio rooms. It puts each call through to an operator who answers.',
     office: 'The usher who sends each visitor to a front desk that is open.',
   },
+  webhook: {
+    plain: 'A webhook is a program outside the API server. The API server calls it to check, change or convert an object, and waits.',
+    port: 'An outside inspector whom the radio room calls before an order goes into the ledger.',
+    office: 'A consultant whom the front desk calls before it files a form.',
+  },
   kubeadm: {
     plain: 'kubeadm adds and removes control-plane nodes. It copies the keys, writes the static pods, and changes the members of etcd.',
     port: 'The builder who sets up another harbour office, with a copy of the ledger.',

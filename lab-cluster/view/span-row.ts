@@ -1,4 +1,5 @@
 // Converts a step of the trace to plain data for the view, without its detail.
+import type { WebhookDetail } from '../api/admissionregistration/webhook-detail.ts';
 import type { SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import type { SpanRow } from './picture-types.ts';
@@ -24,5 +25,6 @@ export function spanRow({ end, ...fields }: SpanRecord): SpanRow {
     saw: end.saw ?? '',
     decided: end.decided ?? '',
     wrote: end.wrote ?? '',
+    ...(fields.kind === 'webhook' && end.detail !== undefined && { webhook: end.detail as WebhookDetail }),
   };
 }

@@ -137,38 +137,46 @@ async function fillStore(lab: LiveLab, configMaps: number): Promise<void> {
   }
 }
 
+/** Pods of an image without a file allow every request. Until they are ready, the call fails. */
+async function addWebhook(lab: LiveLab): Promise<void> {
+  await lab.call('api', deploymentRequest('policy', 1, 'shop/policy:1'));
+  await lab.call('api', serviceRequest('policy', 'ClusterIP'));
+  const webhook = {
+    name: 'policy.example.com',
+    clientConfig: { service: { namespace: 'default', name: 'policy', port: 80 } },
+    rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['deployments'] }],
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
+  const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
+  await lab.call('api', { method: 'POST', path, body: { metadata: { name: 'policy' }, webhooks: [webhook] } });
+}
+
+/** The actions that are one request. */
+const requests: Readonly<Record<string, (argument: string) => ApiRequest>> = {
+  deploy: (argument) => deploymentRequest('web', Number(argument || '3')),
+  bad: (argument) => deploymentRequest('api', Number(argument || '2'), 'busybox:1.36'),
+  dry: (argument) => dryRun(deploymentRequest('web', Number(argument || '3'))),
+  refused: () => deploymentRequest('Web', 1),
+  service: (argument) => serviceRequest('web', argument || 'LoadBalancer'),
+  scale: (argument) => scaleRequest('web', Number(argument)),
+  roll: () => rollRequest,
+};
+
 /** Performs actions in the cluster. `words` is a list such as `deploy,service,idle,packet`. */
 export async function perform(lab: LiveLab, words: readonly string[]): Promise<void> {
   for (const word of words) {
     const [verb = '', argument = ''] = word.split('~');
     switch (verb) {
-      case 'deploy':
-        await lab.call('api', deploymentRequest('web', Number(argument || '3')));
-        break;
-      case 'bad':
-        await lab.call('api', deploymentRequest('api', Number(argument || '2'), 'busybox:1.36'));
-        break;
       case 'typo':
         lab.send({ type: 'sources', sources: [typoSource] });
         await lab.call('api', deploymentRequest('typo', Number(argument || '1'), 'ngnix:1.27'));
         break;
-      case 'dry':
-        await lab.call('api', dryRun(deploymentRequest('web', Number(argument || '3'))));
-        break;
-      case 'refused':
-        await lab.call('api', deploymentRequest('Web', 1));
-        break;
       case 'waits':
         void lab.call('api', deploymentRequest('patient', 1));
         break;
-      case 'service':
-        await lab.call('api', serviceRequest('web', argument || 'LoadBalancer'));
-        break;
-      case 'scale':
-        await lab.call('api', scaleRequest('web', Number(argument)));
-        break;
-      case 'roll':
-        await lab.call('api', rollRequest);
+      case 'webhook':
+        await addWebhook(lab);
         break;
       case 'idle':
         await lab.call('runToIdle', { limitMs: 120_000 });
@@ -202,8 +210,11 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'wait':
         await new Promise((resolve) => setTimeout(resolve, Number(argument)));
         break;
-      default:
-        throw new Error(`the page cannot ${verb}`);
+      default: {
+        const request = requests[verb]?.(argument);
+        if (request === undefined) throw new Error(`the page cannot ${verb}`);
+        await lab.call('api', request);
+      }
     }
   }
 }

@@ -53,6 +53,8 @@ export const states = [
   { name: 'explained-failure', hash: `${failing}&open=1` },
   { name: 'explained-pod', hash: 'state=failure&open=1&select=pods/shop/api-6c5f8d9bb-h9t2x' },
   { name: 'explained-step', hash: `${running},follow&step=4&open=1` },
+  { name: 'webhook-allows', hash: 'state=lab&do=webhook,idle,deploy,idle,pause,follow&step=2' },
+  { name: 'webhook-fails', hash: 'state=lab&do=webhook,skip~100,deploy,pause,follow&step=2&open=1' },
   { name: 'explained-packet', hash: 'state=packet&open=1' },
   { name: 'all-steps', hash: 'state=lab&do=deploy,idle,pause&all=1&step=9&trace=1' },
   { name: 'component', hash: `${running}&select=kube-controller-manager&open=1` },

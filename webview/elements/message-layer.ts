@@ -2,6 +2,7 @@
 import { html } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import type { Step } from '../store/trace-model.ts';
+import { isCall } from '../store/webhooks.ts';
 import { addStyles } from '../theme/styles.ts';
 import { reducedMotion, ViewElement } from './view-element.ts';
 
@@ -151,6 +152,13 @@ export class MessageLayer extends ViewElement {
 
 function movesOf(step: Step, lines: MessageLines) {
   const along = (shape: Move['shape'], line: Line | undefined): readonly Move[] => (line === undefined ? [] : [{ shape, ...line }]);
+  if (isCall(step)) {
+    const answer = along('request', lines.request(step.places[0] ?? ''));
+    return {
+      received: answer.map((move) => ({ ...move, fromX: move.toX, fromY: move.toY, toX: move.fromX, toY: move.fromY })),
+      sent: answer,
+    };
+  }
   return {
     received: step.trigger === 'watch' ? step.places.flatMap((place) => along('watch', lines.watch(place))) : [],
     sent: [

@@ -5,6 +5,7 @@ import { placeOf } from './places.ts';
 import { followersLane, laneOf, lanesOf, withPlaceCounts } from './trace-lanes.ts';
 import type { Arrow, Bar, Step, Trigger, TraceModel } from './trace-model.ts';
 import { shortAction, shortKind } from './format.ts';
+import { asStepOfWebhook, isCall } from './webhooks.ts';
 
 interface Draft {
   readonly lane: string;
@@ -32,7 +33,10 @@ const workKinds = new Set(['reconcile', 'decide', 'sync', 'runtime', 'life', 'pa
 const carrierLanes: Readonly<Record<string, string>> = { serve: 'kube-apiserver', commit: 'etcd', replicate: followersLane };
 
 export function buildTrace(episode: Episode): TraceModel {
-  const spans = [...episode.spans].filter((span) => !span.background).sort((a, b) => a.startUs - b.startUs || a.id - b.id);
+  const spans = [...episode.spans]
+    .filter((span) => !span.background)
+    .map(asStepOfWebhook)
+    .sort((a, b) => a.startUs - b.startUs || a.id - b.id);
   const builder: Builder = {
     byId: new Map(spans.map((span) => [span.id, span])),
     children: childrenOf(spans),
@@ -76,11 +80,16 @@ function instantsOf({ drafts, owner }: Builder): ReadonlyMap<Draft, Micros> {
   // Effects come after their causes in the list. Here they come first, because each can only move its cause to an earlier instant.
   for (const draft of drafts.toReversed()) {
     const parent = draft.cause === undefined ? undefined : owner.get(draft.cause.id);
-    if (parent === undefined || parent === draft) {
+    if (parent === undefined || parent === draft || isCall(draft)) {
       continue;
     }
     const visibleUs = (draft.commits[0] ?? draft.spans[0])?.startUs ?? 0;
     instants.set(parent, Math.min(instants.get(parent) ?? 0, instants.get(draft) ?? 0, visibleUs));
+  }
+  // A call ends before the write that it is about, but it is listed after the step that sent the write.
+  for (const call of drafts.filter(isCall)) {
+    const sender = call.cause && owner.get(call.cause.id);
+    instants.set(call, Math.max(instants.get(call) ?? 0, (sender && instants.get(sender)) ?? 0));
   }
   return instants;
 }
@@ -125,6 +134,8 @@ function place(builder: Builder, span: SpanRow): void {
       }
       return;
     }
+    case 'webhook':
+      return void begin(builder, span, 'request', cause);
     case 'replicate':
     case 'watch':
       if (causeOwner !== undefined) {
@@ -171,7 +182,8 @@ function placeRequest(builder: Builder, span: SpanRow, cause: SpanRow | undefine
 }
 
 function placeWork(builder: Builder, span: SpanRow, cause: SpanRow | undefined, causeOwner: Draft | undefined): void {
-  if (!didSomething(builder, span)) {
+  const isPacketOfCall = span.kind === 'packet' && causeOwner !== undefined && isCall(causeOwner);
+  if (isPacketOfCall || !didSomething(builder, span)) {
     if (causeOwner !== undefined) {
       builder.owner.set(span.id, causeOwner);
     }
@@ -284,7 +296,7 @@ function actionOf(draft: Draft, main: SpanRow): string {
   if (write !== undefined) {
     return shortAction(write.verb, write.object);
   }
-  if (main.kind === 'input' || main.kind === 'serve') {
+  if (main.kind === 'input' || main.kind === 'serve' || main.kind === 'webhook') {
     return shortAction(main.verb, main.object);
   }
   const delivery = draft.deliveries[0];

@@ -56,19 +56,21 @@ const shortKinds: Readonly<Record<string, string>> = {
   services: 'svc',
   serviceaccounts: 'account',
   configmaps: 'config',
+  customresourcedefinitions: 'crd',
   namespaces: 'ns',
   endpoints: 'endpoints',
   leases: 'lease',
 };
 
 /** `pods` → `pod`, `replicasets` → `rs`. */
-export function shortKind(plural: string): string {
+export function shortKind(resource: string): string {
+  const [plural = ''] = resource.split('.');
   return shortKinds[plural] ?? (plural.endsWith('s') ? plural.slice(0, -1) : plural);
 }
 
 /** The short name of a watched resource. */
 export function watchWord(plural: string): string {
-  return plural === 'endpointslices' ? 'slices' : plural;
+  return plural === 'endpointslices' ? 'slices' : (plural.split('.')[0] ?? '');
 }
 
 /** The verb and the short name of the resource, for the text beside a port: `bind pod`, `patch status`. */

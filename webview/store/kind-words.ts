@@ -5,10 +5,12 @@ const kinds: Readonly<Record<string, string>> = {
   configmaps: 'ConfigMap',
   controllerrevisions: 'ControllerRevision',
   cronjobs: 'CronJob',
+  customresourcedefinitions: 'CRD',
   daemonsets: 'DaemonSet',
   endpoints: 'Endpoints',
   endpointslices: 'EndpointSlice',
   horizontalpodautoscalers: 'Autoscaler',
+  httproutes: 'HTTPRoute',
   ingresses: 'Ingress',
   limitranges: 'LimitRange',
   networkpolicies: 'NetworkPolicy',
@@ -27,10 +29,12 @@ const kinds: Readonly<Record<string, string>> = {
 };
 
 /** `deployments` becomes `Deployment`, or `Deployments` for another amount than 1. */
-export function kindWord(plural: string, amount = 1): string {
-  const word = kinds[plural] ?? `${plural.slice(0, 1).toUpperCase()}${plural.slice(1).replace(/s$/, '')}`;
+export function kindWord(resource: string, amount = 1): string {
+  const [plural = ''] = resource.split('.');
+  const singular = plural.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, '');
+  const word = kinds[plural] ?? `${singular.slice(0, 1).toUpperCase()}${singular.slice(1)}`;
   if (amount === 1 || word === 'Endpoints') {
     return word;
   }
-  return word.endsWith('s') ? `${word}es` : `${word.replace(/y$/, 'ie')}s`;
+  return word.endsWith('s') ? `${word}es` : `${word.replace(/(?<![aeou])y$/, 'ie')}s`;
 }

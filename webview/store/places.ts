@@ -12,6 +12,8 @@ export type PlaceKind =
   | 'runtime'
   | 'proxy'
   | 'packet'
+  | 'webhook'
+  | 'operator'
   | 'other';
 
 export interface Place {
@@ -41,7 +43,6 @@ const inPods: Readonly<Record<string, string>> = {
   coredns: 'CoreDNS',
   'metrics-server': 'Metrics server',
   'gateway-controller': 'Gateway controller',
-  'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
   operator: 'Simulated operator',
 };
@@ -125,6 +126,10 @@ function computePlace(component: string): Place {
       lane: shared ? 'kube-proxy' : `${agent.title} ${tail}`,
     };
   }
+  const guest = guestPlace(head, tail);
+  if (guest !== undefined) {
+    return guest;
+  }
   const podTitle = inPods[head];
   if (podTitle !== undefined) {
     return { key: component, kind: 'other', node: '', title: podTitle, laneKey: head, lane: podTitle };
@@ -162,6 +167,26 @@ function computePlace(component: string): Place {
     : { key: component, kind: 'other', node: '', title, laneKey: component, lane: title };
 }
 
+/** Controllers that run in pods. An operator has the name of its workload. */
+const operators: Readonly<Record<string, string>> = { operator: '', 'metallb-controller': 'MetalLB', 'gateway-controller': 'Gateway' };
+
+function guestPlace(head: string, name: string): Place | undefined {
+  const key = `${head}/${name}`;
+  if (head === 'webhook') {
+    return { key, kind: 'webhook', node: '', title: `Webhook ${name}`.trim(), laneKey: key, lane: name.split('.')[0] || 'Webhook' };
+  }
+  const known = operators[head];
+  const lane = known || name.replace(/(?:-[bcdf-hj-np-tv-xz0-9]{6,10})?-[bcdf-hj-np-tv-xz2456789]{5}\b.*$/, '');
+  const title = known ? `${known} controller` : `Operator ${lane} (simulated)`;
+  return known === undefined ? undefined : { key, kind: 'operator', node: '', title, laneKey: key, lane };
+}
+
+/** A webhook or an operator has a place in the picture only while it takes part in the shown request. */
+export function isGuest(place: string): boolean {
+  const { kind } = placeOf(place);
+  return kind === 'webhook' || kind === 'operator';
+}
+
 function shortLane(title: string): string {
   return title === 'Cloud controller manager' ? 'Cloud controller' : title;
 }
@@ -177,7 +202,9 @@ export function controllerTitle(name: string): string {
   return words.slice(0, 1).toUpperCase() + words.slice(1);
 }
 
-export function placeIcon(kind: PlaceKind): 'terminal' | 'scheduler' | 'gear' | 'cloud' | 'api' | 'store' | 'node' | 'balancer' | 'globe' {
+export function placeIcon(
+  kind: PlaceKind,
+): 'terminal' | 'scheduler' | 'gear' | 'cloud' | 'api' | 'store' | 'node' | 'balancer' | 'globe' | 'hook' | 'pod' {
   switch (kind) {
     case 'client':
       return 'terminal';
@@ -196,6 +223,10 @@ export function placeIcon(kind: PlaceKind): 'terminal' | 'scheduler' | 'gear' | 
       return 'balancer';
     case 'packet':
       return 'globe';
+    case 'webhook':
+      return 'hook';
+    case 'operator':
+      return 'pod';
     case 'manager':
     case 'controller':
     case 'other':

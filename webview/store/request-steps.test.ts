@@ -37,6 +37,30 @@ describe('the steps that matter', () => {
   const actors = (input: Input, untilSeconds?: number) =>
     mainSteps(traceOf(input, untilSeconds)).map(({ number, component }) => `${number} ${component.replace(/node-\d/, 'NODE')}`);
 
+  it('include a webhook after the component whose request it was asked about, also if the call fails', () => {
+    const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
+    const webhook = (resource: string, failurePolicy: string) => ({
+      name: `${resource}.example.com`,
+      clientConfig: { service: { namespace: 'default', name: 'absent' } },
+      rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: [resource] }],
+      failurePolicy,
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    });
+    traceOf(create(path, { metadata: { name: 'checks' }, webhooks: [webhook('pods', 'Ignore'), webhook('secrets', 'Fail')] }));
+    expect(actors(create(deployments, deploymentManifest('checked', 2)))).toEqual([
+      '1 kubectl',
+      '2 deployment-controller',
+      '3 replicaset-controller',
+      '4 webhook/pods.example.com',
+      '5 kube-scheduler',
+      '6 kubelet/NODE',
+    ]);
+    const refused = actors(create('/api/v1/namespaces/default/secrets', { metadata: { name: 'key' } }));
+    expect(refused).toEqual(['1 kubectl', '2 webhook/secrets.example.com', '3 kube-apiserver']);
+    traceOf({ type: 'api', request: { method: 'DELETE', path: `${path}/checks` } });
+  });
+
   it('of a new Deployment lead from the request to a running container', () => {
     const trace = traceOf(create(deployments, deploymentManifest('web', 3)));
     const found = mainSteps(trace);

@@ -3,6 +3,7 @@ import type { Micros, SpanRow } from '../../lab-cluster/index.ts';
 import { objectsOf, type Step, type TraceModel } from './trace-model.ts';
 import { isMemberStep } from './etcd.ts';
 import { kindWord } from './kind-words.ts';
+import { isCall } from './webhooks.ts';
 
 export interface RequestStep {
   /** From 1. Picture, answer and trace show the same number. */
@@ -48,15 +49,27 @@ interface StepGroup {
  */
 export function mainSteps(trace: TraceModel): readonly RequestStep[] {
   let best: readonly StepGroup[] = [];
-  for (const end of trace.steps) {
+  for (const end of trace.steps.filter((step) => !isCall(step))) {
     const groups = groupsTo(trace, end);
     if (groups.length > best.length || isContinued(best, groups)) {
       best = groups;
     }
   }
-  return best.map(({ steps }, index) => {
+  const all = withCalls(trace, best);
+  return all.map(({ steps }, index) => {
     const step = requestStep(trace, steps, { number: index + 1, parent: index });
-    return { ...step, atUs: Math.max(step.atUs, wholeUs(steps, best[index + 1]?.steps)) };
+    return { ...step, atUs: Math.max(step.atUs, wholeUs(steps, all[index + 1]?.steps)) };
+  });
+}
+
+/** Adds the webhooks that the API server called for the requests of each group, each webhook once. */
+function withCalls(trace: TraceModel, groups: readonly StepGroup[]): readonly StepGroup[] {
+  const calls = trace.steps.filter(isCall);
+  const senderOf = (call: Step): Step | undefined => causesOf(trace, call).findLast((step) => step !== call && !isCarrier(step));
+  return groups.flatMap((group) => {
+    const own = calls.filter((call) => group.steps.some((step) => step === senderOf(call)));
+    const first = own.filter((call, index) => own.findIndex(({ lane, failed }) => lane === call.lane && failed === call.failed) === index);
+    return [group, ...first.map((call) => ({ steps: [call] }))];
   });
 }
 
@@ -139,7 +152,7 @@ function isCarrier(step: Step): boolean {
 
 /** True if no component acted on the step. */
 function isLast(trace: TraceModel, step: Step): boolean {
-  return step.lane === 'kube-apiserver' && trace.steps.every((other) => other.parent < step.number || isCarrier(other));
+  return step.lane === 'kube-apiserver' && trace.steps.every((other) => other.parent < step.number || isCarrier(other) || isCall(other));
 }
 
 /** The component before ordered it and there was no request, as when a kubelet starts a container in the runtime. */
@@ -184,7 +197,7 @@ function requestStep(trace: TraceModel, steps: readonly Step[], { number, parent
     places: first.places,
     ...actionOf(trace, steps, first),
     action: isOrdered(first) ? '' : first.action,
-    request: steps.some(({ requests }) => requests.length > 0),
+    request: isCall(first) || steps.some(({ requests }) => requests.length > 0),
     watch: first.trigger === 'watch',
     atUs: Math.max(...steps.map((step) => step.atUs)),
   };

@@ -19,7 +19,7 @@ export function laneOf(span: SpanRow): LaneOfStep {
   if (kind === 'input') return { lane: 'kubectl', laneLabel: 'You' };
   if (isMemberStep(span)) return { lane: component, laneLabel: component };
   const { laneKey, lane } = placeOf(component);
-  return { lane: laneKey, laneLabel: lane };
+  return { lane: laneKey, laneLabel: kind === 'webhook' ? `Webhook ${lane}` : lane };
 }
 
 /** Pods have their short names, as in the picture. */

@@ -1,9 +1,9 @@
-// Chooses the rows of the left column: the processes, four controllers, and a row for the other controllers.
+// Chooses the rows of the left column: the processes, four controllers or guests, and a row for the other controllers.
 import type { ComponentRow } from '../../lab-cluster/index.ts';
 import type { Font } from '../layout/font.ts';
 import { hasCloud } from '../store/entry-place.ts';
 import { actingRow, instancesOf } from '../store/instances.ts';
-import { controllerTitle, type PlaceKind, placeOf } from '../store/places.ts';
+import { controllerTitle, isGuest, type PlaceKind, placeOf } from '../store/places.ts';
 import type { TraceModel } from '../store/trace-model.ts';
 import { watchWord } from '../store/format.ts';
 
@@ -21,7 +21,9 @@ export interface LeftRow {
 }
 
 export const moreKey = 'more';
-const shownControllers = 4;
+/** Guests take the rows of controllers. */
+const sharedRows = 4;
+const mostGuests = 3;
 const usual = ['deployment-controller', 'replicaset-controller', 'endpointslice-controller', 'node-lifecycle-controller'];
 /** The most rows that the controller manager can have. */
 export const fullColumn: readonly string[] = [...usual, moreKey];
@@ -37,9 +39,11 @@ export function leftRows(
   const fitting = (...labels: readonly string[]) => labels.find((label) => font.width(label, 12) <= room) ?? labels.at(-1) ?? '';
   const manager = actingRow(components, 'kube-controller-manager');
   const controllers = manager?.controllers ?? [];
+  const guests = [...new Set(trace?.steps.flatMap(({ places }) => places.filter(isGuest)))].slice(0, mostGuests);
   const shown = chooseControllers(
     controllers.map((controller) => controller.name),
     trace,
+    sharedRows - guests.length,
   );
   // The marks of several instances take the room of the longer name.
   const managerLabel =
@@ -73,6 +77,10 @@ export function leftRows(
       up: manager?.up ?? true,
     });
   }
+  for (const key of guests) {
+    const { kind, lane } = placeOf(key);
+    rows.push({ key, label: lane, kind, sub: false, strands: kind === 'webhook' ? 'r' : 'rw', watches: '', up: true });
+  }
   if (hasCloud(components))
     rows.push(processRow(components, 'cloud-controller-manager', fitting('Cloud controller mgr', 'Cloud controller', 'Cloud ctrl'), 'rw'));
   return rows;
@@ -102,11 +110,11 @@ function words(plurals: readonly string[]): string {
 }
 
 /** Controllers that take part in the request are shown first. Their order on screen is always the same, so that rows do not move. */
-function chooseControllers(all: readonly string[], trace: TraceModel | undefined): readonly string[] {
+function chooseControllers(all: readonly string[], trace: TraceModel | undefined, room: number): readonly string[] {
   const chosen = new Set<string>();
   const wishes = [...(trace?.steps.flatMap((step) => step.places) ?? []), ...usual, ...all];
   for (const name of wishes) {
-    if (chosen.size < shownControllers && (all.includes(name) || (all.length === 0 && usual.includes(name)))) {
+    if (chosen.size < room && (all.includes(name) || (all.length === 0 && usual.includes(name)))) {
       chosen.add(name);
     }
   }

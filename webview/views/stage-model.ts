@@ -10,6 +10,7 @@ import { isComponentDown } from '../store/instances.ts';
 import { keepEqual, memo } from '../store/memo.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
+import { isGuest } from '../store/places.ts';
 import type { RequestStep } from '../store/request-steps.ts';
 import type { Step, TraceModel } from '../store/trace-model.ts';
 import { shortKind, watchWord, withWholeKind } from '../store/format.ts';
@@ -114,7 +115,7 @@ export function createSidewaysModeler(): (input: StageModelInput) => SidewaysMod
     const level = chooseLevel({ width, height, nodes: sizes, etcdMembers: picture.etcd.length, font, before });
     before = level;
     const rows = leftRows(picture.components, input.trace, columnsOf(width).left, font);
-    const controllers = rows.filter((row) => row.sub).map((row) => row.key);
+    const controllers = rows.filter((row) => row.sub || isGuest(row.key)).map((row) => row.key);
     const shownSizes = level === 'tiles' ? [] : sizes;
     const geometry = layout({
       width,

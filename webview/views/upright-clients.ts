@@ -4,7 +4,7 @@ import type { Font } from '../layout/font.ts';
 import { widthBesideClients } from '../layout/upright.ts';
 import { actingRow } from '../store/instances.ts';
 import type { Lit, LitPath } from '../store/touched-places.ts';
-import { controllerTitle, placeOf } from '../store/places.ts';
+import { controllerTitle, isGuest, placeOf } from '../store/places.ts';
 import type { RequestStep } from '../store/request-steps.ts';
 import { kindWord } from '../store/kind-words.ts';
 
@@ -68,12 +68,27 @@ function uprightClients(input: ClientsInput): readonly UprightClient[] {
   return [
     { key: 'kubectl', name: ['You', 'kubectl'], strands: 'r', lit: you, up: true, text: portText(you, [], input) },
     ...shownControllers(input.steps, input.step).map((key) =>
-      key === cloud
-        ? client(key, ['Cloud', 'controller'], rowOf(cloud)?.watches ?? [], cloud)
-        : client(key, twoLines(`${controllerTitle(key)} controller`, input), watchesOf(key, controllers), manager),
+      isGuest(key)
+        ? guest(key, input)
+        : key === cloud
+          ? client(key, ['Cloud', 'controller'], rowOf(cloud)?.watches ?? [], cloud)
+          : client(key, twoLines(`${controllerTitle(key)} controller`, input), watchesOf(key, controllers), manager),
     ),
     client(scheduler, ['Scheduler', 'picks nodes'], ['new pods'], scheduler),
   ];
+}
+
+function guest(key: string, input: ClientsInput): UprightClient {
+  const { kind, lane } = placeOf(key);
+  const lit = input.path.get(key);
+  const name = [shortened(lane, input), kind] as const;
+  return { key, name, strands: kind === 'webhook' ? 'r' : 'rw', lit, up: true, text: portText(lit, [], input) };
+}
+
+function shortened(name: string, { width, font }: ClientsInput): string {
+  let text = name;
+  for (let end = name.length - 1; end > 1 && font.width(text, 12, 'strong') > width; end--) text = `${name.slice(0, end)}…`;
+  return text;
 }
 
 function watchesOf(key: string, controllers: ComponentRow['controllers']): readonly string[] {
@@ -102,7 +117,7 @@ function shownControllers(steps: readonly RequestStep[], current: number): reado
 
 function isController(place: string): boolean {
   const { kind } = placeOf(place);
-  return kind === 'controller' || kind === 'cloud';
+  return kind === 'controller' || kind === 'cloud' || isGuest(place);
 }
 
 /** Verb and object of a step. For `bind to`, the object is the chosen node. */
