@@ -103,10 +103,7 @@ function validateSelectableFields(errors: Errors, around: string, { schema: hold
     return;
   }
   const problem = conversionProblem(schema);
-  if (problem !== undefined) {
-    errors.push(invalid(`${around}.schema.openAPIV3Schema`, '', problem));
-    return;
-  }
+  if (problem !== undefined) errors.push(invalid(`${around}.schema.openAPIV3Schema`, '', problem));
   const seen = new Set<string>();
   for (const [index, { jsonPath }] of selectableFields.entries()) {
     const here = `${at}[${index}].jsonPath`;

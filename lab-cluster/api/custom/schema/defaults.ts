@@ -2,7 +2,7 @@
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { cloneValue } from '../../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
-import { dropMalformed, metadataProblems, resourcesIn } from './embedded.ts';
+import { dropMalformed, malformedField, metadataProblems, type Resource, resourcesIn } from './embedded.ts';
 import { prune } from './prune.ts';
 import { nodeOf, type SchemaNode } from './schema-node.ts';
 
@@ -40,7 +40,9 @@ function isSettled(node: SchemaNode, object: object): boolean {
   const walk: Walk = { fills: false, addedLength: 0 };
   fill(walk, node, object);
   if (unknown.length > 0 || hadNulls || walk.addedLength > 0) return false;
-  return !node.hasEmbedded || resourcesIn(node, object, '').every((resource) => metadataProblems(resource, { prune: false }).length === 0);
+  const isValid = (resource: Resource): boolean =>
+    resource.fields['metadata'] !== null && metadataProblems(resource, { prune: false }).length === 0 && !malformedField(resource);
+  return !node.hasEmbedded || resourcesIn(node, object, '').every(isValid);
 }
 
 function fill(walk: Walk, node: SchemaNode, value: unknown): void {

@@ -72,6 +72,7 @@ export function dropMalformed(resource: Resource): void {
   const { fields, path } = resource;
   for (const name of ['apiVersion', 'kind']) if (typeof fields[name] !== 'string') delete fields[name];
   const { metadata } = fields;
+  if (metadata === null) fields['metadata'] = {};
   if (!isPlainObject(metadata)) return;
   for (const problem of metadataProblems(resource, { prune: true }))
     if (problem.what !== 'unknown') delete (metadata as Resource['fields'])[problem.path[path.length + 1] as string];

@@ -1,9 +1,8 @@
-// The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32`.
+// The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32` and `k8s-short-name`.
 // Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
 import { goRegex } from '../../../cel/regex.ts';
 import { parseCidr, parseIp } from '../../shared/addresses/ip.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
-import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../shared/text/utf8.ts';
 import { durationNanos } from './duration-format.ts';
 
@@ -39,8 +38,6 @@ const FORMATS: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['date', isDate],
   ['duration', (text) => durationNanos(text) !== undefined],
   ['datetime', isDateTime],
-  ['k8sshortname', (text) => dns1123Label(text).length === 0],
-  ['k8slongname', (text) => dns1123Subdomain(text).length === 0],
 ]);
 
 /** An absolute URL or an absolute path. In a request `#` starts no fragment: it is valid in a path only, like `^`. */

@@ -44,9 +44,9 @@ function matches(pattern: string, text: string): boolean {
   return true;
 }
 
-/** Whether Go decodes the number as an int64. JavaScript cannot tell the largest one from the next number. */
+/** Whether Go decodes the number as an int64. JavaScript rounds the largest ones up, so they count as too large. */
 export function isInt64(value: number): boolean {
-  return Number.isInteger(value) && Math.abs(value) <= 2 ** 63;
+  return Number.isInteger(value) && value < 2 ** 63 && value >= -(2 ** 63);
 }
 
 /** Whether a float counts as an integer. Models swag.IsFloat64AJSONInteger, which forgives a small excess in positive numbers. */

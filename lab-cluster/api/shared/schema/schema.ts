@@ -3,6 +3,7 @@
 import type { Kind } from '../../kind.ts';
 import { nearestName } from '../names/nearest-name.ts';
 import { ManagedFieldsList } from '../object/managed-fields.ts';
+import { sortedValue } from '../object/sorted-value.ts';
 import { QUANTITY_SHAPE_PROBLEM, parseQuantity, roundedUp, spellQuantity } from '../quantities/quantity.ts';
 import { base64Of, firstIllegalByte, isBase64 } from '../text/base64.ts';
 import { type GoTimeType, readGoTime } from '../time/go-time.ts';
@@ -31,6 +32,8 @@ export interface ShapeProblem {
   readonly suggestion?: string;
   /** Go's decoder returns this error at once. It collects the others, and then returns the first. */
   readonly stops?: true;
+  /** The server drops this unknown field without a word, so only checks without changes report it. */
+  readonly isIgnored?: true;
 }
 
 /**
@@ -206,6 +209,8 @@ function walkScalar(state: Walk, scalar: Scalar, goType: string, value: unknown)
     case 'bytes':
       return walkBytes(state, goType, value);
     case 'any':
+      // The internal type holds such a value as maps, which Go sorts.
+      if (goType === 'v1.JSON') return state.prune ? sortedValue(value) : value;
       return isSchemaUnion({ goType }) ? walkUnion(state, goType, value) : value;
   }
 }
@@ -221,10 +226,13 @@ function walkUnion(state: Walk, goType: string, value: unknown): unknown {
   }
   const inner: Walk = { ...state, root: schema, path: [], problems: undefined };
   walkValue(inner, schema, value);
-  const problem = decodeProblem(inner.problems ?? NONE);
-  if (problem !== undefined) {
+  const broken = decodeProblem(inner.problems ?? NONE);
+  for (const problem of broken === undefined ? (state.prune ? NONE : (inner.problems ?? NONE)) : [broken]) {
     const path = [...state.path, ...problem.path];
-    report(state, { ...problem, path, field: printPath(path), stops: true });
+    const field = printPath(path);
+    const message = problem.message.replace(/(?<=into Go )(?:struct field \S+|value)/, () => `struct field ${goFieldPath(state)}`);
+    if (problem === broken) report(state, { ...problem, path, field, message, stops: true });
+    else report(state, { ...problem, path, field, message: `unknown field ${JSON.stringify(field)}`, isIgnored: true });
   }
   return value;
 }
