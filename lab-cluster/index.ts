@@ -57,10 +57,13 @@ export { parseTaggedJson, taggedJson } from './lab/time/session-json.ts';
 export { RELEASE } from './release.ts';
 export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './lab/time/session-limits.ts';
 export { findKind } from './api/registry.ts';
-export { checkManifest, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
+export { checkManifest, isAboutOtherErrors, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';
-export { describeField, type FieldDescription } from './api/shared/schema/describe.ts';
-export { type FieldFacts, fieldsAt } from './api/shared/schema/schema-lookup.ts';
+export { describeField, type FieldDescription } from './api/describe-field.ts';
+export { fieldsAt } from './api/field-lookup.ts';
+export type { FieldFacts } from './api/shared/schema/schema-lookup.ts';
+export type { CustomResourceDefinition } from './api/apiextensions/custom-resource-definition/types.ts';
+export type { TypeName } from './api/custom/catalog-for.ts';
 export { controllerOf, type KubeObject, type ObjectMeta, type Condition, type Draft } from './api/shared/object/object.ts';
 export type { ApiRequest, ApiResponse, ObjectList, Parameters, StreamFrame, UserInfo, WatchEvent } from './api/shared/requests/request.ts';
 export {

@@ -11,6 +11,7 @@ import type { Offer } from '../../lab-cluster/manifests/assist/offers.ts';
 import type { Range } from '../../lab-cluster/manifests/field-ranges.ts';
 import type { App } from '../app.ts';
 import { readUserImages } from '../lab/user-images.ts';
+import { CustomKinds } from './custom-kinds.ts';
 import { liveUri } from './live-files.ts';
 import type { Answer, Position } from './manifest-protocol.ts';
 import { yamlDocuments } from './manifests.ts';
@@ -30,19 +31,20 @@ const itemKinds: Readonly<Record<Offer['type'], vscode.CompletionItemKind>> = {
 export function createFieldHelp(app: App): vscode.Disposable {
   const { reader } = app;
   const files = new WorkspaceFiles(reader);
+  const sources = { app, files, customKinds: new CustomKinds(app, files) };
   return vscode.Disposable.from(
     files,
+    sources.customKinds,
     vscode.languages.registerHoverProvider(yamlDocuments, {
       async provideHover(document, position) {
-        const at = textAt(document, position);
-        const help = at && (await reader.call('help', at));
+        const help = await ask(sources, document, position, (question) => reader.call('help', question));
         return help && new vscode.Hover(new vscode.MarkdownString(help.markdown), rangeIn(document, help));
       },
     }),
     vscode.languages.registerCompletionItemProvider(yamlDocuments, {
       async provideCompletionItems(document, position) {
         const [before, offset] = [document.lineAt(position).text, document.offsetAt(position)];
-        const found = await ask(app, files, document, position, (question) => reader.call('complete', question));
+        const found = await ask(sources, document, position, (question) => reader.call('complete', question));
         if (found === undefined) return [];
         // The user may have typed more meanwhile, so the range is relative to the position.
         const range = new vscode.Range(position.translate(0, found.start - offset), position.translate(0, found.end - offset));
@@ -53,7 +55,7 @@ export function createFieldHelp(app: App): vscode.Disposable {
     }),
     vscode.languages.registerDefinitionProvider(yamlDocuments, {
       async provideDefinition(document, position) {
-        const found = await ask(app, files, document, position, (question) => reader.call('definitions', question));
+        const found = await ask(sources, document, position, (question) => reader.call('definitions', question));
         return Promise.all((found ?? []).map((definition) => locationOf(app, document, definition)));
       },
     }),
@@ -88,8 +90,7 @@ function rangeIn(document: vscode.TextDocument, { start, end }: Range): vscode.R
 }
 
 async function ask<T>(
-  app: App,
-  files: WorkspaceFiles,
+  { app, files, customKinds }: { readonly app: App; readonly files: WorkspaceFiles; readonly customKinds: CustomKinds },
   document: vscode.TextDocument,
   position: vscode.Position,
   call: (question: Position) => Promise<Answer<T>>,
@@ -99,11 +100,12 @@ async function ask<T>(
   const question = { ...at, file: document.uri.toString(), namespace: app.namespace };
   const first = await call(question);
   if ('result' in first) return first.result;
-  const { kinds, images } = first.needs;
+  const { kinds, images, types } = first.needs;
   const [lists, described] = await Promise.all([
     Promise.all(kinds.map((kind) => listInCluster(app, kind))),
     images ? readUserImages() : undefined,
     kinds.length > 0 ? files.send() : undefined,
+    types.length > 0 ? customKinds.send(types) : undefined,
   ]);
   const second = await call({
     ...question,

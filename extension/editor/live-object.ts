@@ -4,7 +4,7 @@ import type { ApiResponse, KubeObject, Status } from '../../lab-cluster/index.ts
 import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
 import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/kubectl/resources.ts';
 import { type JsonMap, stringAt } from '../../lab-cluster/kubectl/values.ts';
-import { changesOf, hasSameIntent, replacementOf } from '../../lab-cluster/manifests/live-edit.ts';
+import { changesOf, hasSameIntent, patchTypeOf, replacementOf } from '../../lab-cluster/manifests/live-edit.ts';
 import { readObject } from '../pods/container-ref.ts';
 
 /** Controllers may write the status between the read and the update. The update is then sent again. */
@@ -59,8 +59,8 @@ export class LiveObject {
       if (choice === undefined && !hasSameIntent(seen, live)) return { type: 'conflict', live, canKeepBoth: seen !== undefined };
       const isPatch = choice === 'keep both' && seen !== undefined;
       const response = await (isPatch
-        ? this.#send('PATCH', changesOf(edited, seen, live))
-        : this.#send('PUT', replacementOf(edited, live)));
+        ? this.#send('PATCH', patchTypeOf(live), changesOf(edited, seen, live))
+        : this.#send('PUT', 'application/json', replacementOf(edited, live)));
       if (response.code === 409 && attempt < maxAttempts) continue;
       if (isFailure(response)) return { type: 'refused', status: response.body };
       const saved = response.body as KubeObject;
@@ -70,15 +70,12 @@ export class LiveObject {
     }
   }
 
-  #send(method: 'PUT' | 'PATCH', body: JsonMap): Promise<ApiResponse> {
+  #send(method: 'PUT' | 'PATCH', contentType: string, body: JsonMap): Promise<ApiResponse> {
     return this.#api.request({
       method,
       path: objectPath(this.resource, this.ref.namespace, this.ref.name),
       query: { fieldManager: 'kubectl-edit', fieldValidation: 'Strict' },
-      headers: {
-        'user-agent': 'kubectl',
-        'content-type': method === 'PUT' ? 'application/json' : 'application/strategic-merge-patch+json',
-      },
+      headers: { 'user-agent': 'kubectl', 'content-type': contentType },
       body,
     });
   }

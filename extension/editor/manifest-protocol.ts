@@ -1,6 +1,6 @@
 // The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
 import type { ReadObjects } from '../../lab-cluster/kubectl/read-objects.ts';
-import type { Status } from '../../lab-cluster/index.ts';
+import type { CustomResourceDefinition, Status, TypeName } from '../../lab-cluster/index.ts';
 import type { JsonMap } from '../../lab-cluster/kubectl/values.ts';
 import type { Completions } from '../../lab-cluster/manifests/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/manifests/assist/definition.ts';
@@ -22,7 +22,15 @@ export interface Position {
   readonly outside?: { readonly objects: readonly JsonMap[]; readonly images: readonly string[] };
 }
 
-export type Answer<T> = { readonly result: T } | { readonly needs: { readonly kinds: readonly string[]; readonly images: boolean } };
+export type Answer<T> = { readonly result: T } | { readonly needs: Needs };
+
+export interface Needs {
+  /** The kinds whose objects are needed. */
+  readonly kinds: readonly string[];
+  readonly images: boolean;
+  /** The types whose definitions are needed. Null stands for all. */
+  readonly types: readonly (TypeName | null)[];
+}
 
 /** The present text of a file: the whole text, or the edits since it was last sent, in order, with the new length of the text. */
 export type SentText = { readonly whole: string } | { readonly edits: readonly TextChange[]; readonly length: number };
@@ -46,7 +54,7 @@ export interface ManifestMethods {
   /** Kind → what the cluster does not simulate of it. Complete kinds are absent. */
   kindNotes: { params: null; result: Readonly<Record<string, string>> };
   render: { params: { readonly object: unknown }; result: string };
-  help: { params: { readonly text: string; readonly offset: number }; result: FieldHelp | null };
+  help: { params: Position; result: Answer<FieldHelp | null> };
   complete: { params: Position; result: Answer<Completions> };
   definitions: { params: Position; result: Answer<readonly Definition[]> };
   /** Finds a field in the text of one object. */
@@ -56,8 +64,16 @@ export interface ManifestMethods {
   lineOfField: { params: { readonly text: string; readonly field: string }; result: number };
   renamable: { params: { readonly text: string; readonly offset: number }; result: RenameStart | null };
   rename: { params: { readonly text: string; readonly offset: number; readonly name: string }; result: Renaming };
-  /** Updates files of the workspace; null removes one. The result is the number of files that the worker has. */
-  index: { params: { readonly files: readonly { readonly file: string; readonly text: string | null }[] }; result: number };
+  /** Updates files of the workspace; null removes one. `count` is the number of files that the worker has. */
+  index: {
+    params: { readonly files: readonly { readonly file: string; readonly text: string | null }[] };
+    result: { readonly count: number; readonly hasNewDefinitions: boolean };
+  };
+  /** The names of the cluster's definitions, and those that the worker lacks. The result is the number that the worker has. */
+  clusterDefinitions: {
+    params: { readonly names: readonly string[]; readonly changed: readonly CustomResourceDefinition[] };
+    result: number;
+  };
 }
 
 export type ManifestMethod = keyof ManifestMethods;

@@ -11,6 +11,7 @@ import { fieldOfLine, lineOfField } from '../../lab-cluster/manifests/assist/fie
 import { helpAt } from '../../lab-cluster/manifests/assist/hover.ts';
 import { renamableAt, renameLabel } from '../../lab-cluster/manifests/assist/rename-label.ts';
 import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
+import { Definitions } from '../../lab-cluster/manifests/definitions.ts';
 import type { FileRole } from '../../lab-cluster/manifests/file-role.ts';
 import { liveScheme } from '../../lab-cluster/manifests/live-edit.ts';
 import { roleOfFile } from '../../lab-cluster/manifests/manifest-file.node.ts';
@@ -26,8 +27,9 @@ type Handlers = {
   ) => ManifestMethods[M]['result'] | Promise<ManifestMethods[M]['result']>;
 };
 
-const reader = new ManifestReader(checkManifest);
-const workspace = new WorkspaceObjects();
+const customDefinitions = new Definitions();
+const reader = new ManifestReader(checkManifest, customDefinitions);
+const workspace = new WorkspaceObjects(reader);
 const open = new ReadingSlices(new OpenManifests(reader, roleOfUri));
 
 /** The files around a manifest say whether it is a template or a patch. The worker can read them only on this computer. */
@@ -57,7 +59,7 @@ const handlers: Handlers = {
       }),
     ),
   render: ({ object }) => reader.render(object),
-  help: ({ text, offset }) => helpAt(text, offset),
+  help: (at) => workspace.answer(at, ({ catalogFor }) => helpAt(at.text, at.offset, catalogFor)),
   complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),
   definitions: (at) => workspace.answer(at, (around) => definitionsAt(at.text, at.offset, around)),
   locate: ({ text, path }) => rangeOfField(text, path),
@@ -65,7 +67,11 @@ const handlers: Handlers = {
   lineOfField: ({ text, field }) => lineOfField(text, field),
   renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
   rename: ({ text, offset, name }) => renameLabel(text, offset, name),
-  index: ({ files }) => workspace.update(files),
+  index: ({ files }) => ({
+    count: workspace.update(files),
+    hasNewDefinitions: files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true),
+  }),
+  clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),
 };
 
 if (parentPort === null) throw new Error('manifest-worker.ts runs as a worker thread');

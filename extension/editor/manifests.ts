@@ -84,6 +84,15 @@ export class Manifests implements vscode.Disposable {
     return (this.of(document)?.problems ?? []).filter((problem) => problem.start <= end && start <= problem.end);
   }
 
+  /** Reads the documents with custom resources again, because a definition has changed. */
+  readCustomAgain(): void {
+    for (const document of vscode.workspace.textDocuments) {
+      const tracked = this.#tracked.get(document.uri.toString());
+      const isCustom = tracked?.reading?.documents.some(({ customTypes }) => customTypes !== undefined) === true;
+      if (tracked !== undefined && (isCustom || tracked.isReading)) this.#schedule(document, tracked);
+    }
+  }
+
   dispose(): void {
     for (const { timer } of this.#tracked.values()) clearTimeout(timer);
     vscode.Disposable.from(...this.#subscriptions, this.#read, this.#closed).dispose();

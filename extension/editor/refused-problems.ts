@@ -1,5 +1,5 @@
 // Finds the text to underline for the error of a write: the field of each cause, or without causes the name of the object. Pure.
-import { type ManifestProblem, problemOfCause, type Status } from '../../lab-cluster/index.ts';
+import { isAboutOtherErrors, type ManifestProblem, problemOfCause, type Status } from '../../lab-cluster/index.ts';
 import { parseYaml, readDocument } from '../../lab-cluster/kubectl/yaml-documents.ts';
 import { findingProblems } from '../../lab-cluster/manifests/finding-problems.ts';
 import type { Problem } from '../../lab-cluster/manifests/manifest-types.ts';
@@ -9,7 +9,9 @@ export function refusedProblems(text: string, status: Status): readonly Problem[
   const document = parseYaml(text);
   const read = readDocument(text);
   const object = read.ok ? read.value : undefined;
-  const causes = (status.details?.causes ?? []).filter(({ field }) => field !== undefined && field !== '');
+  const causes = (status.details?.causes ?? []).filter(
+    ({ field, message = '' }) => field !== undefined && field !== '' && !isAboutOtherErrors(message),
+  );
   const findings = causes.map((cause) => problemOfCause(cause, object));
   return findingProblems(text, document, findings.length > 0 ? findings : [wholeRefusal(status)]);
 }

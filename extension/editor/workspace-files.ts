@@ -2,6 +2,7 @@
 // question that needs them, and again after they change.
 import { vscode } from '../vscode.ts';
 import { maxCheckedCharacters } from '../../lab-cluster/kubectl/yaml-text.ts';
+import { Emitter } from '../lab/emitter.ts';
 import type { ManifestClient } from './manifest-client.ts';
 
 const pattern = '**/*.{yaml,yml}';
@@ -11,12 +12,19 @@ export class WorkspaceFiles implements vscode.Disposable {
   readonly #reader: ManifestClient;
   readonly #changed = new Map<string, vscode.Uri>();
   readonly #sent = new Set<string>();
+  readonly #changes = new Emitter<void>();
+  readonly #definitions = new Emitter<void>();
   #watching: vscode.Disposable | undefined;
   #sending: Promise<void> = Promise.resolve();
 
   constructor(reader: ManifestClient) {
     this.#reader = reader;
   }
+
+  /** Fires when the worker's files have become outdated, after the first `send`. */
+  readonly onChange = this.#changes.event;
+  /** Fires when the worker has got or lost a file with CustomResourceDefinitions. */
+  readonly onDefinitions = this.#definitions.event;
 
   /** Resolves when the worker has the present text of all files. */
   send(): Promise<void> {
@@ -39,17 +47,26 @@ export class WorkspaceFiles implements vscode.Disposable {
       if (text === null) this.#sent.delete(file);
       else this.#sent.add(file);
     }
+    const { count, hasNewDefinitions } = await this.#reader.call('index', { files });
     // A worker that has crashed starts without files.
-    if ((await this.#reader.call('index', { files })) !== this.#sent.size) this.dispose();
+    if (count !== this.#sent.size) this.dispose();
+    if (hasNewDefinitions) this.#definitions.fire();
   }
 
   async #watch(): Promise<void> {
     const note = (uri: vscode.Uri): void => {
       if (!/\.ya?ml$/.test(uri.path) || uri.path.includes('/node_modules/')) return;
-      if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) this.#changed.set(uri.toString(), uri);
+      if (vscode.workspace.getWorkspaceFolder(uri) === undefined) return;
+      this.#changed.set(uri.toString(), uri);
+      this.#changes.fire();
     };
     const noteAll = (prefix = ''): void => {
       for (const file of this.#sent) if (file.startsWith(prefix)) this.#changed.set(file, vscode.Uri.parse(file));
+      if (this.#changed.size > 0) this.#changes.fire();
+    };
+    const beginAgain = (): void => {
+      this.dispose();
+      this.#changes.fire();
     };
     // VS Code reports a deleted folder without its files.
     const deletions = vscode.workspace.createFileSystemWatcher('**', true, true, false);
@@ -62,8 +79,8 @@ export class WorkspaceFiles implements vscode.Disposable {
       watcher.onDidChange(note),
       vscode.workspace.onDidChangeTextDocument(({ document }) => note(document.uri)),
       vscode.workspace.onDidCloseTextDocument(({ uri }) => note(uri)),
-      vscode.workspace.onDidChangeWorkspaceFolders(() => this.dispose()),
-      vscode.workspace.onDidRenameFiles(() => this.dispose()),
+      vscode.workspace.onDidChangeWorkspaceFolders(beginAgain),
+      vscode.workspace.onDidRenameFiles(beginAgain),
     );
     noteAll();
     for (const uri of await vscode.workspace.findFiles(pattern, '**/node_modules/**', maxFiles)) note(uri);

@@ -1,10 +1,17 @@
 // Keeps the manifests of the workspace in the worker, and tells the extension what else a question needs. Pure.
+import type { TypeName } from '../../lab-cluster/index.ts';
 import { FileObjects } from '../../lab-cluster/manifests/assist/known-objects.ts';
 import type { Surroundings } from '../../lab-cluster/manifests/assist/surroundings.ts';
+import type { ManifestReader } from '../../lab-cluster/manifests/manifest-reader.ts';
 import type { Answer, Position } from './manifest-protocol.ts';
 
 export class WorkspaceObjects {
   readonly #files = new Map<string, FileObjects>();
+  readonly #reader: ManifestReader;
+
+  constructor(reader: ManifestReader) {
+    this.#reader = reader;
+  }
 
   /** Returns the number of files that the worker has. */
   update(files: readonly { readonly file: string; readonly text: string | null }[]): number {
@@ -16,8 +23,9 @@ export class WorkspaceObjects {
   }
 
   /** Most questions need only their file. For the others, the answer lists what the extension must fetch before it asks again. */
-  answer<T>({ file, namespace, outside }: Position, compute: (around: Surroundings) => T): Answer<T> {
-    const needs = { kinds: [] as string[], images: false };
+  answer<T>({ file, text, namespace, outside }: Position, compute: (around: Surroundings) => T): Answer<T> {
+    const needs = { kinds: [] as string[], images: false, types: [] as (TypeName | null)[] };
+    const catalogFor = this.#reader.catalogFor(file, text);
     const result = compute({
       namespace,
       objects: (kinds) => {
@@ -26,11 +34,15 @@ export class WorkspaceObjects {
         const written = [...this.#files].flatMap(([other, objects]) => (other === file ? [] : objects.ofKinds(kinds)));
         return [...written, ...outside.objects.map((object) => ({ object }))];
       },
+      catalogFor: (type) => {
+        needs.types.push(type ?? null);
+        return catalogFor(type);
+      },
       images: () => {
         needs.images = true;
         return outside?.images ?? [];
       },
     });
-    return outside === undefined && (needs.images || needs.kinds.length > 0) ? { needs } : { result };
+    return outside === undefined && (needs.images || needs.kinds.length + needs.types.length > 0) ? { needs } : { result };
   }
 }

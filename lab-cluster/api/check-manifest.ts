@@ -1,13 +1,17 @@
 // Checks a manifest in the editor with the API server's decoder, defaults and validation, before it is sent.
+import { positionOf } from './authors-path.ts';
+import type { Catalog } from './catalog.ts';
+import { catalogAbout, type CatalogFor, groupOf, onlyBuiltIn } from './custom/catalog-for.ts';
+import { checkObject as checkCustomShape, coerceObject } from './custom/schema/coerce.ts';
+import { fieldAt } from './field-lookup.ts';
 import type { Kind } from './kind.ts';
-import { isServed, isServedGroup, kindOf, kinds } from './registry.ts';
+import { isServedGroup, kindOf } from './registry.ts';
 import { fieldErrorBody, type FieldError } from './shared/errors/field-errors.ts';
 import type { StatusCause } from './shared/errors/status.ts';
 import { nearestName } from './shared/names/nearest-name.ts';
 import { cloneValue } from './shared/object/equal-and-clone.ts';
 import type { KubeObject } from './shared/object/object.ts';
 import { type Path, parsePath, printPath, valueAt } from './shared/schema/field-path.ts';
-import { fieldAt } from './shared/schema/schema-lookup.ts';
 import { type ShapeProblem, checkShape, conformShape } from './shared/schema/schema.ts';
 import { checkCreate } from './validate-object.ts';
 
@@ -26,16 +30,17 @@ export interface ManifestProblem {
 }
 
 /** Finds all problems in one document. Those that prevent decoding come first. Never throws, for any input. */
-export function checkManifest(object: unknown): readonly ManifestProblem[] {
+export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuiltIn): readonly ManifestProblem[] {
   if (!isRecord(object)) return [problem([], 'a Kubernetes object is a mapping with apiVersion, kind and metadata', 'NotAnObject')];
   if (object['kind'] === 'List' && Array.isArray(object['items'])) {
-    return object['items'].flatMap((item, index) => checkManifest(item).map((one) => below(['items', index], one)));
+    return object['items'].flatMap((item, index) => checkManifest(item, catalogFor).map((one) => below(['items', index], one)));
   }
   const { apiVersion, kind: name } = object;
   if (typeof apiVersion !== 'string' || apiVersion === '' || typeof name !== 'string' || name === '')
     return headerProblems(apiVersion, name);
-  const kind = kindOf(apiVersion, name);
-  return kind === undefined ? [noMatch(apiVersion, name)] : checkObject(kind, object);
+  const catalog = catalogAbout({ apiVersion, kind: name }, catalogFor);
+  const kind = catalog.kindOf(apiVersion, name);
+  return kind === undefined ? [noMatch(catalog, apiVersion, name)] : checkObject(kind, object);
 }
 
 /** How the lab's implementation of this kind differs from Kubernetes. */
@@ -56,27 +61,33 @@ function headerProblems(apiVersion: unknown, name: unknown): readonly ManifestPr
 }
 
 /** kubectl's message for an unknown kind, with the most similar kind or version. */
-function noMatch(apiVersion: string, name: string): ManifestProblem {
+function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestProblem {
   const message = `no matches for kind ${JSON.stringify(name)} in version ${JSON.stringify(apiVersion)}`;
-  const versions = kinds.filter((kind) => kind.kind === name).map((kind) => kind.apiVersion);
+  const named = catalog.kinds.filter((kind) => kind.kind === name);
+  const versions = named.map((kind) => kind.apiVersion);
   // Groups of custom resources contain a dot. So a group without a dot is either built in or misspelt.
-  const group = apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
+  const group = groupOf(apiVersion);
   const isBuiltIn = isServedGroup(group) || !group.includes('.');
-  const version = isBuiltIn ? versions[0] : nearestName(apiVersion, versions);
-  if (version !== undefined) return { ...problem(['apiVersion'], message, 'NoMatch'), suggestion: version };
-  const suggestion = nearestName(
-    name,
-    kinds.filter((kind) => kind.apiVersion === apiVersion).map((kind) => kind.kind),
-  );
-  if (suggestion !== undefined) return { ...problem(['kind'], message, 'NoMatch'), suggestion };
-  const at = isServed(apiVersion) ? 'kind' : 'apiVersion';
+  const version = isBuiltIn ? versions[0] : (named.find((kind) => kind.group === group)?.apiVersion ?? nearestName(apiVersion, versions));
+  const suggested = (field: string, suggestion: string, isCustom: boolean): ManifestProblem =>
+    // The similar name may belong to another definition that is not known here.
+    ({ ...problem([field], message, 'NoMatch'), suggestion, ...(isCustom && { severity: 'warning' }) });
+  if (version !== undefined) return suggested('apiVersion', version, groupOf(version) !== group && kindOf(version, name) === undefined);
+  const siblings = catalog.kinds.filter((kind) => kind.apiVersion === apiVersion).map((kind) => kind.kind);
+  const similar = nearestName(name, siblings);
+  if (similar !== undefined) return suggested('kind', similar, !isBuiltIn);
+  const at = siblings.length > 0 ? 'kind' : 'apiVersion';
   if (isBuiltIn) return problem([at], message, 'NoMatch');
   // This is a custom resource or a kind that the lab does not implement, so it is not the author's error.
-  return { ...problem([at], `${message}: this lab does not serve it`, 'NoMatch'), severity: 'warning' };
+  const why = group === 'resource.k8s.io' ? 'this lab does not serve it' : NO_DEFINITION;
+  return { ...problem([at], `${message}: ${why}`, 'NoMatch'), severity: 'warning' };
 }
 
+const NO_DEFINITION =
+  'no valid CustomResourceDefinition for it was found, so its fields are not checked. Add the definition to your files, or install it in the cluster';
+
 function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>): readonly ManifestProblem[] {
-  const shape = checkShape(kind, object);
+  const shape = kind.custom === undefined ? checkShape(kind, object) : checkCustomShape(kind.custom.schema, object);
   const problems = shape.map(shapeProblem);
   if (shape.some((one) => one.what !== 'unknown')) return problems;
   const draft = draftOf(kind, object, shape);
@@ -86,6 +97,7 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>): rea
   const errors = kind.computed === true ? all.filter(({ field }) => !field.startsWith('metadata.')) : all;
   const mended = shape.flatMap(({ path, suggestion }) => (suggestion === undefined ? [] : [[...path.slice(0, -1), suggestion]]));
   for (const error of errors) {
+    if (isAboutOtherErrors(error.detail)) continue;
     const found = ruleProblem(kind, error, object);
     // The value of a misspelt field may be invalid only because the suggested field is the wrong one.
     if (!mended.some((path) => path.every((step, index) => found.path[index] === step))) problems.push(found);
@@ -105,7 +117,8 @@ function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: r
     delete owner[written];
   }
   // A renamed field can hold a value of the wrong type. It is then removed.
-  for (const { what, path } of conformShape(kind, copy)) if (what !== 'unknown') remove(copy, path);
+  const problems = kind.custom === undefined ? conformShape(kind, copy) : coerceObject(kind.custom.schema, copy);
+  for (const { what, path } of problems) if (what !== 'unknown') remove(copy, path);
   copy['metadata'] = { ...(copy['metadata'] as object | undefined) };
   const metadata = copy['metadata'] as Record<string, unknown>;
   if (!kind.namespaced) delete metadata['namespace'];
@@ -123,44 +136,32 @@ function remove(object: unknown, path: Path): void {
   else if (isRecord(owner) && last !== undefined) delete owner[last];
 }
 
-function shapeProblem({ what, path, message, suggestion }: ShapeProblem): ManifestProblem {
+function shapeProblem({ what, path, message, suggestion, isIgnored }: ShapeProblem): ManifestProblem {
   const reason = what === 'unknown' ? 'UnknownField' : what === 'type' ? 'TypeMismatch' : 'Malformed';
-  return { ...problem(path, message, reason), ...(suggestion === undefined ? {} : { suggestion }) };
+  const found = { ...problem(path, message, reason), ...(suggestion === undefined ? {} : { suggestion }) };
+  return isIgnored === true ? { ...found, message: `${message}: the API server drops it silently`, severity: 'warning' } : found;
 }
 
 function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestProblem {
-  const path = authorsPath(error, object);
+  const { path, field } = positionOf(error, object);
   const supported = error.type === 'FieldValueNotSupported' ? [...error.detail.matchAll(/"([^"]*)"/g)].map((match) => match[1] ?? '') : [];
   // If no supported value is similar, suggest the usual one.
   const near = typeof error.value === 'string' ? nearestName(error.value, supported) : undefined;
   const suggestion = near ?? (supported.length > 0 ? fieldAt(kind, path)?.values[0] : undefined);
-  const found: ManifestProblem = { ...problem(path, fieldErrorBody(error), error.type), field: error.field };
+  const found: ManifestProblem = { ...problem(path, fieldErrorBody(error), error.type), field };
   return suggestion === undefined ? found : { ...found, suggestion };
 }
 
 /** Finds the position in the document `object` that a cause in the server's Status is about. */
 export function problemOfCause({ reason = '', message = '', field = '' }: StatusCause, object: unknown): ManifestProblem {
   const value = /^[^:]*: "([^"]*)"/.exec(message)?.[1];
-  const path = authorsPath({ field, ...(value === undefined ? {} : { value }) }, object);
-  return { ...problem(path, message, reason), field };
+  const position = positionOf({ field, detail: message, ...(value === undefined ? {} : { value }) }, object);
+  return { ...problem(position.path, message, reason), field: position.field };
 }
 
-/** Converts the server's field path to a position in the document that the author wrote. */
-function authorsPath({ field, value }: Pick<FieldError, 'field' | 'value'>, object: unknown): Path {
-  const path = [...parsePath(field)];
-  const last = path.length - 1;
-  // The server's path of a template's labels lacks `metadata`.
-  if (path[last - 1] === 'template' && (path[last] === 'labels' || path[last] === 'annotations')) path.splice(last, 0, 'metadata');
-  // The server copies `clusterIP` into the list `clusterIPs`.
-  if (path[1] === 'clusterIPs' && valueAt(object, ['spec', 'clusterIPs']) === undefined) return ['spec', 'clusterIP'];
-  // A path with names in braces is about several fields of one item. Point to the item.
-  const braces = path.findIndex((step) => typeof step === 'string' && step.includes('{'));
-  if (braces !== -1) return path.slice(0, braces);
-  const map = valueAt(object, path);
-  if (typeof value !== 'string' || !isRecord(map)) return path;
-  // The error is about one key or value of a map. Point to that entry.
-  const key = Object.hasOwn(map, value) ? value : Object.keys(map).find((one) => map[one] === value);
-  return key === undefined ? path : [...path, key];
+/** The server adds this note to the errors of a custom object. It has no place in the text. */
+export function isAboutOtherErrors(message: string): boolean {
+  return message.includes('some validation rules were not checked');
 }
 
 function warningProblem(text: string): ManifestProblem {

@@ -1,13 +1,15 @@
 // Applies and deletes the objects of manifests like `kubectl apply -f` and `kubectl delete -f`: in order, and continuing after
 // errors.
 // Models staging/src/k8s.io/kubectl/pkg/cmd/apply.
+import type { CustomResourceDefinition } from '../api/apiextensions/custom-resource-definition/types.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { userAgentOf } from '../api/shared/requests/release.ts';
+import { neededDefinitions, untilEstablished } from './apply-definitions.ts';
 import { applyObject, type ApplyTarget } from './apply-object.ts';
 import { isFailure, type KubeApi } from './kube-api.ts';
 import { objectName, refusal, warning } from './kubectl-words.ts';
-import { objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
+import { collectionName, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
 import { isMap, stringAt } from './values.ts';
 
 const headers = { 'user-agent': userAgentOf('kubectl') };
@@ -53,18 +55,29 @@ export async function applyManifests(
   manifests: readonly unknown[],
   options: ApplyOptions,
 ): Promise<readonly Outcome[]> {
-  const outcomes = await forEachTarget(mapper, manifests, options, (target) => applyOne(api, target, options));
+  const [definitions, others] = definitionsApart(manifests);
+  const apply = (target: ApplyTarget): Promise<Outcome> => applyOne(api, target, options);
+  const first = await forEachTarget(mapper, definitions, options, apply);
+  if (options.dryRun !== true) await untilEstablished(api, first.flatMap(({ after }) => after ?? []) as CustomResourceDefinition[]);
+  const outcomes = [...first, ...(await forEachTarget(mapper, others, options, apply))];
   return outcomes.length > 0 ? outcomes : [failed(['error: no objects passed to apply'])];
 }
 
-/** Deletes the objects of the manifests in order. */
+/** Deletes the objects of the manifests in order, and the definitions of their kinds last. */
 export async function deleteManifests(
   api: KubeApi,
   mapper: RestMapper,
   manifests: readonly unknown[],
   options: ApplyOptions,
 ): Promise<readonly Outcome[]> {
-  return forEachTarget(mapper, manifests, options, (target) => deleteOne(api, target, options));
+  const [definitions, others] = definitionsApart(manifests);
+  return forEachTarget(mapper, [...others, ...definitions], options, (target) => deleteOne(api, target, options));
+}
+
+function definitionsApart(manifests: readonly unknown[]): readonly [definitions: readonly unknown[], others: readonly unknown[]] {
+  const all = flattenLists(manifests);
+  const needed = neededDefinitions(all);
+  return [[...needed], all.filter((manifest) => !needed.has(manifest))];
 }
 
 async function forEachTarget(
@@ -74,7 +87,8 @@ async function forEachTarget(
   act: (target: ApplyTarget) => Promise<Outcome>,
 ): Promise<readonly Outcome[]> {
   const outcomes: Outcome[] = [];
-  for (const manifest of flattenLists(manifests)) {
+  mapper.forgetCustom();
+  for (const manifest of manifests) {
     const target = await resolve(mapper, manifest, options);
     outcomes.push(typeof target === 'string' ? failed([target]) : await act(target));
   }
@@ -127,7 +141,7 @@ async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOpti
 
 function refOf(target: ApplyTarget): ObjectRef {
   const { namespace, name } = target;
-  return { plural: target.resource.plural, name, ...(namespace !== undefined && { namespace }) };
+  return { plural: collectionName(target.resource), name, ...(namespace !== undefined && { namespace }) };
 }
 
 async function applyOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {

@@ -118,6 +118,11 @@ export function qualified(name: string, resource: Resource): string {
   return resource.group === '' ? name : `${name}.${resource.group}`;
 }
 
+/** The `plural` of an `ObjectRef`. That of a custom kind includes its group. */
+export function collectionName(resource: Resource): string {
+  return resourceByKind(apiVersionOf(resource), resource.kind) === undefined ? qualified(resource.plural, resource) : resource.plural;
+}
+
 export function collectionPath(resource: Resource, namespace?: string): string {
   const base = resource.group === '' ? `/api/${resource.version}` : `/apis/${resource.group}/${resource.version}`;
   return resource.namespaced && namespace !== undefined
@@ -175,6 +180,11 @@ export class RestMapper {
   /** Clears the discovered resources, because another cluster is used from now on. */
   reset(): void {
     this.#asked.clear();
+  }
+
+  /** Custom kinds come and go. */
+  forgetCustom(): void {
+    for (const apiVersion of this.#asked.keys()) if (!isBuiltInGroup(splitApiVersion(apiVersion).group)) this.#asked.delete(apiVersion);
   }
 
   async find(apiVersion: string, kind: string): Promise<Resource | undefined> {

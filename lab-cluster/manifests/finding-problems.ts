@@ -1,5 +1,6 @@
 // Converts the findings of the API server's rules to problems in the text, with quick fixes. Pure functions.
 import { isScalar } from 'yaml';
+import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
 import type { ManifestProblem } from '../index.ts';
 import { firstLine, placeOf, type Range, rangeOf, underline } from './field-ranges.ts';
 import type { Fix, Problem } from './manifest-types.ts';
@@ -9,7 +10,12 @@ import { readDocument, type YamlDocument, topMap } from '../kubectl/yaml-documen
 /** Only the first findings of a document get computed fixes, because each costs a search in its text. */
 const MAX_FIXED = 50;
 
-export function findingProblems(text: string, document: YamlDocument, findings: readonly ManifestProblem[]): readonly Problem[] {
+export function findingProblems(
+  text: string,
+  document: YamlDocument,
+  findings: readonly ManifestProblem[],
+  catalogFor: CatalogFor = onlyBuiltIn,
+): readonly Problem[] {
   const read = readDocument(text);
   return findings.map((finding, index) => {
     const place = placeOf(document, finding.path);
@@ -18,7 +24,7 @@ export function findingProblems(text: string, document: YamlDocument, findings: 
     const isUnknown = finding.reason === 'UnknownField';
     const range = (isUnknown && place.complete ? place.key : underline(place, text)) ?? wholeStart(text, document);
     const suggested = place.complete && finding.suggestion !== undefined ? replacement(text, finding.suggestion, isUnknown, place) : [];
-    const computed = read.ok && index < MAX_FIXED ? quickFixes(text, document, read.value, finding) : [];
+    const computed = read.ok && index < MAX_FIXED ? quickFixes(text, document, read.value, finding, catalogFor) : [];
     const fixes = [...suggested, ...computed.filter(({ title }) => title !== suggested[0]?.title)];
     return { ...range, severity: severityOf(finding), code: finding.field, message: messageOf(finding, isUnknown), fixes };
   });
@@ -26,7 +32,7 @@ export function findingProblems(text: string, document: YamlDocument, findings: 
 
 /** `cpu:3` as the only field of a map is valid YAML: a text. So the API server reports a wrong type. */
 function missingSpace(text: string, value: Range | undefined, { field, message }: ManifestProblem): Problem | undefined {
-  if (value === undefined || !message.includes('cannot unmarshal string')) return undefined;
+  if (value === undefined || !/cannot unmarshal string|must be of type object: "string"/.test(message)) return undefined;
   const key = /^[A-Za-z][\w./-]*:(?=[^\s:/])/.exec(text.slice(value.start, value.end))?.[0];
   const isFirstInLine = /^ *$/.test(text.slice(text.lastIndexOf('\n', value.start) + 1, value.start));
   if (key === undefined || !isFirstInLine) return undefined;
@@ -36,8 +42,8 @@ function missingSpace(text: string, value: Range | undefined, { field, message }
 }
 
 /** An unknown kind may be a custom resource, so it is only information. */
-function severityOf({ reason, severity }: ManifestProblem): Problem['severity'] {
-  return reason === 'NoMatch' && severity === 'warning' ? 'information' : severity;
+function severityOf({ reason, severity, suggestion }: ManifestProblem): Problem['severity'] {
+  return reason === 'NoMatch' && severity === 'warning' && suggestion === undefined ? 'information' : severity;
 }
 
 function messageOf(finding: ManifestProblem, isUnknown: boolean): string {

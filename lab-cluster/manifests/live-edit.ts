@@ -1,6 +1,7 @@
 // The rules for editing an object of the cluster as a file: its path, its text, and which changes of others are a conflict. Pure.
 import type { KubeObject } from '../index.ts';
-import { type ObjectRef, resourceByPlural, storedResources } from '../kubectl/resources.ts';
+import { mergePatchBetween } from '../kubectl/json-merge-patch.ts';
+import { type ObjectRef, resourceByKind, resourceByPlural, storedResources } from '../kubectl/resources.ts';
 import { threeWayPatch } from '../kubectl/three-way-patch.ts';
 import { isEqual, isMap, type JsonMap, valueAt } from '../kubectl/values.ts';
 
@@ -17,13 +18,18 @@ const PROGRESS_ANNOTATIONS: ReadonlySet<string> = new Set([
   'endpoints.kubernetes.io/last-change-trigger-time',
 ]);
 
-/** For example `/in the cluster/default/web.deployment.yaml`. */
+/** For example `/in the cluster/default/web.deployment.yaml`, or for a custom kind `/in the cluster/example.com/default/a.widgets.yaml`. */
 export function livePath({ plural, namespace, name }: ObjectRef): string {
-  const kind = resourceByPlural(plural)?.kind.toLowerCase() ?? plural;
-  return `${FOLDER}/${namespace === undefined ? '' : `${namespace}/`}${name}.${kind}.yaml`;
+  const [, own = plural, group] = /^([^.]+)\.(.+)$/.exec(plural) ?? [];
+  const kind = resourceByPlural(plural)?.kind.toLowerCase() ?? own;
+  return [FOLDER, group, namespace, `${name}.${kind}.yaml`].filter((part) => part !== undefined).join('/');
 }
 
 export function refOfLivePath(path: string): ObjectRef | undefined {
+  // A group has a dot, and a namespace has none.
+  const [, root, group, place, own, plural] = /^(\/[^/]+)\/([^/.]+\.[^/]+)\/(?:([^/]+)\/)?([^/]+)\.([^/.]+)\.yaml$/.exec(path) ?? [];
+  if (root === FOLDER && own !== undefined)
+    return { plural: `${plural}.${group}`, name: own, ...(place !== undefined && { namespace: place }) };
   const [, folder, namespace, name, kind] = /^(\/[^/]+)\/(?:([^/]+)\/)?([^/]+)\.([a-z]+)\.yaml$/.exec(path) ?? [];
   const resource = storedResources.find((candidate) => candidate.kind.toLowerCase() === kind);
   if (folder !== FOLDER || name === undefined || resource?.namespaced !== (namespace !== undefined)) return undefined;
@@ -48,14 +54,29 @@ export function replacementOf(edited: JsonMap, live: KubeObject): JsonMap {
   const written = metadata['annotations'] ?? {};
   // Annotations of a wrong type stay as they are, so that the server reports them.
   const annotations = isMap(written) ? { ...written, ...Object.fromEntries(progress) } : written;
-  return { ...edited, metadata: { ...metadata, annotations, resourceVersion: live.metadata.resourceVersion } };
+  // A custom kind without the status subresource would lose the status that the text omits.
+  const status = isCustom(live) ? valueAt(live, ['status']) : undefined;
+  return {
+    ...(status !== undefined && { status }),
+    ...edited,
+    metadata: { ...metadata, annotations, resourceVersion: live.metadata.resourceVersion },
+  };
 }
 
-/** The strategic merge patch with only the user's changes since `seen`. It keeps what others changed in other fields of `live`. */
+/** The patch with only the user's changes since `seen`. It keeps what others changed in other fields of `live`. */
 export function changesOf(edited: JsonMap, seen: KubeObject, live: KubeObject): JsonMap {
   const before = intentOf(seen);
-  const patch = threeWayPatch(live.kind, before, intentOf(edited), before);
+  const patch = isCustom(live) ? mergePatchBetween(before, intentOf(edited)) : threeWayPatch(live.kind, before, intentOf(edited), before);
   return { ...patch, metadata: { ...mapAt(patch, ['metadata']), resourceVersion: live.metadata.resourceVersion } };
+}
+
+/** The type of the patch that `changesOf` makes. Custom kinds take no strategic merge patch. */
+export function patchTypeOf(live: KubeObject): string {
+  return isCustom(live) ? 'application/merge-patch+json' : 'application/strategic-merge-patch+json';
+}
+
+function isCustom({ apiVersion, kind }: KubeObject): boolean {
+  return resourceByKind(apiVersion, kind) === undefined;
 }
 
 function intentOf(object: unknown): JsonMap {

@@ -1,5 +1,8 @@
 // Reads complete YAML files for the editor and returns their outlines and problems. It runs in a worker, so typing never waits for it.
 import { stringify } from 'yaml';
+import type { CatalogFor, TypeName } from '../api/custom/catalog-for.ts';
+import type { Kind } from '../api/kind.ts';
+import { Definitions, FileDefinitions } from './definitions.ts';
 import type { FileRole } from './file-role.ts';
 import type { CheckObject, Problem, Reading } from './manifest-types.ts';
 import { type ManifestReading, readManifest } from './read-manifest.ts';
@@ -13,7 +16,15 @@ const maxFiles = 50;
 
 interface KnownFile {
   readonly role: FileRole;
-  readonly documents: DocumentCache<ManifestReading>;
+  readonly documents: DocumentCache<KnownDocument>;
+  /** Those of the last text that needed them. */
+  definitions: FileDefinitions | undefined;
+}
+
+/** A reading stays valid as long as the custom kinds that it has used stay the same. */
+interface KnownDocument {
+  reading: ManifestReading | undefined;
+  used: readonly (readonly [TypeName, readonly Kind[]])[];
 }
 
 interface Part extends Segment {
@@ -23,10 +34,13 @@ interface Part extends Segment {
 
 export class ManifestReader {
   readonly #check: CheckObject;
+  readonly #definitions: Definitions;
   readonly #files = new Map<string, KnownFile>();
 
-  constructor(check: CheckObject) {
+  /** `definitions` are those outside the file that is read. */
+  constructor(check: CheckObject, definitions = new Definitions()) {
     this.#check = check;
+    this.#definitions = definitions;
   }
 
   /**
@@ -37,8 +51,26 @@ export class ManifestReader {
     if (isBinary(text)) return notice(text, 'This file does not look like text, so it is not checked.');
     if (text.length > maxCheckedCharacters) return tooLarge(text);
     const parts = splitDocuments(text).flatMap(splitAtMissingSeparators);
-    const readings = yield* this.#cacheOf(file, role).resolve(parts.map((part) => part.text));
+    const documents = finished(this.#fileOf(file, role).documents.resolve(parts.map((part) => part.text)));
+    const catalogFor = this.catalogFor(file, text);
+    const readings: ManifestReading[] = [];
+    for (const [index, known] of documents.entries()) {
+      const isKnown = known.reading !== undefined && known.used.every(([type, kinds]) => areSame(kinds, catalogFor(type).customKinds));
+      readings.push(isKnown && known.reading ? known.reading : this.#readDocument(known, parts[index]?.text ?? '', role, catalogFor));
+      if (!isKnown) yield;
+    }
     return collect(parts, readings);
+  }
+
+  /** The kinds that the manifests in this text of a file can have. */
+  catalogFor(file: string, text: string): CatalogFor {
+    let own: FileDefinitions | undefined;
+    return this.#definitions.catalogFor(file, () => {
+      const known = this.#files.get(file);
+      own ??= new FileDefinitions(text, known?.definitions);
+      if (known !== undefined) known.definitions = own;
+      return own;
+    });
   }
 
   forget(file: string): void {
@@ -50,19 +82,32 @@ export class ManifestReader {
     return stringify(readable(object), { lineWidth: 0, aliasDuplicateObjects: false });
   }
 
-  #cacheOf(file: string, role: FileRole): DocumentCache<ManifestReading> {
+  #fileOf(file: string, role: FileRole): KnownFile {
     const before = this.#files.get(file);
-    const known = before?.role === role ? before : { role, documents: this.#newCache(role) };
+    const unread = (): KnownDocument => ({ reading: undefined, used: [] });
+    const known = before?.role === role ? before : { role, documents: new DocumentCache(unread), definitions: undefined };
     this.#files.delete(file);
     this.#files.set(file, known);
     const [oldest] = this.#files.keys();
     if (this.#files.size > maxFiles && oldest !== undefined) this.#files.delete(oldest);
-    return known.documents;
+    return known;
   }
 
-  #newCache(role: FileRole): DocumentCache<ManifestReading> {
-    return new DocumentCache((text: string) => readManifest(text, this.#check, role));
+  #readDocument(known: KnownDocument, text: string, role: FileRole, catalogFor: CatalogFor): ManifestReading {
+    const used = new Map<string, KnownDocument['used'][number]>();
+    const { outline, problems } = readManifest(text, this.#check, role, (type) => {
+      const catalog = catalogFor(type);
+      if (type !== undefined) used.set(`${type.apiVersion} ${type.kind}`, [type, catalog.customKinds]);
+      return catalog;
+    });
+    known.used = [...used.values()];
+    const customTypes = known.used.map(([type]) => type);
+    return (known.reading = { outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline, problems });
   }
+}
+
+function areSame(left: readonly Kind[], right: readonly Kind[]): boolean {
+  return left.length === right.length && left.every((kind, at) => kind === right[at]);
 }
 
 /** Runs a generator to its end and returns its result. */

@@ -1,4 +1,5 @@
 // The result of reading a YAML file: its documents and problems, as plain data with offsets into the text.
+import type { CatalogFor, TypeName } from '../api/custom/catalog-for.ts';
 import type { ManifestProblem } from '../index.ts';
 import type { Range } from './field-ranges.ts';
 
@@ -41,6 +42,8 @@ export interface ManifestOutline {
   readonly items: number;
   /** How this kind is simplified compared with Kubernetes. Empty if it is not. */
   readonly note: string;
+  /** The types in the document that need a CustomResourceDefinition. Absent if there are none. */
+  readonly customTypes?: readonly TypeName[];
 }
 
 export interface Reading {
@@ -49,7 +52,7 @@ export interface Reading {
 }
 
 /** Checks one object with the API server's rules. */
-export type CheckObject = (object: unknown) => readonly ManifestProblem[];
+export type CheckObject = (object: unknown, catalogFor: CatalogFor) => readonly ManifestProblem[];
 
 export interface SyntaxAdvice {
   readonly message: string;

@@ -3,7 +3,14 @@ import type { ManifestProblem } from '../index.ts';
 import { isMap, valueAt } from '../kubectl/values.ts';
 
 /** Rules about a single value. Other rules compare several fields, and the patched object may contain those. */
-const ABOUT_ONE_VALUE: ReadonlySet<string> = new Set(['UnknownField', 'TypeMismatch', 'Malformed', 'FieldValueNotSupported', 'NoMatch']);
+const ABOUT_ONE_VALUE: ReadonlySet<string> = new Set([
+  'UnknownField',
+  'TypeMismatch',
+  'Malformed',
+  'FieldValueNotSupported',
+  'FieldValueTypeInvalid',
+  'NoMatch',
+]);
 
 export function findingsInPatch(findings: readonly ManifestProblem[], patch: unknown): readonly ManifestProblem[] {
   return findings.filter(({ path, reason }) => ABOUT_ONE_VALUE.has(reason) && valueAt(patch, path) !== undefined);

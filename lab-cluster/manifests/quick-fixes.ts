@@ -1,10 +1,13 @@
 // Proposes corrections for the API server's findings: missing fields, values of a wrong type, selectors that do not match. Pure.
 import { isScalar } from 'yaml';
-import { fieldAt } from '../api/shared/schema/schema-lookup.ts';
+import { type CatalogFor, kindOfType } from '../api/custom/catalog-for.ts';
+import { placeInSchema } from '../api/custom/schema/lookup.ts';
+import { fieldAt, type Typed } from '../api/field-lookup.ts';
 import { encodeBase64 } from '../api/shared/text/base64.ts';
 import { type FieldFacts, fieldsAt, type ManifestProblem } from '../index.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import type { YamlDocument } from '../kubectl/yaml-documents.ts';
+import { exampleValue } from './assist/custom-examples.ts';
 import { dotted, entriesAt, itemPaths, kindOf, nameOf, podPathOf } from './assist/known-objects.ts';
 import { referenceAt } from './assist/references.ts';
 import { usualValues } from './assist/usual-values.ts';
@@ -20,7 +23,13 @@ interface Correction {
 }
 
 /** `value`: the parsed document. */
-export function quickFixes(text: string, document: YamlDocument, value: unknown, finding: ManifestProblem): readonly Fix[] {
+export function quickFixes(
+  text: string,
+  document: YamlDocument,
+  value: unknown,
+  finding: ManifestProblem,
+  catalogFor: CatalogFor,
+): readonly Fix[] {
   const root = finding.path[0] === 'items' ? finding.path.slice(0, 2) : [];
   const object = valueAt(value, root);
   if (!isMap(object)) return [];
@@ -31,7 +40,8 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   const { node } = placeOf(document, finding.path);
   // `1.10` is the number 1.1, but its author means the text.
   const written = isScalar(node) ? node.source : undefined;
-  return corrections(object, { ...finding, path: finding.path.slice(root.length) }, written).flatMap(
+  const type = kindOfType(typeOf(object), catalogFor) ?? typeOf(object);
+  return corrections(type, object, { ...finding, path: finding.path.slice(root.length) }, written).flatMap(
     ({ title, path, value: corrected }) => {
       const whole = [...root, ...path];
       const place = placeOf(document, whole);
@@ -43,12 +53,22 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   );
 }
 
-function corrections(object: JsonMap, { path, reason, message }: ManifestProblem, written: string | undefined): readonly Correction[] {
+function corrections(
+  type: Typed,
+  object: JsonMap,
+  { path, reason, message }: ManifestProblem,
+  written: string | undefined,
+): readonly Correction[] {
   if (message.includes('`selector` does not match template `labels`')) return selectorCorrections(object);
-  if (reason === 'TypeMismatch') return typeCorrections(object, path, written);
+  const isMistyped = reason === 'FieldValueTypeInvalid' && /: "(?:string|integer|number|boolean|object|array)"$/.test(message);
+  if (reason === 'TypeMismatch' || isMistyped) return typeCorrections(type, object, path, written);
+  const [plural, group] = [stringAt(valueAt(object, ['spec', 'names']), 'plural'), stringAt(object['spec'], 'group')];
+  if (message.endsWith('spec.names.plural+"."+spec.group')) return plural && group ? [changeTo(path, `${plural}.${group}`)] : [];
   if (reason === 'FieldValueNotFound' && dotted(path).endsWith('.volumeMounts.name')) return mountCorrections(object, path);
   const value = valueAt(object, path);
-  if (value === undefined || value === null) return reason.startsWith('FieldValue') ? additions(object, path, reason, message) : [];
+  if (value === undefined || value === null) return reason.startsWith('FieldValue') ? additions(type, object, path, reason, message) : [];
+  const [, limit] = /should be (?:less|greater) than or equal to (\S+)$/.exec(message) ?? [];
+  if (limit !== undefined) return [changeTo(path, Number(limit))];
   if (typeof value !== 'string') return [];
   if (message.includes('illegal base64')) return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
   const name = value
@@ -92,8 +112,8 @@ function selectorCorrections(object: JsonMap): readonly Correction[] {
   return selector.length === 0 ? [] : labels.length === 0 ? [toTemplate] : [toTemplate, toSelector];
 }
 
-function typeCorrections(object: JsonMap, path: FieldPath, written: string | undefined): readonly Correction[] {
-  const field = fieldAt(typeOf(object), path);
+function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written: string | undefined): readonly Correction[] {
+  const field = fieldAt(kind, path);
   const value = valueAt(object, path);
   if (field === undefined) return [];
   // For an item of a list or map, the facts are those of the whole field.
@@ -108,7 +128,8 @@ function typeCorrections(object: JsonMap, path: FieldPath, written: string | und
   }
   if (written === undefined) return [];
   if (type === 'string') return [{ title: `Put \`${written}\` in quotes`, path, value: written }];
-  if (type === 'integer' && /^-?\d{1,9}$/.test(written)) return [changeTo(path, Number(written))];
+  if ((type === 'integer' && /^-?\d{1,9}$/.test(written)) || (type === 'number' && /^-?\d{1,9}(?:\.\d+)?$/.test(written)))
+    return [changeTo(path, Number(written))];
   return type === 'boolean' && /^(?:true|false)$/i.test(written) ? [changeTo(path, written.toLowerCase() === 'true')] : [];
 }
 
@@ -125,17 +146,21 @@ function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction
 }
 
 /** The server may name a missing field as invalid, because it reads it as 0 or as its default. */
-function additions(object: JsonMap, path: FieldPath, reason: string, message: string): readonly Correction[] {
-  const field = fieldAt(typeOf(object), path);
+function additions(type: Typed, object: JsonMap, path: FieldPath, reason: string, message: string): readonly Correction[] {
+  const field = fieldAt(type, path);
   const name = path.at(-1);
   // `resources[storage]` stands for `resources.requests.storage`.
-  if (dotted(path).endsWith('resources.storage')) {
+  if (type.custom === undefined && dotted(path).endsWith('resources.storage')) {
     return [{ title: 'Add `storage: 1Gi`', path: [...path.slice(0, -1), 'requests', 'storage'], value: '1Gi' }];
   }
   if (field === undefined || field.name !== name) return [];
   const allowed = allowedValues(message);
   if (allowed.length === 0 && reason !== 'FieldValueRequired' && !field.required) return [];
-  const values = allowed.length > 0 && !field.isList ? allowed : [exampleOf(object, path, field)];
+  const place = type.custom && placeInSchema(type.custom.schema, path);
+  const isChoice = type.kind === 'CustomResourceDefinition' && (name === 'type' || name === 'scope');
+  const words = isChoice ? usualValues(type.kind, dotted(path)) : allowed;
+  const example = (): unknown => (place !== undefined && 'node' in place ? exampleValue(place.node) : exampleOf(object, path, field));
+  const values = words.length > 0 && !field.isList ? words : [example()];
   return values.map((value) => ({
     title: `Add \`${name}${typeof value === 'string' || typeof value === 'number' ? `: ${value}` : ''}\``,
     path,
@@ -155,6 +180,9 @@ const EXAMPLES: readonly (readonly [RegExp, unknown])[] = [
   [/\.(?:mountPath|hostPath\.path)$/, '/data'],
   [/\.verbs$/, ['get', 'list']],
   [/^rules\.resources$/, ['pods']],
+  [/\.openAPIV3Schema$/, { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }],
+  [/\.openAPIV3Schema\..*\.items$/, { type: 'string' }],
+  [/\.conversionReviewVersions$/, ['v1']],
 ];
 
 /** A value for a missing field, with the required fields inside it. The user then adapts it. */

@@ -1,4 +1,5 @@
 // Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the document.
+import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
 import { simplificationOf } from '../index.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import { isTemplate, isTooDense, parseYaml, readDocument, type YamlDocument } from '../kubectl/yaml-documents.ts';
@@ -24,7 +25,12 @@ const notAManifest: ManifestReading = { outline: undefined, problems: [] };
 /** A text with neither word is not a manifest, so it need not be parsed. */
 const TYPED = /apiversion|kind/i;
 
-export function readManifest(text: string, check: CheckObject, role: FileRole = 'manifest'): ManifestReading {
+export function readManifest(
+  text: string,
+  check: CheckObject,
+  role: FileRole = 'manifest',
+  catalogFor: CatalogFor = onlyBuiltIn,
+): ManifestReading {
   if (role === 'configuration' || !TYPED.test(text)) return notAManifest;
   if (isTooDense(text)) return { outline: undefined, problems: [tooDense(text)] };
   const read = readDocument(text);
@@ -38,11 +44,17 @@ export function readManifest(text: string, check: CheckObject, role: FileRole = 
   const outline = { ...outlineOf(text, read.value), isReadable: true };
   if (isRendered(text, role)) return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const document = lazy(() => parseYaml(text));
-  const found = role === 'patch' ? patchProblems(text, document, read.value, check) : contentProblems(text, document, read.value, check);
+  const rules = { check, catalogFor };
+  const found = role === 'patch' ? patchProblems(text, document, read.value, rules) : contentProblems(text, document, read.value, rules);
   // The file has a placeholder where the server requires a name or a number, so another tool must process it first.
   if (found === 'template') return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const duplicates = read.duplicates.length === 0 ? [] : duplicateProblems(text, document());
   return { outline, problems: sortedByPosition([...duplicates, ...found]) };
+}
+
+interface Rules {
+  readonly check: CheckObject;
+  readonly catalogFor: CatalogFor;
 }
 
 /** The syntax tree is built only if there are problems to underline. */
@@ -103,23 +115,28 @@ function brokenProblems(text: string, failure: Parameters<typeof syntaxProblem>[
   return sortedByPosition([...advice, ...withoutExplained(text, [syntaxProblem(text, failure)], advice)]);
 }
 
-function patchProblems(text: string, document: LazyDocument, value: JsonMap, check: CheckObject): readonly Problem[] {
+function patchProblems(text: string, document: LazyDocument, value: JsonMap, { check, catalogFor }: Rules): readonly Problem[] {
   const patch = withoutDirectives(value);
-  const findings = findingsInPatch(check(patch), patch);
-  return findings.length === 0 ? [] : findingProblems(text, document(), findings);
+  const findings = findingsInPatch(check(patch, catalogFor), patch);
+  return findings.length === 0 ? [] : findingProblems(text, document(), findings, catalogFor);
 }
 
 /** Checks that apiVersion and kind exist, then applies the rules of the API server. */
-function contentProblems(text: string, document: LazyDocument, value: JsonMap, check: CheckObject): readonly Problem[] | 'template' {
+function contentProblems(
+  text: string,
+  document: LazyDocument,
+  value: JsonMap,
+  { check, catalogFor }: Rules,
+): readonly Problem[] | 'template' {
   const kind = stringAt(value, 'kind') ?? '';
   if (kind === '' || stringAt(value, 'apiVersion') === undefined) return typeProblems(text, document(), value);
   const isList = kind.endsWith('List') && Array.isArray(value['items']);
   // `DeploymentList` and similar kinds are checked like `List`: item by item.
-  const all = check(isList ? { ...value, kind: 'List' } : value);
+  const all = check(isList ? { ...value, kind: 'List' } : value, catalogFor);
   if (all.some((finding) => finding.severity === 'error' && hasPlaceholder(value, finding.path))) return 'template';
   if (all.length === 0) return [];
-  // There are no rules for custom resources.
-  if (isList || all.every(({ reason }) => reason === 'NoMatch')) return findingProblems(text, document(), all);
+  // There is no advice for unknown kinds.
+  if (isList || all.every(({ reason }) => reason === 'NoMatch')) return findingProblems(text, document(), all, catalogFor);
   const advice = structureAdvice(text, document(), kind);
   // Omit errors that are only consequences of a missing line.
   const findings = all.filter((finding) => !advice.explained.has(String(finding.path[0])));
@@ -128,7 +145,7 @@ function contentProblems(text: string, document: LazyDocument, value: JsonMap, c
     all.filter(({ path, reason }) => path.length === 1 && reason === 'UnknownField').map(({ suggestion }) => suggestion),
   );
   const missing = advice.problems.filter((problem) => !misspelt.has(problem.code));
-  return [...missing, ...findingProblems(text, document(), findings)];
+  return [...missing, ...findingProblems(text, document(), findings, catalogFor)];
 }
 
 function hasPlaceholder(value: JsonMap, path: readonly (string | number)[]): boolean {

@@ -76,7 +76,8 @@ function sameOutline(old: ManifestOutline, now: ManifestOutline, by: number): bo
     old.isTemplate === now.isTemplate &&
     old.isReadable === now.isReadable &&
     old.items === now.items &&
-    old.note === now.note
+    old.note === now.note &&
+    (old.customTypes === now.customTypes || JSON.stringify(old.customTypes) === JSON.stringify(now.customTypes))
   );
 }
 

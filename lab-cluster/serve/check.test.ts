@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { definitionManifest } from '../testing/definitions.ts';
 import { parseArguments } from './arguments.ts';
 import { check, type Finding } from './check.ts';
 
@@ -50,6 +51,16 @@ test('checks folders recursively, reads UTF-16 files, and recognises patches by 
     'windows.yaml:5:1',
     'wrong.yml:5:1',
   ]);
+});
+
+test('checks a custom resource by a definition in another file', () => {
+  const other = mkdtempSync(path.join(tmpdir(), 'kubelab-check-'));
+  const schema = { type: 'object', properties: { crew: { type: 'integer', minimum: 1 } } };
+  writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n');
+  writeFileSync(path.join(other, 'b.yaml'), JSON.stringify(definitionManifest('Boat', { schema })));
+  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: crew: Invalid value: 0') });
+  expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 0, out: expect.stringContaining('no valid CustomResourceDefinition') });
+  rmSync(other, { recursive: true });
 });
 
 test('fails for a missing path, and still checks the others', () => {

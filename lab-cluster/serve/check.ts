@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { LineCounter } from 'yaml';
 import { checkManifest } from '../index.ts';
+import { Definitions } from '../manifests/definitions.ts';
 import { finished, ManifestReader } from '../manifests/manifest-reader.ts';
 import type { Problem, Reading } from '../manifests/manifest-types.ts';
 import type { CheckArguments } from './arguments.ts';
@@ -27,16 +28,20 @@ export interface Finding {
 
 /** Returns the exit code: 1 if there are errors, or files that cannot be read. */
 export function check({ files, format }: CheckArguments, output: Output): 0 | 1 {
-  const findings: Finding[] = [];
+  const texts: (readonly [file: string, text: string])[] = [];
   let isComplete = true;
   for (const named of files) {
     try {
-      for (const file of manifestFiles(named)) findings.push(...findingsIn(file));
+      for (const file of manifestFiles(named)) texts.push([file, readText(file)]);
     } catch (error) {
       output.err(`error: the path "${named}" cannot be read: ${error instanceof Error ? error.message : String(error)}`);
       isComplete = false;
     }
   }
+  // A custom resource is checked by a definition in any of the files.
+  const definitions = new Definitions();
+  for (const [file, text] of texts) definitions.setFile(file, text);
+  const findings = texts.flatMap(([file, text]) => findingsIn(file, text, definitions));
   if (format === 'json') output.out(JSON.stringify(findings, undefined, 2));
   else for (const finding of findings) output.out(lineOf(finding));
   return isComplete && findings.every(({ severity }) => severity !== 'error') ? 0 : 1;
@@ -59,16 +64,15 @@ export function manifestFiles(named: string): readonly string[] {
   return files;
 }
 
-export function readingOf(file: string, text: string): Reading {
-  return finished(new ManifestReader(checkManifest).read(file, text, roleOfFile(file)));
+export function readingOf(file: string, text: string, definitions?: Definitions): Reading {
+  return finished(new ManifestReader(checkManifest, definitions).read(file, text, roleOfFile(file)));
 }
 
-function findingsIn(file: string): readonly Finding[] {
-  const text = readText(file);
+function findingsIn(file: string, text: string, definitions: Definitions): readonly Finding[] {
   const lines = new LineCounter();
   lines.addNewLine(0);
   for (const { index } of text.matchAll(/\n/g)) lines.addNewLine(index + 1);
-  return readingOf(file, text).problems.map(({ start, severity, message, fixes }) => {
+  return readingOf(file, text, definitions).problems.map(({ start, severity, message, fixes }) => {
     const { line, col: column } = lines.linePos(start);
     return { file, line, column, severity, message, fixes: fixes.map(({ title }) => title) };
   });

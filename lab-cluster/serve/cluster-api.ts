@@ -1,6 +1,6 @@
 // A KubeApi for the command line: each request runs the simulation until it is answered.
-import type { ApiRequest, ApiResponse, Cluster, SpanId } from '../index.ts';
-import type { KubeApi } from '../kubectl/kube-api.ts';
+import type { ApiRequest, ApiResponse, Cluster, ObjectList, SpanId } from '../index.ts';
+import type { KubeApi, WatchListener, WatchSession } from '../kubectl/kube-api.ts';
 
 /** Virtual time after which a request fails, as in kubectl. */
 const REQUEST_LIMIT_US = 60_000_000;
@@ -29,7 +29,22 @@ export class ClusterApi implements KubeApi {
     return Promise.resolve(response);
   }
 
-  watch(): never {
-    throw new Error('the command line runs the cluster itself and does not use watches');
+  /** Runs the simulation until the caller cancels the watch. Simplified: each change reports all objects again, and deletions are left out. */
+  watch(path: string, listener: WatchListener): WatchSession {
+    let isOpen = true;
+    const limitUs = this.#cluster.nowUs + REQUEST_LIMIT_US;
+    const run = (): void => {
+      let reported = -1;
+      do {
+        if (this.#cluster.revision === reported) continue;
+        reported = this.#cluster.revision;
+        const { items = [] } = this.#cluster.read({ method: 'GET', path }).body as Partial<ObjectList>;
+        listener.frames(items.map((object) => ({ type: 'MODIFIED', object })));
+      } while (isOpen && this.#cluster.nowUs < limitUs && this.#cluster.step());
+      if (isOpen) listener.closed();
+    };
+    // The listener needs the session before its first call.
+    void Promise.resolve().then(run);
+    return { cancel: () => (isOpen = false) };
   }
 }

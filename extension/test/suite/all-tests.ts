@@ -5,6 +5,7 @@ import { separateColumns } from './columns.ts';
 import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { courseCommands } from './course.ts';
+import { customResources } from './custom-resources.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
 import { etcdKeys } from './etcd-keys.ts';
 import { keeping } from './keeping.ts';
@@ -30,6 +31,7 @@ export const tests: readonly SuiteTest[] = [
   ...inContainers,
   ...simulatedTerminal,
   ...assistance,
+  ...customResources,
   ...courseCommands,
   ...keeping,
 ];

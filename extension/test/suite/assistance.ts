@@ -12,19 +12,22 @@ const shop = { plural: 'deployments', namespace: 'default', name: 'shop' };
 const image = ['spec', 'template', 'spec', 'containers', 0, 'image'];
 const envFrom = (name: string): string => `          envFrom:\n            - configMapRef:\n                name: ${name}\n`;
 
-function endOf(document: vscode.TextDocument, text: string): vscode.Position {
+export function endOf(document: vscode.TextDocument, text: string): vscode.Position {
   assert.ok(document.getText().includes(text), `“${text}” is not in\n${document.getText()}`);
   return document.positionAt(document.getText().indexOf(text) + text.length);
 }
 
-async function replace(document: vscode.TextDocument, before: string, after: string): Promise<void> {
+export async function replace(document: vscode.TextDocument, before: string, after: string): Promise<void> {
   const edit = new vscode.WorkspaceEdit();
   const end = endOf(document, before);
   edit.replace(document.uri, new vscode.Range(end.translate(0, -before.length), end), after);
   assert.ok(await vscode.workspace.applyEdit(edit));
 }
 
-async function offers(document: vscode.TextDocument, position: vscode.Position): Promise<ReadonlyMap<string, vscode.CompletionItem>> {
+export async function offers(
+  document: vscode.TextDocument,
+  position: vscode.Position,
+): Promise<ReadonlyMap<string, vscode.CompletionItem>> {
   const { items } = await executeCommand<vscode.CompletionList>('vscode.executeCompletionItemProvider', document.uri, position);
   return new Map(items.flatMap((item) => (typeof item.label === 'string' ? [] : [[item.label.label, item] as const])));
 }

@@ -1,16 +1,18 @@
 // Computes the completions at a position of a YAML file, best first: whole objects, fields, or values. Pure.
-import { fieldSchemaAt } from '../../api/shared/schema/schema-lookup.ts';
+import { kindOfType } from '../../api/custom/catalog-for.ts';
+import { formAt } from '../../api/field-lookup.ts';
 import { describeField, type FieldFacts, fieldsAt } from '../../index.ts';
 import { usualApiVersion } from '../../kubectl/resources.ts';
 import { stringAt } from '../../kubectl/values.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';
 import { scalarText } from '../yaml-edits.ts';
 import { type Cursor, cursorAt } from './cursor.ts';
+import { customSnippet } from './custom-examples.ts';
 import { defaultsIn, defaultText } from './defaults.ts';
 import { dotted, kindsWithPods } from './known-objects.ts';
 import { type Offer, originOf, type Question, typeOffers, valueOffers } from './offers.ts';
 import { labelsReference } from './references.ts';
-import { objectSnippets, proposedText } from './snippets.ts';
+import { type ObjectSnippet, objectSnippets, proposedText } from './snippets.ts';
 import { type Surroundings, targetsOf } from './surroundings.ts';
 import { usualKeys } from './usual-values.ts';
 
@@ -23,6 +25,8 @@ export interface Completions extends Range {
 const NEEDED = new RegExp(
   [
     ':(?:apiVersion|kind|metadata)$',
+    '^CustomResourceDefinition:spec\\.versions\\.schema(?:\\.openAPIV3Schema)?$',
+    '^CustomResourceDefinition:(?!.*\\.(?:anyOf|oneOf|allOf|not)\\.).*\\.openAPIV3Schema\\.(?:.*\\.)?type$',
     `^(?:${kindsWithPods.join('|')}|Service|Ingress|PersistentVolume|PersistentVolumeClaim|HorizontalPodAutoscaler):spec$`,
     '^Service:spec\\.ports$',
     '^PersistentVolumeClaim:spec\\.(?:accessModes|resources)$',
@@ -37,6 +41,9 @@ const NEEDED = new RegExp(
 const SERVER_FIELD =
   /^status$|metadata\.(?:uid|resourceVersion|generation|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds|managedFields|selfLink)$/;
 
+/** The API has these fields, but the server rejects them. */
+const REFUSED = /^JSONSchemaProps\.(?:id|\$\w+|patternProperties|dependencies|additionalItems|definitions|uniqueItems)$/;
+
 export function completionsAt(text: string, offset: number, around: Surroundings): Completions {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return { start: offset, end: offset, offers: [] };
@@ -47,17 +54,17 @@ export function completionsAt(text: string, offset: number, around: Surroundings
 
 function offersAt(text: string, cursor: Cursor, around: Surroundings): readonly Offer[] {
   const { object, path, at } = cursor;
-  if (cursor.isAlone) return [...objectSnippets.map(snippetOffer), ...headerOffers(cursor)];
+  if (cursor.isAlone) return [...[...objectSnippets, ...customSnippets(around)].map(snippetOffer), ...headerOffers(cursor)];
   const kind = stringAt(object, 'kind');
   const apiVersion = stringAt(object, 'apiVersion') ?? usualApiVersion(kind ?? '');
   // Other YAML files have keys named `kind`, too.
   const hasOnlyHeader = Object.keys(object).every((key) => ['apiVersion', 'kind', 'metadata', 'spec'].includes(key));
   const isTypeField = at === 'value' && path.length === 1 && (path[0] === 'kind' || path[0] === 'apiVersion');
-  if (isTypeField) return hasOnlyHeader || apiVersion !== undefined || 'metadata' in object ? typeOffers(cursor) : [];
+  if (isTypeField) return hasOnlyHeader || apiVersion !== undefined || 'metadata' in object ? typeOffers(cursor, around.catalogFor) : [];
   if (kind === undefined || apiVersion === undefined) {
     return at === 'key' && path.length === 0 && (apiVersion !== undefined || 'metadata' in object) ? headerOffers(cursor) : [];
   }
-  const question = { text, cursor, type: { apiVersion, kind }, around };
+  const question = { text, cursor, type: kindOfType({ apiVersion, kind }, around.catalogFor) ?? { apiVersion, kind }, around };
   if (at === 'key') return keyOffers(question);
   const isBareList = typeof path.at(-1) === 'string' && describeField(question.type, path)?.isList === true;
   return isBareList
@@ -65,7 +72,18 @@ function offersAt(text: string, cursor: Cursor, around: Surroundings): readonly 
     : valueOffers(question, path);
 }
 
-function snippetOffer({ name, purpose, body }: (typeof objectSnippets)[number]): Offer {
+/** A custom kind with the name of another kind gets its group into the snippet's name. */
+function customSnippets({ catalogFor }: Surroundings): readonly ObjectSnippet[] {
+  const taken = new Set(objectSnippets.map(({ name }) => name));
+  return catalogFor().customKinds.flatMap((kind) => {
+    if (kind.custom?.isPreferred !== true) return [];
+    const name = taken.has(kind.kind) ? `${kind.kind} (${kind.group})` : kind.kind;
+    taken.add(name);
+    return [{ ...customSnippet(kind, kind.custom), name }];
+  });
+}
+
+function snippetOffer({ name, purpose, body }: ObjectSnippet): Offer {
   return { name, type: 'snippet', detail: purpose, documentation: `\`\`\`yaml\n${proposedText(body)}\`\`\``, insert: body };
 }
 
@@ -76,30 +94,30 @@ function headerOffers(cursor: Cursor): readonly Offer[] {
 
 function keyOffers(question: Question): readonly Offer[] {
   const { cursor, type } = question;
-  const value = fieldSchemaAt(type, cursor.path)?.value;
-  const last = cursor.path.at(-1);
-  if (value?.form === 'map') return last === describeField(type, cursor.path)?.name ? entryOffers(question) : [];
+  const form = formAt(type, cursor.path);
+  if (form === 'map') return entryOffers(question);
   // Directly below the key of a list, an offer begins the first item.
-  const dash = value?.form === 'list' && typeof last === 'string' ? '- ' : '';
+  const dash = form === 'list' ? '- ' : '';
   const path = dash === '' ? cursor.path : [...cursor.path, 0];
-  const isScalar = value?.form === 'scalar' || (value?.form === 'list' && value.item.form === 'scalar');
-  const offers = isScalar ? valueOffers(question, path) : fieldOffers(question, path, dash);
+  const offers = formAt(type, path) === 'scalar' ? valueOffers(question, path) : fieldOffers(question, path, dash);
   return offers.map((offer) => ({ ...offer, insert: dash + offer.insert }));
 }
 
 function fieldOffers({ cursor, type }: Question, path: FieldPath, dash: string): readonly Offer[] {
-  const defaults = defaultsIn(cursor.object, path);
+  const defaults = defaultsIn(type, cursor.object, path);
   // The editor itself indents new lines like the current one, so `below` adds only the difference.
   const below = `\n${' '.repeat(cursor.lead.trimStart().length + dash.length + 2)}`;
   const isInFlow = /[{,]\s*$/.test(cursor.lead);
   const isRequired = ({ name, required }: FieldFacts): boolean =>
-    (required && !/[tT]emplate\.metadata$/.test(dotted(path))) || NEEDED.test(`${type.kind}:${dotted([...path, name])}`);
+    (required && !/[tT]emplate\.metadata$/.test(dotted(path))) ||
+    NEEDED.test(`${type.custom === undefined ? type.kind : ''}:${dotted([...path, name])}`);
   const rank = (field: FieldFacts): number => (isRequired(field) ? 0 : SERVER_FIELD.test(dotted([...path, field.name])) ? 2 : 1);
   return fieldsAt(type, path)
-    .filter((field) => !cursor.siblings.has(field.name))
+    .filter((field) => !cursor.siblings.has(field.name) && !REFUSED.test(`${field.owner}.${field.name}`))
     .sort((a, b) => rank(a) - rank(b))
     .map((field) => {
       const fallback = defaults.get(field.name);
+      const written = field.description === undefined ? field.name : scalarText(field.name);
       const hasDefault = fallback !== undefined && typeof fallback !== 'object';
       const opening = field.isList ? `${below}- ` : field.hasFields || field.type.startsWith('map[') ? below : ' ';
       return {
@@ -107,7 +125,7 @@ function fieldOffers({ cursor, type }: Question, path: FieldPath, dash: string):
         type: 'field',
         detail: `${field.type}${isRequired(field) ? ', required' : hasDefault ? `, default ${defaultText(fallback)}` : ''}`,
         documentation: describeField(type, [...path, field.name])?.description ?? '',
-        insert: keyText(cursor, field.name, isInFlow ? ' ' : opening),
+        insert: keyText(cursor, written, isInFlow ? ' ' : opening),
       };
     });
 }

@@ -1,16 +1,20 @@
 // Finds the value that the API server gives to an absent field, by running the server's own defaulting on the manifest. Pure.
-import { kindOf } from '../../api/registry.ts';
+import type { Kind } from '../../api/kind.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../index.ts';
-import { isMap, type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
+import { isMap, type JsonMap, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 
 /** The fields that the server adds to the map at `path`. `without`: a field that counts as absent. */
-export function defaultsIn(object: JsonMap, path: FieldPath, without?: string): ReadonlyMap<string, unknown> {
-  const kind = kindOf(stringAt(object, 'apiVersion') ?? '', stringAt(object, 'kind') ?? '');
+export function defaultsIn(
+  kind: Pick<Kind, 'kind' | 'setDefaults'>,
+  object: JsonMap,
+  path: FieldPath,
+  without?: string,
+): ReadonlyMap<string, unknown> {
   const copy = cloneValue({ metadata: {}, ...object });
   const before = valueAt(copy, path);
-  if (kind?.setDefaults === undefined || !isMap(before)) return new Map();
+  if (kind.setDefaults === undefined || !isMap(before)) return new Map();
   if (without !== undefined) Reflect.deleteProperty(before, without);
   const written = new Set(Object.keys(before));
   try {

@@ -1,4 +1,6 @@
 // Computes the hover text of a field: its type, its meaning, its allowed values and its default. Pure.
+import { type CatalogFor, kindOfType, onlyBuiltIn } from '../../api/custom/catalog-for.ts';
+import type { Kind } from '../../api/kind.ts';
 import { describeField, simplificationOf } from '../../index.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import { parseYaml, readDocument } from '../../kubectl/yaml-documents.ts';
@@ -10,7 +12,7 @@ export interface FieldHelp extends Range {
   readonly markdown: string;
 }
 
-export function helpAt(text: string, offset: number): FieldHelp | null {
+export function helpAt(text: string, offset: number, catalogFor: CatalogFor = onlyBuiltIn): FieldHelp | null {
   const segment = segmentAt(text, offset);
   if (segment === undefined) return null;
   const { path: whole, onKey } = pathAt(parseYaml(segment.text), offset - segment.start);
@@ -20,30 +22,33 @@ export function helpAt(text: string, offset: number): FieldHelp | null {
   const path = whole.slice(root.length);
   const [apiVersion, kind] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')];
   if (onKey === undefined || !isMap(object) || apiVersion === undefined || kind === undefined) return null;
-  const field = describeField({ apiVersion, kind }, path.length === 1 && path[0] === 'kind' ? [] : path);
+  const names = { apiVersion, kind };
+  const type = kindOfType(names, catalogFor) ?? names;
+  const field = describeField(type, path.length === 1 && path[0] === 'kind' ? [] : path);
   if (field === undefined) return null;
   const note = path.length === 1 && (path[0] === 'kind' || path[0] === 'apiVersion') ? simplificationOf(apiVersion, kind) : undefined;
   const paragraphs = [
-    `\`${field.name}\`: ${field.type}${field.required && field.owner !== '' ? ', required' : ''}`,
-    ...ownDefault(object, path),
+    `${code(field.name)}: ${field.type}${field.required && field.owner !== '' ? ', required' : ''}`,
+    ...ownDefault(type, object, path),
     field.description,
     ...(field.values.length > 0 ? [`One of ${field.values.map(code).join(', ')}.`] : []),
-    ...defaultsBelow(object, path),
+    ...(field.limits?.length ? [field.limits.map(([word, limit]) => `- ${word}: ${code(limit)}`).join('\n')] : []),
+    ...defaultsBelow(type, object, path),
     ...(note === undefined ? [] : [`**In this cluster:** ${note}`]),
   ];
   return { markdown: paragraphs.join('\n\n'), start: onKey.start + segment.start, end: onKey.end + segment.start };
 }
 
-function ownDefault(object: JsonMap, path: FieldPath): readonly string[] {
+function ownDefault(type: Pick<Kind, 'kind' | 'setDefaults'>, object: JsonMap, path: FieldPath): readonly string[] {
   const name = String(path.at(-1));
-  const value = defaultsIn(object, path.slice(0, -1), name).get(name);
+  const value = defaultsIn(type, object, path.slice(0, -1), name).get(name);
   // The default of `spec` would be a whole object.
   return value === undefined || (path.length === 1 && isMap(value)) ? [] : [`**Default:** ${code(defaultText(value))}`];
 }
 
 /** For a list, the defaults of its first item. */
-function defaultsBelow(object: JsonMap, path: FieldPath): readonly string[] {
-  const defaults = [...defaultsIn(object, Array.isArray(valueAt(object, path)) ? [...path, 0] : path)];
+function defaultsBelow(type: Pick<Kind, 'kind' | 'setDefaults'>, object: JsonMap, path: FieldPath): readonly string[] {
+  const defaults = [...defaultsIn(type, object, Array.isArray(valueAt(object, path)) ? [...path, 0] : path)];
   if (defaults.length === 0) return [];
   return [`**The API server adds:** ${defaults.map(([key, value]) => code(`${key}: ${defaultText(value)}`)).join(', ')}`];
 }

@@ -1,5 +1,7 @@
 // The type of a completion, and the completions for values: kinds, enumerations, images, and the names of things that exist. Pure.
-import { kinds } from '../../api/registry.ts';
+import { type CatalogFor, groupOf } from '../../api/custom/catalog-for.ts';
+import type { Kind } from '../../api/kind.ts';
+import type { Typed } from '../../api/field-lookup.ts';
 import { describeField, knownImages } from '../../index.ts';
 import { isBuiltInGroup, usualApiVersion } from '../../kubectl/resources.ts';
 import { stringAt, valueAt } from '../../kubectl/values.ts';
@@ -28,23 +30,25 @@ export interface Offer {
 export interface Question {
   readonly text: string;
   readonly cursor: Cursor;
-  readonly type: { readonly apiVersion: string; readonly kind: string };
+  readonly type: Typed & Pick<Kind, 'setDefaults'>;
   readonly around: Surroundings;
 }
 
 /** The values of `kind` or `apiVersion`. Choosing a kind also writes its apiVersion. */
-export function typeOffers(cursor: Cursor): readonly Offer[] {
+export function typeOffers(cursor: Cursor, catalogFor: CatalogFor): readonly Offer[] {
   const { object, path } = cursor;
   const [kind, apiVersion] = [stringAt(object, 'kind'), stringAt(object, 'apiVersion')];
+  const { kinds } = catalogFor();
   if (path[0] === 'apiVersion') {
     const versions = kinds.filter((one) => kind === undefined || one.kind === kind).map((one) => one.apiVersion);
     const usual = usualApiVersion(kind ?? 'Pod');
-    return (usual === undefined ? [] : [usual, ...versions]).map((name) => ({ name, type: 'value', detail: '', insert: name }));
+    return [...(usual === undefined ? [] : [usual]), ...versions].map((name) => ({ name, type: 'value', detail: '', insert: name }));
   }
-  const group = apiVersion?.includes('/') === true ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
-  if (!isBuiltInGroup(group)) return [];
+  const group = groupOf(apiVersion ?? '');
   const fitting = kinds.filter((one) => one.apiVersion === apiVersion);
-  const others = cursor.isInList && fitting.length > 0 ? [] : kinds.filter((one) => one.apiVersion === usualApiVersion(one.kind));
+  const isUsual = (one: Kind): boolean => one.custom?.isPreferred ?? one.apiVersion === usualApiVersion(one.kind);
+  const others =
+    cursor.isInList && fitting.length > 0 ? [] : kinds.filter((one) => isUsual(one) && (isBuiltInGroup(group) || one.group === group));
   return [...fitting, ...others].map((one) => {
     const also = one.apiVersion === apiVersion ? undefined : versionChange(cursor, one.apiVersion);
     const documentation = describeField(one, [])?.description ?? '';
@@ -68,10 +72,14 @@ export function valueOffers(question: Question, path: FieldPath): readonly Offer
   if (field === undefined) return [];
   const name = dotted(path);
   if (name.endsWith('ontainers.image')) return imageOffers(question);
-  const fallback = defaultsIn(cursor.object, path.slice(0, -1)).get(String(path.at(-1)));
+  const fallback = defaultsIn(type, cursor.object, path.slice(0, -1)).get(String(path.at(-1)));
   const reference = referenceAt(cursor.object, path);
+  const typed = (word: string): string | number | boolean =>
+    /(?:integer|number|boolean)(?: or string)?$/.test(field.type) && /^(?:-?\d+(?:\.\d+)?|true|false)$/.test(word)
+      ? JSON.parse(word)
+      : word;
   const words = [
-    ...(field.values.length > 0 ? field.values : usualValues(type.kind, name)),
+    ...(field.values.length > 0 ? field.values.map(typed) : usualValues(type.kind, name)),
     ...(field.type === 'boolean' ? [true, false] : []),
     ...(typeof fallback === 'string' || typeof fallback === 'number' ? [fallback] : []),
   ];

@@ -145,6 +145,31 @@ subjects:
 const deployment = object('apps/v1', 'Deployment', 'web', replicated);
 const plainService = object('v1', 'Service', 'web', `\nspec:${service}`);
 
+const definition = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: <1:widgets>.<2:example.com>
+spec:
+  group: <2:example.com>
+  scope: Namespaced
+  names:
+    plural: <1:widgets>
+    kind: <3:Widget>
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              required: [<4:size>]
+              properties:
+                <4:size>:
+                  type: <5:integer>`;
+
 export const objectSnippets: readonly ObjectSnippet[] = [
   snippet('Deployment', 'keeps copies of a pod running', deployment),
   snippet('Deployment and Service', 'an application with an address', deployment, plainService),
@@ -186,9 +211,10 @@ export const objectSnippets: readonly ObjectSnippet[] = [
   snippet('ResourceQuota', 'limits a namespace', object('v1', 'ResourceQuota', 'quota', '\nspec:\n  hard:\n    pods: "<2:10>"')),
   snippet('LimitRange', 'default requests and limits', object('v1', 'LimitRange', 'defaults', limits)),
   snippet('PriorityClass', 'ranks pods for the scheduler', object('scheduling.k8s.io/v1', 'PriorityClass', 'high', '\nvalue: <2:1000>')),
+  snippet('CustomResourceDefinition', 'adds a kind to the API', definition),
 ];
 
 /** The text that a snippet inserts if the user changes no placeholder. */
 export function proposedText(body: string): string {
-  return body.replace(/\$\{\d:([^}]*)\}/g, '$1');
+  return body.replace(/\\([$}\\])|\$\{\d+:|\}/g, '$1');
 }

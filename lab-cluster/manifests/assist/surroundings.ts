@@ -1,4 +1,5 @@
 // What the editor knows beyond the file: the manifests of the workspace and the objects of the cluster. Pure.
+import { type CatalogFor, onlyBuiltIn } from '../../api/custom/catalog-for.ts';
 import type { JsonMap } from '../../kubectl/values.ts';
 import { FileObjects, type KnownObject } from './known-objects.ts';
 import { type FoundTarget, findTargets, type Reference } from './references.ts';
@@ -10,9 +11,11 @@ export interface Surroundings {
   objects(kinds: readonly string[]): readonly KnownObject[];
   /** The images that the workspace describes. */
   images(): readonly string[];
+  /** The kinds, with the custom ones of the file, the workspace and the cluster. */
+  readonly catalogFor: CatalogFor;
 }
 
-export const noSurroundings: Surroundings = { namespace: 'default', objects: () => [], images: () => [] };
+export const noSurroundings: Surroundings = { namespace: 'default', objects: () => [], images: () => [], catalogFor: onlyBuiltIn };
 
 /** What a reference of `object` can name. Targets in `text`, its own file, come first. */
 export function targetsOf(reference: Reference, object: JsonMap, text: string, around: Surroundings): readonly FoundTarget[] {

@@ -12,6 +12,15 @@ const SUBRESOURCES = 'pods/log pods/exec pods/portforward pods/eviction pods/sta
 
 /** The patterns match `Kind:path.without.indexes`. The first match counts. */
 const VALUES: Table = [
+  [/^CustomResourceDefinition:spec\.scope$/, 'Namespaced Cluster'],
+  [/^CustomResourceDefinition:spec\.conversion\.strategy$/, 'None Webhook'],
+  [/^CustomResourceDefinition:.*\.conversionReviewVersions$/, 'v1'],
+  [/^CustomResourceDefinition:.*\.additionalPrinterColumns\.type$/, 'string integer number boolean date'],
+  [/\.openAPIV3Schema\.type$/, 'object'],
+  [/\.openAPIV3Schema\..*\.type$/, 'string integer number boolean object array'],
+  [/\.openAPIV3Schema\..*\.format$/, 'date-time date duration uri email hostname ipv4 ipv6 cidr mac uuid byte password int32 int64'],
+  [/\.x-kubernetes-list-type$/, 'atomic set map'],
+  [/\.x-kubernetes-map-type$/, 'granular atomic'],
   [
     /^Secret:type$/,
     'Opaque kubernetes.io/tls kubernetes.io/basic-auth kubernetes.io/ssh-auth kubernetes.io/dockerconfigjson kubernetes.io/service-account-token',

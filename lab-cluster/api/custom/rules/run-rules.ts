@@ -128,6 +128,8 @@ function runNode(run: Run, node: RuleNode, place: Place): void {
   const fail = (detail: string): number => run.errors.push(invalid(place.path, schema.type ?? '', detail));
   for (const compiled of rules) {
     const { source, rule } = compiled;
+    // Only the check of a default meets a blank rule, which another check reports.
+    if (!source.rule?.trim()) continue;
     if (typeof rule === 'string') {
       fail(`rule compile error: ${rule}`);
       continue;

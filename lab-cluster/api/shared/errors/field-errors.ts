@@ -77,7 +77,8 @@ export function printFieldErrors(errors: readonly FieldError[]): string {
 /** Go prints values as JSON with `<`, `>` and `&` escaped. */
 function printValue(value: unknown): string {
   if (typeof value === 'string') return goQuote(value);
-  if (typeof value === 'number' && Number.isFinite(value) && (!Number.isInteger(value) || Math.abs(value) >= 2 ** 63)) return goFloat(value);
+  if (typeof value === 'number' && Number.isFinite(value) && (!Number.isInteger(value) || Math.abs(value) >= 2 ** 63))
+    return goFloat(value);
   return (JSON.stringify(value) ?? 'null').replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 

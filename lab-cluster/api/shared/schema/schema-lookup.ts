@@ -1,4 +1,4 @@
-// Finds the schema's facts about a position in a document, for hover, completion and quick fixes. Descriptions are in describe.ts.
+// Finds the schema's facts about a position in a document, for hover, completion and quick fixes. Only for built-in kinds.
 import type { Kind } from '../../kind.ts';
 import type { Path } from './field-path.ts';
 import { goNamed } from './go-types.ts';
@@ -17,12 +17,21 @@ export interface FieldFacts {
   readonly isList: boolean;
   /** Whether the field, or each of its items, has fields. */
   readonly hasFields: boolean;
+  /** Only for the fields of custom kinds, whose schema has the text. */
+  readonly description?: string;
+  readonly limits?: readonly (readonly [word: string, text: string])[];
 }
 
 /** The field at `path`. For an index or a key of a map, it is the field that holds the list or map. */
 export function fieldAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): FieldFacts | undefined {
   const found = find(structOfKind(kind), path);
   return found?.field === undefined ? undefined : factsOf(found.field);
+}
+
+/** The form of the value at `path` itself. */
+export function formAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): ValueSchema['form'] | undefined {
+  const value = find(structOfKind(kind), path)?.value;
+  return value && (unionFormOf(value, {})?.schema ?? value).form;
 }
 
 export function fieldSchemaAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): FieldSchema | undefined {
@@ -34,7 +43,11 @@ export function fieldsAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): r
   const struct = structAt(kind, path);
   if (struct === undefined) return [];
   const fields = Object.values(struct.fields).map(factsOf);
-  return fields.sort((left, right) => Number(right.required) - Number(left.required) || (left.name < right.name ? -1 : 1));
+  return fields.sort(requiredFirst);
+}
+
+export function requiredFirst(left: FieldFacts, right: FieldFacts): number {
+  return Number(right.required) - Number(left.required) || (left.name < right.name ? -1 : 1);
 }
 
 /** The type of the object at `path`. For a list or map it is the type of its items. */

@@ -1,0 +1,29 @@
+// Finds upstream's description of a field, for hovers. Separate from the schema, because the texts are ten times larger: load it late.
+import { fieldAt, type Typed } from './field-lookup.ts';
+import { descriptions } from './generated/descriptions.ts';
+import type { Path } from './shared/schema/field-path.ts';
+import type { FieldFacts } from './shared/schema/schema-lookup.ts';
+import { structOfKind } from './shared/schema/schema-types.ts';
+
+export interface FieldDescription extends FieldFacts {
+  readonly description: string;
+}
+
+/** The description of the field at `path`, or of the kind for an empty path. */
+export function describeField(kind: Typed, path: Path): FieldDescription | undefined {
+  if (path.length === 0) return describeKind(kind);
+  const field = fieldAt(kind, path);
+  return field === undefined ? undefined : { ...field, description: field.description ?? ofField(field) };
+}
+
+function ofField({ owner, name, type }: FieldFacts): string {
+  const texts = descriptions();
+  return texts[`${owner}.${name}`] ?? texts[type.replace(/^\[\]/, '')] ?? '';
+}
+
+function describeKind(kind: Typed): FieldDescription | undefined {
+  const facts = { name: kind.kind, owner: '', type: kind.kind, required: true, values: [], isList: false, hasFields: true };
+  if (kind.custom !== undefined) return { ...facts, description: kind.custom.schema.description ?? '' };
+  const struct = structOfKind(kind);
+  return struct && { ...facts, type: struct.goName, description: descriptions()[struct.name] ?? '' };
+}
