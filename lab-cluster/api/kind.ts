@@ -126,6 +126,8 @@ export interface KindDefinition<T extends KubeObject> {
   readonly subresourceRules?: Readonly<Record<string, SubresourceRules<T>>>;
   /** Warnings about accepted objects (WarningsOnCreate; with `previous`, WarningsOnUpdate). */
   warnings?(object: T, previous?: T): readonly string[];
+  /** Warnings that the last validation of this object gave. Clients also get them if it found errors. */
+  validationWarnings?(object: T): readonly string[];
   /** Warnings about updates of the status subresource. */
   statusWarnings?(object: T): readonly string[];
   /** What the validation of this object has let pass. The client gets it even if another rule rejects the object. */

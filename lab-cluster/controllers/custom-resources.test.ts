@@ -197,3 +197,16 @@ test('custom kinds with the names of built-in ones may have any content', () => 
   }
   expect(events.map(objectText).join()).toContain('"constructor":1');
 });
+
+test('a restored etcd snapshot brings back a deleted definition with its objects', async () => {
+  const lab = await TypedLab.start({ preset: 'kubeadm', workers: 1 });
+  const certificates =
+    '--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key';
+  lab.type(`echo '${JSON.stringify(BOAT)}' | kubectl create -f -; sleep 1
+    echo '${JSON.stringify(boat('ada', {}, { crew: 7 }))}' | kubectl create -f -
+    ssh control-plane etcdctl --endpoints https://127.0.0.1:2379 ${certificates} snapshot save /opt/backup.db
+    kubectl delete crd boats.harbor.example
+    ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored --bump-revision 1000000 --mark-compacted
+    ssh control-plane "sed -i 's,path: /var/lib/etcd,path: /var/lib/etcd-restored,' /etc/kubernetes/manifests/etcd.yaml"; sleep 90`);
+  expect(lab.type('kubectl get boat ada -o jsonpath={.spec.crew}')).toBe('7');
+});

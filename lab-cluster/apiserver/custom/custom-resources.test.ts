@@ -121,6 +121,18 @@ describe('a definition', () => {
     expect(reasons(lab, 'ships.harbor.example')).toEqual(['NoConflicts', 'InitialNamesAccepted']);
   });
 
+  test('is established only when the CA bundle of its conversion webhook is valid', () => {
+    const webhook = {
+      conversionReviewVersions: ['v1'],
+      clientConfig: { service: { namespace: 'default', name: 'convert' }, caBundle: 'Cg==' },
+    };
+    const lab = labWith(definitionManifest('Boat', { schema, spec: { conversion: { strategy: 'Webhook', webhook } } }));
+    expect(reasons(lab, 'boats.harbor.example')).toEqual(['NoConflicts', 'InvalidCABundle']);
+    lab.patch(DEFINITION, { spec: { conversion: { webhook: { clientConfig: { caBundle: null } } } } }, 'merge');
+    lab.settle();
+    expect(reasons(lab, 'boats.harbor.example')).toEqual(['NoConflicts', 'InitialNamesAccepted']);
+  });
+
   test('that is deleted rejects new objects, waits for the last one, and leaves discovery', () => {
     const lab = labWith(definitionManifest('Boat'));
     const paths = [DEFINITION, BOATS, '/apis/harbor.example', '/apis/apiregistration.k8s.io/v1/apiservices/v1.harbor.example'];

@@ -1,6 +1,7 @@
 // Decides which names of a CustomResourceDefinition are accepted, and the conditions that follow from them. Pure.
 // Models apiextensions-apiserver/pkg/controller: status/naming_controller.go, establish and apiapproval.
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../api/apiextensions/custom-resource-definition/types.ts';
+import { bundleProblem } from '../../api/apiextensions/custom-resource-definition/validate-conversion.ts';
 import { type Finding, hasCondition, conditionOf, isReported } from '../../api/custom/conditions.ts';
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
@@ -28,7 +29,11 @@ export function nextChange(
   const named = waitsForNames(definition) ? namesChange(definition, group()) : undefined;
   if (named !== undefined) return named;
   if (!hasCondition(definition, 'NamesAccepted') || hasCondition(definition, 'Established')) return undefined;
-  return { findings: [{ type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: ACCEPTED }] };
+  const established: Finding =
+    bundleProblem(definition.spec.conversion?.webhook?.clientConfig?.caBundle) === undefined
+      ? { type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: ACCEPTED }
+      : { type: 'Established', status: 'False', reason: 'InvalidCABundle', message: 'The conversion webhook CABundle is invalid' };
+  return isReported(definition, established) ? undefined : { findings: [established] };
 }
 
 function namesChange(definition: CustomResourceDefinition, group: readonly CustomResourceDefinition[]): StatusChange | undefined {

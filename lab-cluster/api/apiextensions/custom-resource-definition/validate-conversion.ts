@@ -42,7 +42,7 @@ export function validateConversion(
 }
 
 /** Simplified: any PEM block of a certificate counts, whatever its bytes are. */
-function bundleProblem(bundle: string | undefined): string | undefined {
+export function bundleProblem(bundle: string | undefined): string | undefined {
   if (!bundle) return undefined;
   const blocks = pemBlocks(latinOfBase64(bundle));
   if (blocks.some(({ type, hasHeaders }) => type === 'CERTIFICATE' && !hasHeaders)) return undefined;
