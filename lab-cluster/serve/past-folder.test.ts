@@ -60,7 +60,7 @@ beforeAll(async () => {
   const { timeUs, revision } = await lab.call('skip', { ms: 1_000 });
   await lab.call('pause', null);
   await lab.call('addBookmark', { name: 'one' });
-  first = { hash: (await lab.call('saveSessionFile', {})).hash, afterAUs: timeUs, revisionOfA: revision };
+  first = { hash: (await lab.call('saveSessionFile', null)).hash, afterAUs: timeUs, revisionOfA: revision };
   await lab.call('resume', null);
   const later = await lab.call('skip', { ms: 1_000 });
   await lab.call('skip', { ms: 1_000 });
@@ -80,7 +80,7 @@ test('lists the bookmarks after a restart, and replays each to its history', asy
   await lab.create('d');
   await lab.call('pause', null);
   expect(await lab.goTo('one')).toMatchObject({ note: undefined, left: { name: 'Before return 2' } });
-  expect((await lab.call('saveSessionFile', {})).hash).toBe(first.hash);
+  expect((await lab.call('saveSessionFile', null)).hash).toBe(first.hash);
   await lab.call('resume', null);
   for (const [name, names] of Object.entries({ 'Before fork 1': 'ab', 'Before return 2': 'acd', 'Before restart 1': 'ac' })) {
     expect((await lab.goTo(name)).note).toBeUndefined();
