@@ -17,6 +17,14 @@ const ROLE_REF = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', n
 
 /** Required fields besides apiVersion, kind and metadata.name, by `group/Kind`. */
 const FIELDS: Readonly<Record<string, object>> = {
+  'apiextensions.k8s.io/CustomResourceDefinition': {
+    spec: {
+      group: 'minimal.example.com',
+      scope: 'Cluster',
+      names: { plural: 'leasts', kind: 'Least' },
+      versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+    },
+  },
   '/Pod': { spec: POD_SPEC },
   '/PodTemplate': { template: template('least') },
   '/ReplicationController': { spec: { replicas: 0, selector: { app: 'least-rc' }, template: template('least-rc') } },
@@ -100,6 +108,7 @@ const FIELDS: Readonly<Record<string, object>> = {
 
 /** Kinds whose names must have a certain format. */
 const NAMES: Readonly<Record<string, string>> = {
+  'apiextensions.k8s.io/CustomResourceDefinition': 'leasts.minimal.example.com',
   'apiregistration.k8s.io/APIService': 'v1.least.example.com',
   'networking.k8s.io/IPAddress': '10.96.200.200',
 };

@@ -38,6 +38,8 @@ export function discoverAll(server: Server, path: string, request: Asked): ApiRe
   if (path !== '' && (root !== 'apis' || more.length > 0)) return discover(path, request, catalog, tokens);
   if (version !== undefined) return group === podMetrics.group && !hasMetrics ? undefined : discover(path, request, catalog, tokens);
   if (path === '') return mergedPaths(server);
+  const ofGroup = group === undefined ? undefined : discover(path, request, catalog);
+  if (ofGroup?.code === 406) return ofGroup;
   const local = discover('apis', { headers: { accept: group === undefined ? headerOf(request, 'accept') : '' } }, catalog);
   if (local?.code !== 200) return local;
   if (local.headers?.['etag'] !== undefined) return mergedAggregated(server, local, request);

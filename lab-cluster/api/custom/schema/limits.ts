@@ -10,7 +10,7 @@ import { sortedValue } from '../../shared/object/sorted-value.ts';
 /** Makes the error. `field` is the path of the value, and `name` is what kube-openapi calls the value in its message. */
 export type Failure = (field: string, name: string) => FieldError;
 
-export function should(value: unknown, rule: string): Failure {
+function should(value: unknown, rule: string): Failure {
   return (field, name) => invalid(field, value, `${name} in body should ${rule}`);
 }
 

@@ -52,11 +52,6 @@ export function noSuchResource(): Status {
   return failure({ code: 404, reason: 'NotFound', message: 'the server could not find the requested resource', details: {} });
 }
 
-/** For features of Kubernetes that the lab does not implement. */
-export function notImplemented(message: string): Status {
-  return failure({ code: 501, reason: 'NotImplemented', message });
-}
-
 export function alreadyExists(kind: Named, name: string): Status {
   return failure({
     code: 409,
