@@ -4,7 +4,6 @@ const AFTER_SCALE_APPLY = 'the apply to /scale before it succeeded here';
 const CACHE_CONVERTS = 'the real server also converts its cached copy back before it deletes; the responses are equal';
 
 export const EXPLAINED: Readonly<Record<string, string>> = {
-  'object-errors/int64-too-big': 'numbers have 53 bits here, so the largest int64 and the next number are the same',
   'status-scale/scale-apply': 'the real server answers 500 by accident; ours applies the Scale',
   'status-scale/scale-table': AFTER_SCALE_APPLY,
   'status-scale/managed-fields': AFTER_SCALE_APPLY,
