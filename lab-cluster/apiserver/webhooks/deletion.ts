@@ -39,6 +39,10 @@ export function storeDeletion(deletion: Deletion, attempt: (existing: KubeObject
 function askAbout({ call, server, name, options }: Deletion, object: KubeObject, next: KubeObject): Task<Result<KubeObject>> {
   const isGraceful = call.route.kind.deletionGraceSeconds !== undefined;
   const gracePeriodSeconds = isGraceful ? next.metadata.deletionGracePeriodSeconds : options.gracePeriodSeconds;
+  // Upstream adds the uid for kinds that it deletes with code of their own.
+  const { emptiedFirst, markedFirst } = call.route.kind;
+  const preconditions =
+    (emptiedFirst ?? markedFirst) === undefined ? options.preconditions : { uid: object.metadata.uid, ...options.preconditions };
   const subject = {
     operation: 'DELETE',
     name,
@@ -47,5 +51,9 @@ function askAbout({ call, server, name, options }: Deletion, object: KubeObject,
     oldObject: object,
     dryRun: options.dryRun,
   } as const;
-  return passWebhooks({ call, server, request: admissionOf(call, subject, () => shownOptions({ ...options, gracePeriodSeconds })) });
+  return passWebhooks({
+    call,
+    server,
+    request: admissionOf(call, subject, () => shownOptions({ ...options, gracePeriodSeconds, preconditions })),
+  });
 }

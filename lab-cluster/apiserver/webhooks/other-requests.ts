@@ -63,7 +63,8 @@ export function admitPosted(call: ResourceCall, server: Server, body: PostedBody
 export function* passPosted(call: ResourceCall, server: Server, body: PostedBody, phase: Phase): Task<Status | undefined> {
   const { kind, object, query } = body;
   const name = call.route.name ?? object.metadata.name ?? '';
-  const { managedFields = ownersOfCreated(kind, object, writerOf(call, query, server.sim.clock.timestamp)), ...rest } = object.metadata;
+  const writer = { ...writerOf(call, query, server.sim.clock.timestamp), apiVersion: kind.apiVersion };
+  const { managedFields = ownersOfCreated(kind, object, writer), ...rest } = object.metadata;
   const owned = (managedFields?.length ?? 0) === 0 ? object : ({ ...object, metadata: { ...rest, managedFields } } as KubeObject);
   const request = admissionOf(call, {
     operation: 'CREATE',

@@ -24,7 +24,7 @@ export interface Way {
 /** The text of a successful answer, or Go's error. `isUnsent`: the configuration is not usable. */
 export type Posted = Way & ({ readonly text: string } | { readonly problem: string; readonly isUnsent?: true });
 
-type Step = Pick<OutRequest, 'to' | 'method' | 'target' | 'body'>;
+type Step = Pick<OutRequest, 'to' | 'method' | 'target' | 'headers' | 'body'>;
 type Answered = Extract<OutAnswer, { ok: true }>;
 
 const HEADERS: Headers = [
@@ -39,7 +39,8 @@ const REDIRECTS = [301, 302, 303, 307, 308];
 export function* postReview(server: Server, config: ClientConfig, review: string, timeoutMs: number, ctx: Context): Task<Posted> {
   const { to, path } = addressOf(config);
   const { caBundle = '' } = config;
-  const first: Step = { to, method: 'POST', target: `${path}?timeout=${Math.ceil(timeoutMs / 1000)}s`, body: utf8ByteText(review) };
+  const target = `${path}?timeout=${Math.ceil(timeoutMs / 1000)}s`;
+  const first: Step = { to, method: 'POST', target, headers: HEADERS, body: utf8ByteText(review) };
   const url = `https://${hostOf(to)}${path}`;
   const place = typeof to === 'string' ? placeOfHost(to) : ({ type: 'service' } as const);
   if (place.type === 'computer' && caBundle !== '' && !latinOfBase64(caBundle).includes('-----BEGIN CERTIFICATE-----')) {
@@ -47,7 +48,7 @@ export function* postReview(server: Server, config: ClientConfig, review: string
     return { url, place, code: 0, tookMs: 0, problem, isUnsent: true };
   }
   for (let step = first, tookMs = 0, retries = 0, requests = 1; ; ) {
-    const answer = yield* callOut(server, { ...step, caBundle, headers: HEADERS, timeoutMs: timeoutMs - tookMs, canStream: false }, ctx);
+    const answer = yield* callOut(server, { ...step, caBundle, timeoutMs: timeoutMs - tookMs, canStream: false }, ctx);
     tookMs += answer.tookMs;
     const way = { url, place: answer.place, code: answer.ok ? answer.code : 0 };
     if (!answer.ok) return { ...way, tookMs, problem: requestProblem(step, answer.problem) };
@@ -97,9 +98,13 @@ function headerOf({ headers }: Answered, name: string): string {
   return headers.find(([each]) => each.toLowerCase() === name)?.[1] ?? '';
 }
 
-function requestProblem({ to, target }: Step, problem: string): string {
+function urlOf({ to, target }: Step): string {
+  return `https://${hostOf(to)}${target}`;
+}
+
+function requestProblem(step: Step, problem: string): string {
   if (problem === 'unexpected EOF') return `unexpected error when reading response body. Please retry. Original error: ${problem}`;
-  return `Post ${goQuote(`https://${hostOf(to)}${target}`)}: ${problem}`;
+  return `Post ${goQuote(urlOf(step))}: ${problem}`;
 }
 
 /** Undefined if the answer asks for no retry. */
@@ -117,7 +122,8 @@ function redirected(step: Step, code: number, location: string): Step | string {
     return 'kubelab does not follow a redirect to another server';
   const folder = host === undefined ? step.target.replace(/[^/]*(?:\?.*)?$/, '') : '/';
   const target = escaped(utf8Text(rest.startsWith('/') ? rest : folder + rest));
-  return { ...step, to: isSame ? step.to : host, target, ...(code < 307 && { method: 'GET', body: '' }) };
+  const headers: Headers = [...HEADERS, ['Referer', urlOf(step)]];
+  return { ...step, to: isSame ? step.to : host, target, headers, ...(code < 307 && { method: 'GET', body: '' }) };
 }
 
 function outcomeOf(answer: Answered): { readonly text: string } | { readonly problem: string } {

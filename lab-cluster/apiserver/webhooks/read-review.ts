@@ -73,7 +73,7 @@ function otherType(sentVersion: string, sentKind: string, { group, version, kind
   const other = ['v1', 'v1beta1'].find((each) => apiVersion === `${group}/${each}` && name === kind);
   if (other !== undefined || (apiVersion === 'v1' && name === 'Status'))
     return `converting (${other ?? 'v1'}.${name}) to (${version}.${kind}): unknown conversion`;
-  return `no kind ${goQuote(name)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:110"`;
+  return `no kind ${goQuote(name)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/util/webhook/client.go:71"`;
 }
 
 /** `at`: the struct that has the field, and the path of the field. */

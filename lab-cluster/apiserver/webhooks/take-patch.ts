@@ -1,5 +1,6 @@
 // Applies the patch of a mutating webhook to the object of its request.
 // Models the end of callAttrMutatingHook of apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
+import { kindOf } from '../../api/registry.ts';
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
 import { internalError } from '../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -9,6 +10,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { latinOfBase64 } from '../../api/shared/text/base64.ts';
 import { utf8Text } from '../../api/shared/text/utf8.ts';
+import { conformToKind } from '../../api/validate-object.ts';
 import type { Task } from '../../sim/sim.ts';
 import { parseJson } from '../encoding/body-text.ts';
 import { conform } from '../encoding/decode.ts';
@@ -75,6 +77,10 @@ function patchedObject({ hook, subject, shown }: Allowed, operations: Operations
   if (!isPlainObject(value)) return `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type jsonpatch.partialDoc`;
   if (deepEqual(value, JSON.parse(shown.object))) return undefined;
   const kind = subject.bodyKind ?? hook.seenAs;
+  // Upstream decodes the object as the kind that it names, and then fails to convert it.
+  const named = kind.custom === undefined ? kindOf(String(value['apiVersion']), String(value['kind'])) : undefined;
+  const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value));
+  if (other?.ok === false) return other.problem;
   const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), 'Ignore', { duplicates: [], isYaml: false });
   if (!decoded.ok) return decoded.failure?.why ?? decoded.status.message ?? '';
   const { object } = decoded.value;

@@ -34,10 +34,8 @@ function generateName(prefix: unknown, { server }: Write): string {
 export function identify(write: Write): undefined {
   const { server, storedKind: kind } = write;
   const metadata: DraftMeta = write.object.metadata;
-  // An update or apply that creates the object may name a version. In a dry run the version is never checked.
-  write.isVersioned = write.call.route.verb === 'create' && !write.dryRun && isVersion(metadata.resourceVersion);
   const { resourceVersion } = metadata;
-  dropServerFields(metadata);
+  dropServerFields(write, metadata);
   // Only etcd would replace it.
   if (write.dryRun && resourceVersion) metadata.resourceVersion = resourceVersion;
   if (!kind.namespaced) delete metadata.namespace;
@@ -46,7 +44,9 @@ export function identify(write: Write): undefined {
   if (kind.namesItself === true && !metadata.name) metadata.name = server.sim.rng.uuid();
 }
 
-export function dropServerFields(metadata: DraftMeta): void {
+export function dropServerFields(write: Write, metadata: DraftMeta): void {
+  // An update or apply that creates the object may name a version. In a dry run the version is never checked.
+  write.isVersioned ||= write.call.route.verb === 'create' && !write.dryRun && isVersion(metadata.resourceVersion);
   for (const field in metadata) if (SERVER_FIELDS.has(field)) delete metadata[field as keyof DraftMeta];
 }
 

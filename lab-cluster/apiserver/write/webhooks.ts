@@ -1,14 +1,18 @@
 // Steps of a write: admission webhooks change the object, and accept it. Upstream calls mutating webhooks before the storage has touched
 // the object. So they get it without the fields that earlier steps of the list have set.
 // Models create.go, update.go and patch.go of apiserver/pkg/endpoints/handlers.
+import { goQuote, invalid } from '../../api/shared/errors/field-errors.ts';
+import { invalidStatus } from '../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import { cloneValue, deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../api/shared/object/object.ts';
+import { fillStatus } from '../../api/shared/schema/fill-status.ts';
+import { IMMUTABLE } from '../../api/shared/validation/common-rules.ts';
 import type { Task } from '../../sim/sim.ts';
 import { admissionOf } from '../admission/admit.ts';
 import { decodeEntries, listOf } from '../fields/managed-entries.ts';
 import { warn } from '../pipeline.ts';
-import { matchName, matchNamespace } from '../rest/match-url.ts';
+import { matchNamespace } from '../rest/match-url.ts';
 import { dropRepeatedOwners } from '../rest/repeated-owners.ts';
 import { mutateByWebhooks } from '../webhooks/mutating.ts';
 import type { Subject } from '../webhooks/subject.ts';
@@ -22,7 +26,7 @@ import type { Change, Write } from './write.ts';
 type Owners = readonly ManagedFieldsEntry[] | undefined;
 
 const INVALID_OWNERS =
-  '.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: failed to decode managed fields';
+  '.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: ';
 
 export function mutateNew(write: Write): Task<Status | undefined> | undefined {
   return write.server.webhooks.of('mutating', write).length === 0 ? undefined : askAboutNew(write);
@@ -47,14 +51,14 @@ function subjectOf(write: Write, object: KubeObject, oldObject: KubeObject | und
 function* askAboutNew(write: Write): Task<Status | undefined> {
   const { call, storedKind: kind, requestName } = write;
   const { uid, creationTimestamp, name, ...rest } = write.object.metadata;
-  const sent = { ...write.object, metadata: requestName === '' ? rest : { name, ...rest } } as KubeObject;
+  const sent = { ...withStatus(write, write.object), metadata: requestName === '' ? rest : { name, ...rest } } as KubeObject;
   const mutated = yield* mutateByWebhooks(subjectOf(write, sent, undefined, requestName));
   write.isMutated = true;
   if (!mutated.ok) return mutated.status;
   if (mutated.value === sent) return undefined;
   const object = withOwners(mutated.value, checkedOwners(write, mutated.value, rest.managedFields));
   const { name: given = '' }: { readonly name?: string } = object.metadata;
-  dropServerFields(object.metadata);
+  dropServerFields(write, object.metadata);
   write.object = { ...object, metadata: { ...object.metadata, name: given, uid, creationTimestamp } };
   write.name = given;
   if (given === '' || requestName === '') write.requestName = given;
@@ -74,12 +78,12 @@ function* askAboutChange(write: Change): Task<Status | undefined> {
   if (refused !== undefined) return refused;
   const owners = trial.object.metadata.managedFields;
   const { part } = wanted;
-  const sent = part === undefined ? withOwners(write.object, owners) : withOwners(part.sent, part.owners);
+  const sent = part === undefined ? withOwners(withStatus(write, write.object), owners) : withOwners(part.sent, part.owners);
   const mutated = yield* mutateByWebhooks(subjectOf(write, sent, part?.present ?? oldObject, name));
   write.isMutated = true;
   if (!mutated.ok) return mutated.status;
   if (mutated.value === sent) return undefined;
-  const elsewhere = matchNamespace(kind, mutated.value, oldObject.metadata.namespace) ?? matchName(mutated.value, name);
+  const elsewhere = matchNamespace(kind, mutated.value, oldObject.metadata.namespace) ?? renaming(write, mutated.value);
   if (elsewhere !== undefined) return elsewhere;
   const whole = part?.toWhole(mutated.value) ?? mutated;
   if (!whole.ok) return whole.status;
@@ -98,8 +102,30 @@ function checkedOwners({ call }: Write, { metadata }: KubeObject, before: Owners
   if (deepEqual(metadata.managedFields, before)) return before;
   const entries = decodeEntries(metadata.managedFields);
   if (entries !== undefined) return listOf(entries);
-  warn(call, INVALID_OWNERS);
+  warn(
+    call,
+    INVALID_OWNERS + ((metadata.managedFields ?? []).map(entryProblem).find((problem) => problem !== undefined) ?? 'error decoding set'),
+  );
   return before;
+}
+
+function entryProblem({ operation, apiVersion = '', fieldsType }: ManagedFieldsEntry, index: number): string | undefined {
+  if (operation !== 'Apply' && operation !== 'Update') return 'operation must be `Apply` or `Update`';
+  if (apiVersion === '') return 'apiVersion must not be empty';
+  const wrong = fieldsType === undefined ? 'missing fieldsType' : `invalid fieldsType ${goQuote(fieldsType)}`;
+  return fieldsType === 'FieldsV1' ? undefined : `${wrong} in managed fields entry ${index}`;
+}
+
+/** With the fields of a status that Go always writes. */
+function withStatus({ storedKind }: Write, object: KubeObject & { readonly status?: unknown }): KubeObject {
+  if (object.status === undefined) return object;
+  const copy = { ...object, status: cloneValue(object.status) };
+  fillStatus(storedKind, copy);
+  return copy;
+}
+
+function renaming({ storedKind, name }: Write, { metadata: { name: given = '' } }: KubeObject): Status | undefined {
+  return given === name ? undefined : invalidStatus(storedKind, given, [invalid('metadata.name', given, IMMUTABLE)]);
 }
 
 function withOwners(object: KubeObject, owners: Owners): KubeObject {
