@@ -31,7 +31,11 @@ const KEYWORD = /^(?:if|then|elif|else|fi|for|while|until|do|done|case|esac|in|f
 export function findParseError(source: Source, script: ParsedScript): FoundError | undefined {
   const [first] = script.errors ?? [];
   if (first === undefined) return undefined;
-  const { position, isFirstCommand = false } = findToken(source.text, script, first);
+  const { text } = source;
+  const { position: found, isFirstCommand = false } = findToken(text, script, first);
+  // What follows the last command of an open block can be the text of its here-document. The error is then the end of the input.
+  const isHereDocument = /(?<!<)<<(?!<).*\n\s*$/.test(text.slice(0, found)) && text.slice(first.pos).trim() === '';
+  const position = isHereDocument ? text.length : found;
   return { position, isFirstCommand, first, all: script.errors ?? [], isOutside: first.message.startsWith('unexpected token') };
 }
 
