@@ -93,7 +93,12 @@ tasks:
           controller: true
       ```
 
-      Then reconcile `shop` and `blog` again.
+      Then reconcile both again:
+
+      ```sh
+      bash reconcile.sh shop
+      bash reconcile.sh blog
+      ```
     goals:
       - title: The Website shop owns its Deployment
         holds: { object: deployment/shop, has: { metadata: { ownerReferences: [{ kind: Website, name: shop }] } } }
