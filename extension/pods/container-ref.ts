@@ -2,7 +2,8 @@
 import { type ObjectList, selectorText } from '../../lab-cluster/index.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { collectionPath, type ObjectRef, objectPath, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { collectionPath, type ObjectRef, objectPath } from '../../lab-cluster/kubectl/resources.ts';
+import { resourceByPlural } from '../kube/resources.ts';
 import type { LabelSelector, Pod, Service } from '../kube/shapes.ts';
 
 export interface ContainerRef {
