@@ -56,7 +56,6 @@ export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type Wri
 export { parseTaggedJson, taggedJson } from './lab/time/session-json.ts';
 export { RELEASE } from './release.ts';
 export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './lab/time/session-limits.ts';
-export { findKind } from './api/registry.ts';
 export { checkManifest, isAboutOtherErrors, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';
 export { describeField, type FieldDescription } from './api/describe-field.ts';

@@ -6,7 +6,6 @@ import {
   type Cluster,
   createCluster,
   historyLimits,
-  findKind,
   type ImageDefinition,
   type KubeObject,
   failureLines,
@@ -187,7 +186,7 @@ function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): 
 /** Says for each applied object with a problem why it has it. */
 function problemLines(cluster: Cluster, objects: readonly KubeObject[]): readonly string[] {
   const problems = objects.flatMap((object) => {
-    const plural = findKind(object.kind)?.plural;
+    const plural = cluster.parts.store.catalog.kindOf(object.apiVersion, object.kind)?.collection;
     const { namespace, name } = object.metadata;
     // The lines before already name objects without a controller.
     if (plural === undefined || withoutControllerLines([object]).length > 0) return [];
