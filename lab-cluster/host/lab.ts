@@ -86,6 +86,8 @@ export class Lab {
   #cluster: Cluster | undefined;
   #pace: Pace | undefined;
   #isBooting = false;
+  /** A lesson makes its starting state, and does not count as running yet. */
+  #isPreparing = false;
   /** Whether the date in the cluster follows the real one. */
   #followsDate = false;
   #failure = '';
@@ -113,7 +115,7 @@ export class Lab {
     this.#packets = new PacketFeed(post, platform);
     this.#caller = new ComputerCaller({
       call: extras.callLoopback,
-      mayCall: () => this.lesson.running === undefined,
+      mayCall: () => !this.#isPreparing && this.lesson.running === undefined,
       put: (apply) => this.#putReply(apply),
     });
     const { listen } = extras;
@@ -164,6 +166,7 @@ export class Lab {
   /** `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue. */
   async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
     this.lesson.set(undefined);
+    this.#isPreparing = prepare !== undefined;
     this.#failure = '';
     this.#followsDate = options.timeOfDay ?? false;
     const todayMs = this.#platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
@@ -204,6 +207,7 @@ export class Lab {
     try {
       if (this.#failure === '') prepare?.(cluster);
     } finally {
+      this.#isPreparing = false;
       this.#pace?.set({ paused: options.paused ?? false, speed: options.speed ?? 1 });
     }
     return this.state();

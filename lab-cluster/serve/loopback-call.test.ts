@@ -136,4 +136,16 @@ describe('a served cluster with a webhook on this computer', () => {
     await lab.call('rewind', { timeUs });
     expect([lab.cluster?.objectAt('configmaps/default/named')?.kind, calls]).toEqual(['ConfigMap', before]);
   });
+
+  it('does not call it in a lesson, also not for the starting state', async () => {
+    const { body } = registration('Validating', 'lesson', { clientConfig: { url: `https://127.0.0.1:${port}`, caBundle } });
+    const goals = [{ title: 'It exists', object: 'configmap/made' }];
+    const tasks = [{ title: 'Create it', text: 'Create it.', goals, solution: 'kubectl create configmap made', explanation: 'Done.' }];
+    const start = 'kubectl apply -f hook.json\nkubectl create configmap early || true';
+    const lesson = { title: 'Webhooks', chapter: 'Tests', summary: 'A webhook.', minutes: 1, start, tasks };
+    const before = calls;
+    await lab.call('startLesson', { folder: { 'lesson.yaml': JSON.stringify(lesson), 'files/hook.json': JSON.stringify(body) } });
+    const { text } = await lab.request('POST', CONFIG_MAPS, { body: configMap('made') });
+    expect([text, calls]).toEqual([expect.stringContaining('connection refused (kubelab calls'), before]);
+  });
 });
