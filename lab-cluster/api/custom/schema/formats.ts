@@ -3,6 +3,7 @@
 import { goRegex } from '../../../cel/regex.ts';
 import { parseCidr, parseIp } from '../../shared/addresses/ip.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
+import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../shared/text/utf8.ts';
 import { durationNanos } from './duration-format.ts';
 
@@ -11,6 +12,12 @@ export type Format = (text: string) => boolean;
 /** Dashes in the name do not count, so `date-time` is `datetime`. */
 export function formatOf(name: string): Format | undefined {
   return FORMATS.get(name.replaceAll('-', ''));
+}
+
+/** The check of a default knows two more formats, which 1.34 does not yet apply to objects. */
+export function formatOfDefault(name = ''): Format | undefined {
+  const rule = name === 'k8s-short-name' ? dns1123Label : name === 'k8s-long-name' ? dns1123Subdomain : undefined;
+  return rule === undefined ? formatOf(name) : (text) => rule(text).length === 0;
 }
 
 const FORMATS: ReadonlyMap<string, Format> = new Map<string, Format>([

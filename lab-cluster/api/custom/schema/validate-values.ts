@@ -4,6 +4,7 @@
 import { append } from '../../shared/append.ts';
 import { type FieldError, goQuote, invalid, required } from '../../shared/errors/field-errors.ts';
 import type { Correlation } from './correlation.ts';
+import { formatOfDefault } from './formats.ts';
 import { enumFailure, type Failure, isInt64, isNearInteger, numberFailures, sizeFailures, stringFailure } from './limits.ts';
 import type { Alternatives, SchemaNode } from './schema-node.ts';
 
@@ -64,7 +65,8 @@ function checkPart(walk: Walk, node: SchemaNode, value: unknown, pair: Correlati
 
 /** Returns upstream's MatchCount, which grows with each check. Of several failed alternatives, that with the highest one is reported. */
 function check(walk: Walk, node: SchemaNode, value: unknown, pair: Correlation | undefined): number {
-  const { limits, alternatives, format } = node;
+  const { limits, alternatives } = node;
+  const format = walk.isDefault ? formatOfDefault(node.source.format) : node.format;
   let score = checkType(walk, node, value);
   if (value !== null) score += 4 + (alternatives === undefined ? 0 : checkAlternatives(walk, alternatives, value));
   if (typeof value === 'string') {
