@@ -39,6 +39,7 @@ test('without its pod, the metrics API is unavailable and holds back the deletio
   kubectl('delete namespace shop --wait=false');
   client.run(20);
   expect(client.get<Namespace>('/api/v1/namespaces/shop').status.conditions?.[0]).toMatchObject({ reason: 'DiscoveryFailed' });
+  expect(runner.run('kubelab why namespace/shop').output).toContain('kubectl get apiservices');
 
   kubectl('-n kube-system scale deployment metrics-server --replicas=1');
   client.runUntil(() => !hasNamespace('shop'));

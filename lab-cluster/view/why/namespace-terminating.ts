@@ -25,6 +25,8 @@ export const namespaceTerminating = defineQuestion<Namespace>({
     );
     const [first, ...others] = found.map(textOf);
     if (first === undefined) return { state: 'is being deleted', because: 'the namespace controller first deletes the objects in it' };
+    if (found[0]?.type === 'NamespaceDeletionDiscoveryFailure')
+      return { state, because: first, next: 'Repair or delete each APIService that is not available: kubectl get apiservices' };
     const isHeld = found[0]?.type === 'NamespaceFinalizersRemaining';
     const next = isHeld
       ? `Find the objects with finalizers: kubectl get all,pvc,configmap -n ${metadata.name} -o custom-columns=KIND:.kind,NAME:.metadata.name,FINALIZERS:.metadata.finalizers`
