@@ -15,7 +15,8 @@ operator:
         - if: has(self.metadata.deletionTimestamp)
           stop: true
         - if: "!self.spec.?template.spec.containers.hasValue() || !has(self.spec.selector)"
-          status: { phase: Degraded, message: "InvalidSpec: kubelab needs spec.selector and spec.template, and does not simulate workloadRef" }
+          status:
+            { phase: Degraded, message: "InvalidSpec: kubelab needs spec.selector and spec.template, and does not simulate workloadRef" }
           stop: true
         - let:
             version: ${hash(self.spec.template).substring(0, 10)}

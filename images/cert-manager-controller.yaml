@@ -187,7 +187,8 @@ operator:
       steps:
         - if: self.?status.certificate.hasValue() || self.?status.failureTime.hasValue()
           stop: true
-        - condition: { type: Approved, status: true, reason: cert-manager.io, message: Certificate request has been approved by cert-manager.io }
+        - condition:
+            { type: Approved, status: true, reason: cert-manager.io, message: Certificate request has been approved by cert-manager.io }
         # Other groups belong to external issuers.
         - if: "!(self.spec.issuerRef.?group.orValue('') in ['', 'cert-manager.io'])"
           stop: true

@@ -63,7 +63,12 @@ operator:
           owned: true
         - each: instances
           let:
-            labels: { cnpg.io/cluster: "${name}", cnpg.io/instanceName: "${item}", cnpg.io/instanceRole: "${item == instances[0] ? 'primary' : 'replica'}" }
+            labels:
+              {
+                cnpg.io/cluster: "${name}",
+                cnpg.io/instanceName: "${item}",
+                cnpg.io/instanceRole: "${item == instances[0] ? 'primary' : 'replica'}",
+              }
           create:
             apiVersion: v1
             kind: PersistentVolumeClaim

@@ -42,7 +42,13 @@ operator:
             name: ${self.spec.?advanced.horizontalPodAutoscalerConfig.name.orValue('keda-hpa-' + self.metadata.name)}
           status: { triggersTypes: "${self.spec.triggers.map(one, one.type).join(',')}" }
         - if: cluster.get(target.apiVersion, target.kind, self.metadata.namespace, target.name) == null
-          condition: { type: Ready, status: false, reason: ScaledObjectCheckFailed, message: ScaledObject doesn't have correct scaleTargetRef specification }
+          condition:
+            {
+              type: Ready,
+              status: false,
+              reason: ScaledObjectCheckFailed,
+              message: ScaledObject doesn't have correct scaleTargetRef specification,
+            }
           stop: true
         - if: size(triggers) == 0
           condition: { type: Ready, status: false, reason: NotSimulated, message: kubelab simulates only the triggers cpu and memory }
@@ -62,5 +68,6 @@ operator:
                 ? dyn({'type': 'Utilization', 'averageUtilization': int(one.metadata.value)}) : {'type': 'AverageValue', 'averageValue': one.metadata.value}}})}
           owned: true
           status: { hpaName: "${name}", scaleTargetKind: "${target.apiVersion}.${target.kind}" }
-          condition: { type: Ready, status: true, reason: ScaledObjectReady, message: ScaledObject is defined correctly and is ready for scaling }
+          condition:
+            { type: Ready, status: true, reason: ScaledObjectReady, message: ScaledObject is defined correctly and is ready for scaling }
         - condition: { type: Active, status: true, reason: ScalerActive, message: Scaling is performed because triggers are active }
