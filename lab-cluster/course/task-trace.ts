@@ -36,9 +36,9 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   const { catalog } = cluster.parts.store;
   const write = object && newestWrite(trace, catalog, object);
   if (object === undefined || write === undefined) return [];
-  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, 'You'), newestFirst.filter(isTelling), trace, catalog);
+  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, catalog, 'You'), newestFirst.filter(isTelling), trace, catalog);
   // The learner did not make the starting state of a drill.
-  const steps = stepsTo(write, trace, 'A colleague');
+  const steps = stepsTo(write, trace, catalog, 'A colleague');
   const problem = problemOf(object);
   return problem === undefined ? steps : [...steps, { text: problem, span: write.id }];
 }
@@ -53,7 +53,7 @@ function firstOfRequest(
   const startOf = (step: TraceStep | undefined): number => storedRow(trace, step?.span ?? 0)?.startUs ?? 0;
   return objects.slice(0, MOST_COMPARED).reduce((first, object) => {
     const write = newestWrite(trace, catalog, object);
-    const steps = write === undefined ? [] : stepsTo(write, trace, 'You');
+    const steps = write === undefined ? [] : stepsTo(write, trace, catalog, 'You');
     const fork = steps.findIndex(({ span }, at) => span !== first[at]?.span);
     return steps.length === first.length && fork > 0 && startOf(steps[fork]) < startOf(first[fork]) ? steps : first;
   }, newest);
@@ -69,13 +69,13 @@ function newestWrite(trace: TraceReader, catalog: Catalog, { apiVersion, kind: n
   return writes.toSorted((a, b) => b.startUs - a.startUs)[0];
 }
 
-function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly TraceStep[] {
+function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, user: string): readonly TraceStep[] {
   const steps: TraceStep[] = [];
   let reporter: string | undefined;
   let request: SpanRow | undefined;
   for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
     if (row.kind === 'request') request = row;
-    const text = textOf(row, user, steps.length === 0 ? request : undefined, steps.length === 0);
+    const text = textOf(row, catalog, user, steps.length === 0 ? { request } : undefined);
     if (text === '' || text === steps[0]?.text) continue;
     // A component that reports on its own deed takes no second step.
     if (steps.length === 1 && row.component === reporter) steps.pop();
@@ -90,16 +90,17 @@ function stepsTo(write: SpanRow, trace: TraceReader, user: string): readonly Tra
 /** Empty for a step that only passes something on. A report of a status counts only as the last step. */
 function textOf(
   { kind, component, verb, object, did, wrote, decided }: SpanRow,
+  catalog: Catalog,
   user: string,
-  request: SpanRow | undefined,
-  isLast: boolean,
+  last: { readonly request: SpanRow | undefined } | undefined,
 ): string {
-  if (kind === 'input') return phrase(verb, object) && `${user} ${phrase(verb, object)}`;
+  if (kind === 'input') return phrase(verb, object, catalog) && `${user} ${phrase(verb, object, catalog)}`;
   if (!ACTING.has(kind)) return '';
   if (did !== '') return `${actorTitle(component)} ${did}`;
   const report = (wrote || decided).replace(/\.$/, '');
-  if (isLast && report !== '') return `${actorTitle(component)}: ${report}`;
+  if (last !== undefined && report !== '') return `${actorTitle(component)}: ${report}`;
   // The goal was met by the write, before its step could end and say what it did.
-  const deed = request === undefined ? '' : phrase(request.verb, request.object);
+  const request = last?.request;
+  const deed = request === undefined ? '' : phrase(request.verb, request.object, catalog);
   return deed && `${actorTitle(component)} ${deed}`;
 }

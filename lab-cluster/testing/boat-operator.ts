@@ -92,7 +92,11 @@ export class BoatOperator {
     const { name = '', uid = '', generation, deletionTimestamp, finalizers = [] } = boat.metadata;
     const wanted = deletionTimestamp === undefined ? [FINALIZER] : [];
     if (finalizers.length !== wanted.length) {
-      await api.replaceNamespacedCustomObject({ ...BOATS, name, body: { ...boat, metadata: Object.assign({}, boat.metadata, { finalizers: wanted }) } });
+      await api.replaceNamespacedCustomObject({
+        ...BOATS,
+        name,
+        body: { ...boat, metadata: Object.assign({}, boat.metadata, { finalizers: wanted }) },
+      });
     } else if (boat.status?.observedGeneration !== generation) {
       const core = this.#config.makeApiClient(CoreV1Api);
       const ownerReferences = [{ apiVersion: 'harbor.example/v1', kind: 'Boat', name, uid, controller: true }];

@@ -1,6 +1,6 @@
 // Fills in a short text that says what each step of an episode did. Components set the text themselves if they know a reason.
 // For the other steps, it is derived from their requests.
-import { builtInCatalog, type Catalog } from '../api/catalog.ts';
+import type { Catalog } from '../api/catalog.ts';
 import type { SpanId } from '../sim/sim.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
 import type { Episode, SpanRow } from './picture-types.ts';
@@ -130,7 +130,7 @@ function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outco
 }
 
 /** `applied Deployment web`, or an empty text for a verb that changes nothing. */
-export function phrase(verb: string, object: string, catalog = builtInCatalog): string {
+export function phrase(verb: string, object: string, catalog: Catalog): string {
   const { plural, subresource } = parseObject(object, catalog);
   const past = subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
   if (past === undefined) return '';
