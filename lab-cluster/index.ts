@@ -105,3 +105,4 @@ export { earnedPoints } from './course/lesson.ts';
 export type * from './course/lesson-state.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';
 export { CONTROL_PLANE_NODES } from './lab/saved-control-plane.ts';
+export { objectOf } from './lab/kubectl-process.ts';

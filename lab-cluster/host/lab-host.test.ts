@@ -1,6 +1,7 @@
 // Tests a cluster that is controlled with messages: its methods, its speed, its pauses and its date.
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse, Episode, KubeObject, ObjectList, PacketWalk } from '../index.ts';
+import { definitionManifest, DEFINITIONS } from '../testing/definitions.ts';
 import { HostedLab } from '../testing/hosted-lab.ts';
 import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
 import { methods } from './methods/registry.ts';
@@ -95,6 +96,19 @@ describe('a cluster controlled with messages', () => {
     expect(frames.filter((frame) => frame.type === 'ADDED')).toHaveLength(2);
     expect(frames.some((frame) => frame.type === 'MODIFIED')).toBe(true);
     await expect(lab.call('watch', { path: '/api/v1/nothing' })).rejects.toThrow('cannot watch');
+  });
+
+  test('watches a custom resource, names its objects, and survives a rewind to before its definition', async () => {
+    const lab = await startedLab();
+    const { timeUs } = await lab.call('skip', { ms: 1000 }, 10);
+    await apply(lab, DEFINITIONS, definitionManifest('Boat'), 2_000);
+    const { watch } = await lab.call('watch', { path: '/apis/harbor.example/v1/boats' }, 10);
+    const boat = { apiVersion: 'harbor.example/v1', kind: 'Boat', metadata: { name: 'ada' } };
+    await apply(lab, '/apis/harbor.example/v1/namespaces/default/boats', boat, 1_000);
+    const sent = lab.messages.flatMap((message) => ('event' in message && message.event === 'watch' ? [message] : []));
+    expect(sent).toMatchObject([{ watch, frames: [{ type: 'ADDED', object: boat }] }]);
+    expect(await lab.call('episodes', { limit: 1 })).toMatchObject([{ title: expect.stringMatching(/ Boat ada$/) }]);
+    expect(await lab.call('rewind', { timeUs: timeUs - 1 }, 5_000)).toMatchObject({ phase: 'running' });
   });
 
   test('the causes of a running pod lead back to the input of the user', async () => {

@@ -1,5 +1,5 @@
 // Sends watch events to observers outside the simulation: first the present objects, then the changes of each slice.
-import type { Cluster, KubeObject, ObjectList, WatchEvent } from '../index.ts';
+import { type Cluster, type KubeObject, type ObjectList, objectOf, type WatchEvent } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
 
 interface OpenWatch {
@@ -34,10 +34,8 @@ export class WatchFeed {
     if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
     if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
     if (this.#open.size === 0) this.#generation = cluster.parts.store.generation;
-    const parts = path.split('/');
-    const plural = parts.at(-1) ?? '';
-    const namespace = parts.at(-3) === 'namespaces' ? parts.at(-2) : undefined;
-    const prefix = namespace === undefined ? `${plural}/` : `${plural}/${namespace}/`;
+    const prefix = `${objectOf({ method: 'GET', path })}/`;
+    const plural = prefix.slice(0, prefix.indexOf('/'));
     const id = this.#next++;
     this.#open.set(id, { id, path, plural, prefix, sent: new Map(), sentRevision: -1 });
     return id;
@@ -71,8 +69,9 @@ export class WatchFeed {
   }
 
   #everything(cluster: Cluster, watch: OpenWatch): WatchEvent[] {
-    const list = cluster.read({ method: 'GET', path: watch.path }).body as ObjectList;
-    return list.items.map((object) => {
+    // After a rewind, a custom resource may not exist.
+    const { items = [] } = cluster.read({ method: 'GET', path: watch.path }).body as Partial<ObjectList>;
+    return items.map((object) => {
       const { namespace, name } = object.metadata;
       watch.sent.set(namespace === undefined ? `${watch.plural}/${name}` : `${watch.plural}/${namespace}/${name}`, object);
       return { type: 'ADDED', object };

@@ -1,5 +1,6 @@
 // The kubectl process on the simulated laptop. It sends the requests of users and external clients to the API server over the
 // simulated network.
+import { isServed } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame, UserInfo } from '../api/shared/requests/request.ts';
 import type { ServerMessage } from '../api/shared/requests/session.ts';
@@ -159,8 +160,12 @@ export function objectOf({ method, path, body }: ApiRequest): string {
   if (rest === undefined) return path;
   const named = method === 'POST' ? nameIn(body) : [];
   const [first, namespace, plural, ...more] = rest;
-  if (first !== 'namespaces' || plural === undefined) return [...rest, ...(rest.length === 1 ? named : [])].join('/');
-  return [plural, namespace, ...(more.length === 0 ? named : more)].join('/');
+  const [root, group = '', version] = parts;
+  // Custom resources of two groups may have the same plural.
+  const suffix = root === 'api' || first === undefined || isServed(`${group}/${version}`) ? '' : `.${group}`;
+  if (first !== 'namespaces' || plural === undefined)
+    return [`${first ?? ''}${suffix}`, ...(rest.length === 1 ? named : rest.slice(1))].join('/');
+  return [`${plural}${suffix}`, namespace, ...(more.length === 0 ? named : more)].join('/');
 }
 
 /** The user's action, for the title of the episode. */
