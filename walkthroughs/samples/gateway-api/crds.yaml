@@ -45,7 +45,13 @@ spec:
               type: object
               default:
                 conditions:
-                  - { type: Accepted, status: Unknown, reason: Pending, message: Waiting for controller, lastTransitionTime: "1970-01-01T00:00:00Z" }
+                  - {
+                      type: Accepted,
+                      status: Unknown,
+                      reason: Pending,
+                      message: Waiting for controller,
+                      lastTransitionTime: "1970-01-01T00:00:00Z",
+                    }
               properties:
                 conditions:
                   type: array
@@ -94,7 +100,8 @@ spec:
               type: object
               required: [gatewayClassName, listeners]
               properties:
-                gatewayClassName: { description: The GatewayClass whose controller runs the proxy., type: string, minLength: 1, maxLength: 253 }
+                gatewayClassName:
+                  { description: The GatewayClass whose controller runs the proxy., type: string, minLength: 1, maxLength: 253 }
                 addresses: &addresses
                   type: array
                   maxItems: 16
@@ -190,8 +197,20 @@ spec:
               type: object
               default:
                 conditions:
-                  - { type: Accepted, status: Unknown, reason: Pending, message: Waiting for controller, lastTransitionTime: "1970-01-01T00:00:00Z" }
-                  - { type: Programmed, status: Unknown, reason: Pending, message: Waiting for controller, lastTransitionTime: "1970-01-01T00:00:00Z" }
+                  - {
+                      type: Accepted,
+                      status: Unknown,
+                      reason: Pending,
+                      message: Waiting for controller,
+                      lastTransitionTime: "1970-01-01T00:00:00Z",
+                    }
+                  - {
+                      type: Programmed,
+                      status: Unknown,
+                      reason: Pending,
+                      message: Waiting for controller,
+                      lastTransitionTime: "1970-01-01T00:00:00Z",
+                    }
               properties:
                 addresses: *addresses
                 conditions: &conditions
@@ -263,13 +282,15 @@ spec:
                       kind: { type: string, default: Gateway }
                       name: &name { type: string, minLength: 1, maxLength: 253 }
                       namespace: *name
-                      sectionName: { description: The name of one listener. The default is all., type: string, minLength: 1, maxLength: 253 }
+                      sectionName:
+                        { description: The name of one listener. The default is all., type: string, minLength: 1, maxLength: 253 }
                       port: &port { type: integer, format: int32, minimum: 1, maximum: 65535 }
                 hostnames:
                   description: The route serves only these hosts. The default is all hosts of the listener.
                   type: array
                   maxItems: 16
-                  items: { type: string, maxLength: 253, pattern: '^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$' }
+                  items:
+                    { type: string, maxLength: 253, pattern: '^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$' }
                 rules:
                   type: array
                   minItems: 1
@@ -351,7 +372,16 @@ spec:
                           properties:
                             type:
                               type: string
-                              enum: [RequestHeaderModifier, ResponseHeaderModifier, RequestMirror, RequestRedirect, URLRewrite, ExtensionRef, CORS]
+                              enum:
+                                [
+                                  RequestHeaderModifier,
+                                  ResponseHeaderModifier,
+                                  RequestMirror,
+                                  RequestRedirect,
+                                  URLRewrite,
+                                  ExtensionRef,
+                                  CORS,
+                                ]
                             requestHeaderModifier: &changes
                               type: object
                               properties:
@@ -404,7 +434,8 @@ spec:
                                 fraction:
                                   type: object
                                   required: [numerator]
-                                  properties: { numerator: { type: integer, minimum: 0 }, denominator: { type: integer, minimum: 1, default: 100 } }
+                                  properties:
+                                    { numerator: { type: integer, minimum: 0 }, denominator: { type: integer, minimum: 1, default: 100 } }
                             cors:
                               type: object
                               properties:
@@ -414,7 +445,12 @@ spec:
                                 exposeHeaders: *words
                                 allowCredentials: { type: boolean }
                                 maxAge: { type: integer, minimum: 1, default: 5 }
-                            extensionRef: { type: object, required: [group, kind, name], properties: { group: { type: string }, kind: *name, name: *name } }
+                            extensionRef:
+                              {
+                                type: object,
+                                required: [group, kind, name],
+                                properties: { group: { type: string }, kind: *name, name: *name },
+                              }
                       backendRefs:
                         description: The Services that answer. Each gets a share of the requests, by its weight.
                         type: array
