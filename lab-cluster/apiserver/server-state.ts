@@ -1,5 +1,5 @@
 // The parts that one API server consists of. They are created at every start; only etcd and the disk keep data.
-import type { Sim } from '../sim/sim.ts';
+import type { Micros, Sim } from '../sim/sim.ts';
 import type { Remotes } from './aggregation/remotes.ts';
 import type { Authorizers } from './authz/authorize.ts';
 import type { Loopback } from './admission/plugin.ts';
@@ -20,6 +20,7 @@ import type { CustomVersions } from './custom/versions.ts';
 
 export interface Server {
   readonly sim: Sim;
+  readonly startedUs: Micros;
   /** Whether other API servers use the same etcd. */
   readonly hasPeers: boolean;
   readonly etcd: EtcdClient;

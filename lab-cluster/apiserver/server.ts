@@ -83,6 +83,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     versions,
     storage: new Storage(sim, etcd, cache, versions),
     siblings: new Siblings(),
+    startedUs: sim.clock.nowUs,
     remotes: new Remotes(),
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),

@@ -5,6 +5,7 @@ import { hasConversionWebhook, readAs } from '../api/custom/versions.ts';
 import { badRequest, expired, notFoundStatus } from '../api/shared/errors/status-errors.ts';
 import type { ApiRequest, ApiResponse, ObjectList } from '../api/shared/requests/request.ts';
 import type { Status } from '../api/shared/errors/status.ts';
+import { isStartingMetricsServer } from '../apiserver/aggregation/check.ts';
 import { discoverAll } from '../apiserver/aggregation/merged-discovery.ts';
 import { UNAVAILABLE } from '../apiserver/aggregation/proxy.ts';
 import { isAvailable } from '../apiserver/aggregation/remotes.ts';
@@ -35,8 +36,10 @@ export function isReadOfTheStore(request: ApiRequest, catalog: Catalog): boolean
 export function frozenRead(server: Server, request: ApiRequest, ofStore: () => ApiResponse): (() => ApiResponse) | undefined {
   const target = route(request, server.cache.catalog);
   const remote = server.remotes.serverOf(target);
-  if (remote !== undefined && !isAvailable(remote.apiService)) return () => refused(UNAVAILABLE);
-  if (remote?.isMetricsServer === false) return undefined;
+  if (remote !== undefined && !(target.type === 'nonResource' && isStartingMetricsServer(server, remote.apiService))) {
+    if (!isAvailable(remote.apiService)) return () => refused(UNAVAILABLE);
+    if (!remote.isMetricsServer) return undefined;
+  }
   return target.type === 'nonResource' ? () => discoverAll(server, target.path, request) ?? refused(plainNotFound()) : ofStore;
 }
 

@@ -23,6 +23,19 @@ function freshnessOf(group: string): string | undefined {
   return items.find(({ metadata }) => metadata.name === group)?.versions[0]?.freshness;
 }
 
+test('a metrics server that is still starting holds back neither discovery nor the deletion of namespaces', () => {
+  client = new ClusterClient(bootedCluster({ workers: 1, addons: true }));
+  runner = new ScriptRunner(client.cluster);
+  client.runUntil(() => client.cluster.objectAt('deployments/kube-system/metrics-server') !== undefined);
+  client.run(1);
+  expect(freshnessOf('metrics.k8s.io')).toBe('Current');
+  expect(kubectl('get --raw /apis/metrics.k8s.io/v1beta1')).toContain('PodMetrics');
+  kubectl('create namespace shop');
+  kubectl('delete namespace shop --wait=false');
+  client.runUntil(() => !hasNamespace('shop'));
+  expect(conditionOf('v1beta1.metrics.k8s.io')?.status).toBe('False');
+});
+
 test('without its pod, the metrics API is unavailable and holds back the deletion of namespaces', () => {
   const name = 'v1beta1.metrics.k8s.io';
   client = new ClusterClient(bootedCluster({ workers: 1, addons: true }));
@@ -42,7 +55,7 @@ test('without its pod, the metrics API is unavailable and holds back the deletio
   expect(runner.run('kubelab why namespace/shop').output).toContain('kubectl get apiservices');
 
   kubectl('-n kube-system scale deployment metrics-server --replicas=1');
-  client.runUntil(() => !hasNamespace('shop'));
+  client.runUntil(() => !hasNamespace('shop') && conditionOf(name)?.reason === 'Passed');
   expect(kubectl('top nodes')).toContain('node-1');
 
   kubectl(`delete apiservice ${name}`);

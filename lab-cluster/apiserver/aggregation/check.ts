@@ -1,5 +1,6 @@
 // Finds out whether the server behind an APIService is available. Models sync of kube-aggregator/pkg/controllers/status/remote.
 import type { APIService } from '../../api/apiregistration/api-service/kind.ts';
+import { deployments } from '../../api/apps/deployment/kind.ts';
 import { metricsServerAddress, type UsageQuestion } from '../../api/core/node/kubelet-usage.ts';
 import { pods } from '../../api/core/pod/kind.ts';
 import { services } from '../../api/core/service/kind.ts';
@@ -11,7 +12,7 @@ import type { Context, NetFault, Task } from '../../sim/sim.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import { hostWithPort } from '../webhooks/dial.ts';
-import { apiVersionOf } from './remotes.ts';
+import { apiVersionOf, isAvailable } from './remotes.ts';
 import { type Endpoint, endpointOf, ownRequest, sendTo } from './send.ts';
 
 export type Finding = Required<Pick<Condition, 'status' | 'reason' | 'message'>>;
@@ -21,6 +22,7 @@ export const PASSED: Finding = { status: 'True', reason: 'Passed', message: 'all
 
 const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };
 const ATTEMPTS = 5;
+const STARTING_US = 60_000_000;
 
 /** What the Service and its EndpointSlices say. Undefined if a request has to decide. */
 export function serviceProblem({ cache }: Server, { spec }: APIService): Finding | undefined {
@@ -47,9 +49,22 @@ export function leadsToMetricsServer({ cache }: Server, { metadata, spec }: APIS
   const targets = slicesOf(cache, namespace, name).flatMap(({ endpoints }) =>
     (endpoints ?? []).map(({ targetRef }) => targetRef?.name ?? ''),
   );
-  return targets.some((pod) =>
-    cache.get(pods, registryKey(pods, namespace, pod))?.spec.containers.some(({ image = '' }) => /\/metrics-server(?:[:@]|$)/.test(image)),
-  );
+  return targets.some((pod) => cache.get(pods, registryKey(pods, namespace, pod))?.spec.containers.some(runsMetricsServer));
+}
+
+/**
+ * Simplified: for a minute after the API server's start, discovery lists the resources of a metrics server that is not ready.
+ * Otherwise `kubectl api-resources` would fail, and no namespace could be deleted, just when a user begins to use the cluster.
+ */
+export function isStartingMetricsServer({ cache, sim, startedUs }: Server, apiService: APIService): boolean {
+  if (sim.clock.nowUs - startedUs > STARTING_US || apiService.metadata.name !== METRICS_SERVICE || isAvailable(apiService)) return false;
+  const { namespace, name = '' } = apiService.spec.service ?? {};
+  const spec = cache.get(deployments, registryKey(deployments, namespace, name))?.spec;
+  return spec !== undefined && spec.replicas !== 0 && spec.template.spec.containers.some(runsMetricsServer);
+}
+
+function runsMetricsServer({ image = '' }: { readonly image?: string }): boolean {
+  return /\/metrics-server(?:[:@]|$)/.test(image);
 }
 
 /** Returns an endpoint that answers. One of several is enough. */

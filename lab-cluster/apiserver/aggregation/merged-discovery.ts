@@ -12,6 +12,7 @@ import { rootPaths } from '../discovery/root-paths.ts';
 import { headerOf } from '../encoding/negotiation.ts';
 import { openApiAnswer } from '../openapi/openapi.ts';
 import type { Server } from '../server-state.ts';
+import { isStartingMetricsServer } from './check.ts';
 import { apiVersionOf, isAvailable, type Remote } from './remotes.ts';
 
 interface Version {
@@ -22,8 +23,9 @@ interface Version {
 type Groups = readonly (readonly [name: string, versions: readonly Version[]])[];
 type Asked = Pick<ApiRequest, 'headers' | 'query'>;
 
-/** The priorities of the aggregator's own group, which has no APIService, and of custom resources, which may not have theirs yet. */
-const OWN_PRIORITY = 18_000;
+/** The aggregator lists its own group first. */
+const OWN_PRIORITY = Number.MAX_SAFE_INTEGER;
+/** For custom resources, which may not have their APIService yet. */
 const CUSTOM_PRIORITIES = { groupPriorityMinimum: 1000, versionPriority: 100 };
 
 /** Like `discover`. */
@@ -31,7 +33,7 @@ export function discoverAll(server: Server, path: string, request: Asked): ApiRe
   const { remotes, tokens } = server;
   const { catalog } = server.cache;
   const metrics = remotes.get(podMetrics.apiVersion);
-  const hasMetrics = metrics !== undefined && isAnsweredHere(metrics);
+  const hasMetrics = metrics !== undefined && isAnsweredHere(server, metrics);
   if (hasMetrics && remotes.all.length === 1) return discover(path, request, catalog, tokens);
   if (path === 'openapi/v3') return openApiAnswer(path, request, catalog, documentsOf(server));
   const [root, group, version, ...more] = path.split('/');
@@ -55,8 +57,10 @@ function documentsOf({ remotes }: Server): Readonly<Record<string, string>> {
   );
 }
 
-function isAnsweredHere({ apiService, isMetricsServer }: Remote): boolean {
-  return isMetricsServer && apiService.spec.service !== undefined && isAvailable(apiService);
+function isAnsweredHere(server: Server, { apiService, isMetricsServer }: Remote): boolean {
+  return (
+    (isMetricsServer && apiService.spec.service !== undefined && isAvailable(apiService)) || isStartingMetricsServer(server, apiService)
+  );
 }
 
 function plainGroups(server: Server): Groups {
@@ -89,7 +93,7 @@ function mergedAggregated(server: Server, local: ApiResponse, request: Asked): A
     items.map(({ metadata, versions }) => [metadata.name, versions] as const),
     entryOf,
   );
-  const added = server.remotes.all.map((remote) => [remote.apiService.spec, isAnsweredHere(remote) || entryOf(remote)]);
+  const added = server.remotes.all.map((remote) => [remote.apiService.spec, isAnsweredHere(server, remote) || entryOf(remote)]);
   const etag = `"${fingerprint(`${local.headers?.['etag']}${JSON.stringify(added)}`)}"`;
   const { 'content-type': _type, ...cached } = { ...local.headers, etag } as Record<string, string>;
   if (headerOf(request, 'if-none-match') === etag) return { code: 304, body: undefined, headers: cached };
@@ -98,13 +102,14 @@ function mergedAggregated(server: Server, local: ApiResponse, request: Asked): A
 }
 
 /** Groups and versions by falling priority. A remote version replaces the local one, unless `entryOf` has none for it. */
-function merged({ remotes, cache }: Server, local: Groups, entryOf: (remote: Remote) => Version | undefined): Groups {
+function merged(server: Server, local: Groups, entryOf: (remote: Remote) => Version | undefined): Groups {
+  const { remotes, cache } = server;
   const metrics = remotes.get(podMetrics.apiVersion);
-  const own = local.filter(([name]) => name !== podMetrics.group || (metrics !== undefined && isAnsweredHere(metrics)));
+  const own = local.filter(([name]) => name !== podMetrics.group || (metrics !== undefined && isAnsweredHere(server, metrics)));
   const groups = new Map(own);
   for (const remote of remotes.all) {
     const { group = '' } = remote.apiService.spec;
-    const entry = isAnsweredHere(remote) ? undefined : entryOf(remote);
+    const entry = isAnsweredHere(server, remote) ? undefined : entryOf(remote);
     if (entry !== undefined) groups.set(group, [...(groups.get(group) ?? []).filter(({ version }) => version !== entry.version), entry]);
   }
   const specs = new Map(

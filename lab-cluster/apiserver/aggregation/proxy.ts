@@ -16,6 +16,7 @@ import type { FrameSink } from '../storage/resource-cache.ts';
 import type { Headers } from '../subresources/outbound.ts';
 import { bodyOf, passedBack } from '../subresources/proxy.ts';
 import { type DialAnswer, hostWithPort, TIMED_OUT } from '../webhooks/dial.ts';
+import { isStartingMetricsServer } from './check.ts';
 import { jsonObjectOf } from './remote-discovery.ts';
 import { isAvailable, type Remote } from './remotes.ts';
 import { endpointOf, headerName, sendTo } from './send.ts';
@@ -37,6 +38,7 @@ export const UNAVAILABLE: Status = plainFailure(503, 'service unavailable');
 export function passOn(call: Call, server: Server, remote: Remote): Task<Answer> | undefined {
   const { apiService } = remote;
   call.detail.pass('route', `APIService ${apiService.metadata.name}`);
+  if (call.route.type === 'nonResource' && isStartingMetricsServer(server, apiService)) return undefined;
   if (!isAvailable(apiService)) return finished(refusal(call, UNAVAILABLE));
   return remote.isMetricsServer ? undefined : proxy(call, server, remote);
 }
