@@ -53,7 +53,7 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   { name: 'JSON, YAML, Table and metadata answers', test: `${here}/encoding/negotiation.test.ts` },
   {
     name: 'Protobuf bodies, answers and watches',
-    simplified: 'Answers are protobuf only if the client accepts nothing else.',
+    simplified: 'Answers are protobuf only if the client accepts them in no other format.',
     test: `${here}/protobuf/encode-frame.test.ts`,
   },
   {

@@ -99,12 +99,14 @@ function conversionOf(parameters: Readonly<Record<string, string>>): Conversion 
 
 /**
  * Returns the format in which an answer is written.
- * Simplified: uses protobuf only if the client accepts nothing else, because JavaScript engines write JSON fast. Upstream follows
- * the order of the clauses. Tables are never written as protobuf.
+ * Simplified: uses protobuf only if the client accepts its answer in no other format, because JavaScript engines write JSON fast.
+ * Upstream follows the order of the clauses. Tables are never written as protobuf.
  */
 export function chooseServedForm(accept: string, allows: (convert: Conversion | undefined) => boolean): Negotiated | undefined {
   const text = chooseForm(accept, (mediaType, convert) => mediaType !== PROTOBUF && allows(convert));
-  return text ?? chooseForm(accept, (mediaType, convert) => mediaType === PROTOBUF && convert?.kind !== 'Table' && allows(convert));
+  if (text !== undefined && (text.convert !== undefined || !accept.includes('PartialObjectMetadata'))) return text;
+  const first = chooseForm(accept, (mediaType, convert) => (mediaType !== PROTOBUF || convert?.kind !== 'Table') && allows(convert));
+  return first?.convert === undefined ? (text ?? first) : first;
 }
 
 const STREAMED = MEDIA_TYPES.filter((type) => type !== 'application/yaml').map((type) => `${type};stream=watch`);

@@ -157,6 +157,17 @@ describe('a watch', () => {
     lab.run(61_000);
     expect(watch.events.map((event) => event.type)).toEqual(['ADDED', 'BOOKMARK', 'BOOKMARK']);
   });
+
+  test('sends a last bookmark two seconds before its timeout', () => {
+    const query = { resourceVersion: now(), timeoutSeconds: '10' };
+    const [watch, plain] = [lab.watch(CONFIG_MAPS, { ...query, allowWatchBookmarks: 'true' }), lab.watch(CONFIG_MAPS, query)];
+    lab.post('/api/v1/namespaces/default/secrets', { metadata: { name: 'a' } });
+    lab.run(9000);
+    expect(watch.events).toMatchObject([{ type: 'BOOKMARK', object: { metadata: { resourceVersion: now() } } }]);
+    expect(watch.closed).toBe(false);
+    lab.run(1500);
+    expect([watch.closed, plain.closed, plain.events]).toEqual([true, true, []]);
+  });
 });
 
 describe('a watch from an old version', () => {
@@ -204,6 +215,16 @@ describe('a watch in another representation', () => {
     ]);
     expect(tables.map(({ columnDefinitions }) => Array.isArray(columnDefinitions))).toEqual([true, false, false]);
     expect(watch.events[1]?.type).toBe('BOOKMARK');
+  });
+
+  test('as metadata uses protobuf if the client accepts JSON only for whole objects', () => {
+    const partial = 'as=PartialObjectMetadata;v=v1;g=meta.k8s.io';
+    const watches = ['application/json', `application/json;${partial}`].map((second) =>
+      lab.watch(PODS, {}, { accept: `application/vnd.kubernetes.protobuf;${partial},${second}` }),
+    );
+    lab.settle();
+    const types = watches.map(({ response }) => response?.headers?.['content-type']);
+    expect(types).toEqual(['application/vnd.kubernetes.protobuf;stream=watch', undefined]);
   });
 
   test('as metadata has bookmarks of that kind too', () => {

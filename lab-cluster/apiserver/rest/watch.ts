@@ -100,6 +100,8 @@ type CacheWatchOptions = Parameters<ReturnType<Server['cache']['of']>['watch']>[
 
 /** Watches end after some time, so that clients spread over all servers again. Models minRequestTimeout. */
 const MIN_WATCH_SECONDS = 1800;
+/** A last bookmark comes this long before the client's timeout. Models cacheWatcher.nextBookmarkTime. */
+const LAST_BOOKMARK_SECONDS = 2;
 
 function openWatch(
   ctx: Context,
@@ -110,6 +112,7 @@ function openWatch(
   timeoutSeconds: number | undefined,
 ): () => void {
   const { cache, sim } = server;
+  const resources = cache.of(kind);
   let closed = false;
   const close = (): void => {
     closed = true;
@@ -126,12 +129,22 @@ function openWatch(
   };
   const seconds = timeoutSeconds ?? Math.round(MIN_WATCH_SECONDS * (1 + sim.rng.unit()));
   const background = { span: ctx.span, background: true };
-  const timer = sim.clock.after(seconds * 1_000_000, true, () => {
+  const expire = (): void => {
     if (closed) return;
     close();
     sink.end(background);
-  });
-  const stop = cache.of(kind).watch(options, ended, cache.revision, ctx);
+  };
+  const sendLastBookmark = (): void => {
+    if (closed) return;
+    timer = sim.clock.after(LAST_BOOKMARK_SECONDS * 1_000_000, true, expire);
+    if (cache.connected && cache.revision > (options.after ?? 0))
+      sink.send({ type: 'BOOKMARK', object: resources.bookmarkAt(cache.revision) }, background);
+  };
+  let timer =
+    options.bookmarks && timeoutSeconds !== undefined && seconds > LAST_BOOKMARK_SECONDS
+      ? sim.clock.after((seconds - LAST_BOOKMARK_SECONDS) * 1_000_000, true, sendLastBookmark)
+      : sim.clock.after(seconds * 1_000_000, true, expire);
+  const stop = resources.watch(options, ended, cache.revision, ctx);
   return close;
 }
 

@@ -167,7 +167,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     const hasChanged = this.#hasChanged;
     this.#hasChanged = false;
     if (this.#withBookmarks.size === 0) return;
-    const event = { type: 'BOOKMARK', object: this.#bookmarkAt(revision) } as const;
+    const event = { type: 'BOOKMARK', object: this.bookmarkAt(revision) } as const;
     // A client that comes from another server may be ahead of this cache.
     for (const { sink, after = 0, onlyResumes } of this.#withBookmarks) {
       if (revision >= after && (hasChanged || onlyResumes !== true)) sink.send(event, ctx);
@@ -180,12 +180,12 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     const present = bucket.by === 'name' ? this.named(bucket.value, matches) : this.list(namespace, matches);
     for (const object of present) watcher.sink.send({ type: 'ADDED', object }, ctx);
     if (!watcher.announceInitialEnd) return;
-    const bookmark = this.#bookmarkAt(revision);
+    const bookmark = this.bookmarkAt(revision);
     const metadata = { ...bookmark.metadata, annotations: { 'k8s.io/initial-events-end': 'true' } };
     watcher.sink.send({ type: 'BOOKMARK', object: { ...bookmark, metadata } }, ctx);
   }
 
-  #bookmarkAt(revision: number): KubeObject {
+  bookmarkAt(revision: number): KubeObject {
     const metadata = { resourceVersion: String(revision) } as KubeObject['metadata'];
     return { kind: this.kind.kind, apiVersion: this.kind.apiVersion, metadata };
   }
