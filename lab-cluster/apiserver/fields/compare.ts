@@ -143,8 +143,8 @@ function compareStructs(type: StructType, before: Fields, after: Fields, reset?:
     const field = type.fields[name];
     if (field === undefined) continue;
     if (previous === undefined && !field.alwaysThere) {
-      // Go omits an empty map, so it has no owner.
-      if (field.type.form === 'map' && isEmpty(value as Fields)) continue;
+      // Go omits an empty map, and null is a time that is not set. So they have no owner.
+      if (value === null || (field.type.form === 'map' && isEmpty(value as Fields))) continue;
       addChild(field.element, typeof value === 'object' ? everythingIn(field.type, value) : LEAF);
       continue;
     }

@@ -34,7 +34,10 @@ export const namespaces: Kind<Namespace> = defineKind<Namespace>({
     mark: (namespace) => ({ ...namespace, status: { ...namespace.status, phase: 'Terminating' } }),
     isHeld: ({ spec }) => (spec?.finalizers?.length ?? 0) > 0,
   },
-  setDefaults: labelWithName,
+  setDefaults: (namespace) => {
+    labelWithName(namespace);
+    writable((namespace.status ??= {})).phase ||= 'Active';
+  },
   prepareForCreate: (namespace) => {
     // A generated name did not exist yet when the defaults were set. Models Canonicalize of upstream's strategy.
     labelWithName(namespace);
@@ -81,8 +84,8 @@ export const namespaces: Kind<Namespace> = defineKind<Namespace>({
   selectableFields: (namespace) => ({ 'status.phase': namespace.status.phase }),
 });
 
-function labelWithName({ metadata }: Namespace): void {
-  const { name, labels }: Partial<ObjectMeta> = metadata;
+function labelWithName({ metadata }: { readonly metadata: Partial<ObjectMeta> }): void {
+  const { name, labels } = metadata;
   if (!name || labels?.[NAMESPACE_NAME_LABEL] === name) return;
   writable(metadata).labels = { ...labels, [NAMESPACE_NAME_LABEL]: name };
 }
