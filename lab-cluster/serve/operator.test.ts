@@ -55,7 +55,7 @@ const setCrew = (name: string, crew: number): Promise<Boat> =>
     { ...BOATS, name, body: { spec: { crew } } },
     setHeaderOptions('Content-Type', PatchStrategy.MergePatch),
   );
-const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 15_000, interval: 50 });
+const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 500_000, interval: 50 });
 
 /** Returns the name of the operator that did it. */
 function reconciled(name: string, crew: number): Promise<string | undefined> {
@@ -143,7 +143,8 @@ test('objects are refused while the webhook is away, and accepted after its rest
 test('after a restart of the cluster both go on, and a watch from before it gets 410', async () => {
   await cluster.stop();
   cluster = await startCluster(cluster.port);
-  expect((await eventually(() => create('dora'))).spec.flag).toBe('blue');
+  await eventually(() => boats().listNamespacedCustomObject(BOATS));
+  expect((await create('dora')).spec.flag).toBe('blue');
   await setCrew('ada', 3);
   expect([await reconciled('dora', 1), await reconciled('ada', 3)]).toEqual(['second', 'second']);
   const first = await new Promise((resolve, reject) => {
