@@ -47,7 +47,7 @@ let stopCluster: (() => Promise<void>) | undefined;
 
 export function activate(extension: vscode.ExtensionContext): Exports {
   const file = (name: string): string => path.join(extension.extensionPath, 'dist', name);
-  const lab = new Lab(file('host/node.cjs'));
+  const lab = new Lab(file('host/node.cjs'), () => vscode.workspace.isTrusted);
   const api = new LabKubeApi(lab);
   const store = new LiveStore(api);
   const mapper = new RestMapper(api);
@@ -102,7 +102,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug),
-    vscode.workspace.onDidGrantWorkspaceTrust(() => addresses.openPorts()),
+    vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...createViews(app, new KindNotes(reader)),
     manifests,
     ...commands.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args))),
@@ -130,6 +130,12 @@ function createViews(app: App, notes: KindNotes): readonly vscode.Disposable[] {
     createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, defaultNamespace: () => app.namespace }),
     createFieldHelp(app),
   ];
+}
+
+function reachComputer({ addresses, lab }: App): void {
+  addresses.openPorts();
+  // Without a cluster there is nothing to allow.
+  lab.call('callComputer', { on: true }).catch(() => undefined);
 }
 
 async function confirm({ message, detail, action }: Question): Promise<boolean> {

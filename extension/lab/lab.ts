@@ -42,6 +42,7 @@ export class NoCluster extends Error {
 
 export class Lab {
   readonly #file: string;
+  readonly #isTrusted: () => boolean;
   readonly #states = new Emitter<LabState | null>();
   readonly #pictures = new Emitter<PictureEvent>();
   readonly #sessions = new Emitter<SessionEvent>();
@@ -66,8 +67,9 @@ export class Lab {
   #lesson: LessonState | undefined;
   #isRewinding = false;
 
-  /** `file`: the built worker. */
-  constructor(file: string) {
+  /** `file`: the built worker. The cluster of a folder that is not trusted calls no server on this computer. */
+  constructor(file: string, isTrusted = (): boolean => true) {
+    this.#isTrusted = isTrusted;
     this.#file = file;
   }
 
@@ -191,6 +193,7 @@ export class Lab {
         if (this.#channel !== channel) throw new Error('It was stopped.');
       };
       await this.#stopping.then(check);
+      if (!this.#isTrusted()) await this.call('callComputer', { on: false }).then(check);
       await prepare?.().then(check);
       await start();
       await running;

@@ -16,7 +16,7 @@ export interface Cancellation {
 export interface CallerOwner {
   /** Absent in browsers, and in commands whose result must not depend on this computer. */
   readonly call: CallLoopback | undefined;
-  /** False while a lesson runs. */
+  /** False while a lesson runs, and in a folder that the user does not trust. */
   readonly mayCall: () => boolean;
   /** Runs a function that applies an input. */
   readonly put: (apply: () => void) => void;

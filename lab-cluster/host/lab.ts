@@ -70,6 +70,7 @@ export class Lab {
   readonly terminals: TerminalFeed;
   readonly time: TimeTravel;
   readonly keeper: Keeper;
+  mayCallComputer = true;
   readonly debugger = new Debugger(this);
   /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
@@ -115,7 +116,7 @@ export class Lab {
     this.#packets = new PacketFeed(post, platform);
     this.#caller = new ComputerCaller({
       call: extras.callLoopback,
-      mayCall: () => !this.#isPreparing && this.lesson.running === undefined,
+      mayCall: () => this.mayCallComputer && !this.#isPreparing && this.lesson.running === undefined,
       put: (apply) => this.#putReply(apply),
     });
     const { listen } = extras;

@@ -26,7 +26,8 @@ interface OpenCall {
 export type ComputerCaller = (call: number, request: DialRequest) => boolean;
 
 const WAY_MS = 0.2;
-const NOT_CALLED = 'kubelab calls servers on this computer only from "kubelab serve" and from the desktop editor, outside lessons';
+const NOT_CALLED =
+  'kubelab calls servers on this computer only from "kubelab serve" and from the desktop editor with a trusted folder, outside lessons';
 
 export class ComputerCalls {
   /** Without it, every call is refused. */

@@ -125,6 +125,16 @@ describe('a served cluster with a webhook on this computer', () => {
     expect(await slow).toBe(201);
   });
 
+  it('does not call it while calls to this computer are forbidden', async () => {
+    await register('forbidden', { url: `https://127.0.0.1:${port}` });
+    onReview = allow;
+    const before = calls;
+    await lab.call('callComputer', { on: false });
+    expect([await create('forbidden'), calls]).toEqual([500, before]);
+    await lab.call('callComputer', { on: true });
+    expect(await create('forbidden')).toBe(201);
+  });
+
   it('reaches it through a Service of type ExternalName, and a rewind does not call it again', async () => {
     const service = { metadata: { name: 'outside' }, spec: { type: 'ExternalName', externalName: 'localhost' } };
     await lab.request('POST', '/api/v1/namespaces/default/services', { body: service });

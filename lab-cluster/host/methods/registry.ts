@@ -31,6 +31,7 @@ import { fault } from './fault.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
 import { breakpointChoices } from './breakpoint-choices.ts';
+import { callComputer } from './call-computer.ts';
 import { callStack } from './call-stack.ts';
 import { checkBreakpoint } from './check-breakpoint.ts';
 import { debugMove } from './debug-move.ts';
@@ -125,6 +126,7 @@ export const methods = [
   runBack,
   callStack,
   reachServices,
+  callComputer,
   kill,
   restart,
   changeControlPlane,

@@ -1,25 +1,10 @@
 // Tests what is read from a certificate that openssl has made.
 import { expect, test } from 'vitest';
+import { CERTIFICATE } from '../../testing/certificate.ts';
 import { certificateDate, isCertificateFor, readCertificate } from './certificate.ts';
 
-const PEM = [
-  '-----BEGIN CERTIFICATE-----',
-  'MIIB7TCCAZOgAwIBAgIUeZGDPEoSz9/dti2FgZr6g8nQ3HEwCgYIKoZIzj0EAwIw',
-  'NTELMAkGA1UEBhMCREUxEDAOBgNVBAoMB0V4YW1wbGUxFDASBgNVBAMMC3Rscy5l',
-  'eGFtcGxlMB4XDTI2MTIyNDA1MDEzN1oXDTM2MTIyMTA1MDEzN1owNTELMAkGA1UE',
-  'BhMCREUxEDAOBgNVBAoMB0V4YW1wbGUxFDASBgNVBAMMC3Rscy5leGFtcGxlMFkw',
-  'EwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE39ep8YE5h15BxIUNtf8LH0jZNtWQMIrK',
-  'xDKkXD+NCFDwG1ujNdJkn1I4Jv2TjTd3MuJPChi/2TtGwGLp6MYF9aOBgDB+MB0G',
-  'A1UdDgQWBBRICcptScFXftWeLfhdq5sqUIBhkzAfBgNVHSMEGDAWgBRICcptScFX',
-  'ftWeLfhdq5sqUIBhkzAPBgNVHRMBAf8EBTADAQH/MCsGA1UdEQQkMCKCC3Rscy5l',
-  'eGFtcGxlgg0qLnRscy5leGFtcGxlhwQKAAABMAoGCCqGSM49BAMCA0gAMEUCIQDH',
-  'zQe+1Ew7rMPrnBJkcYA/zG/GbEwQW7u+brEfuGbsMgIgJfXtj7w8l5zOxvM53tQU',
-  'm3UkYM+UOyZktM50l0modKg=',
-  '-----END CERTIFICATE-----',
-].join('\n');
-
 test('reads owner, issuer, dates and names', () => {
-  const certificate = readCertificate(`a key\n${PEM}\n`);
+  const certificate = readCertificate(`a key\n${CERTIFICATE}\n`);
   expect(certificate).toEqual({
     subject: 'C=DE; O=Example; CN=tls.example',
     issuer: 'C=DE; O=Example; CN=tls.example',
@@ -33,7 +18,7 @@ test('reads owner, issuer, dates and names', () => {
 
 test('finds nothing in a damaged certificate', () => {
   expect(readCertificate('')).toBeUndefined();
-  expect(readCertificate(PEM.replace(/\n[A-Za-z0-9+/]{60}/, '\nAAAA'))).toBeUndefined();
+  expect(readCertificate(CERTIFICATE.replace(/\n[A-Za-z0-9+/]{60}/, '\nAAAA'))).toBeUndefined();
 });
 
 test('prints a date as openssl does', () => {
