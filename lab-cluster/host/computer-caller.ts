@@ -25,9 +25,14 @@ export interface CallerOwner {
 export class ComputerCaller {
   readonly #owner: CallerOwner;
   readonly #open = new Map<number, Cancellation>();
+  readonly #unanswered = new Set<number>();
 
   constructor(owner: CallerOwner) {
     this.#owner = owner;
+  }
+
+  get awaitsReply(): boolean {
+    return this.#unanswered.size > 0;
   }
 
   /** Call this with each new cluster. */
@@ -38,10 +43,12 @@ export class ComputerCaller {
       if (!mayCall()) return false;
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
       this.#open.set(call, signal);
+      this.#unanswered.add(call);
       const apply = (input: ReplyInput): void => {
         if (!signal.isCancelled) put(() => cluster.apply(input));
       };
       void send(request, signal).then(async ({ follow, ...answer }) => {
+        if (!signal.isCancelled) this.#unanswered.delete(call);
         apply({ type: 'reply', call, answer, ...(follow && { isOpen: true }) });
         if (follow !== undefined) {
           await follow((part) => apply({ type: 'reply', call, part }));
@@ -63,6 +70,7 @@ export class ComputerCaller {
     const signal = this.#open.get(call);
     if (signal === undefined) return;
     this.#open.delete(call);
+    this.#unanswered.delete(call);
     signal.isCancelled = true;
     signal.cancel?.();
   }

@@ -409,6 +409,7 @@ export class Lab {
       this.#followsDate,
     );
     this.debugger.skipWrites();
+    this.#pace.awaitsReply = () => this.#caller.awaitsReply;
     this.#pace.afterEvent = () => {
       const isHit = this.debugger.observe();
       return this.lesson.observe() || isHit;

@@ -23,11 +23,16 @@ const MISSED_MS = 1_000;
 const AHEAD_US = 100_000;
 /** Watch events follow an answer within this time. */
 const SETTLE_US = 2_000;
+/** For this long, a fast run stops its clock while a server on this computer has not replied. A server that hangs delays it no further. */
+const PATIENCE_MS = 5_000;
+const REPLY_POLL_MS = 5;
 
 /** Runs one cluster. While the cluster is paused or has no events, there is no timer. */
 export class Pace {
   /** Called after each event. If it returns true, the cluster pauses there. */
   afterEvent: (() => boolean) | undefined;
+  /** Whether a server on this computer has yet to reply. */
+  awaitsReply: (() => boolean) | undefined;
   readonly #platform: Platform;
   readonly #onSlice: () => void;
   readonly #onBug: (error: unknown) => void;
@@ -39,7 +44,7 @@ export class Pace {
   #anchorUs = 0;
   #cancelTimer: (() => void) | undefined;
   /** While set, the cluster runs as fast as it can to this instant, even if it is paused. Then `done` is called. */
-  #fastRun: { untilUs: number; stop: (cluster: Cluster) => boolean; done: () => void } | undefined;
+  #fastRun: { untilUs: number; stop: (cluster: Cluster) => boolean; done: () => void; patientUntilMs: number } | undefined;
 
   /** The number of clients that wait for an answer. */
   #waiting = 0;
@@ -79,7 +84,7 @@ export class Pace {
   runFast(untilUs: number, stop: (cluster: Cluster) => boolean): Promise<void> {
     this.endFastRun();
     return new Promise((resolve) => {
-      this.#fastRun = { untilUs, stop, done: resolve };
+      this.#fastRun = { untilUs, stop, done: resolve, patientUntilMs: this.#platform.nowMs() + PATIENCE_MS };
       this.wake();
     });
   }
@@ -115,7 +120,7 @@ export class Pace {
   wake(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
-    if (this.#fastRun !== undefined) return this.#schedule(0);
+    if (this.#fastRun !== undefined) return this.#schedule(this.#isHeld() ? REPLY_POLL_MS : 0);
     if (this.#paused) return;
     const next = this.#cluster.nextUs();
     if (next === undefined) return;
@@ -161,6 +166,12 @@ export class Pace {
     });
   }
 
+  /** Otherwise a webhook's reply would come many virtual seconds late. A waiting client needs the clock: it may be that webhook. */
+  #isHeld(): boolean {
+    if (this.#fastRun === undefined || this.#waiting > 0) return false;
+    return this.awaitsReply?.() === true && this.#platform.nowMs() < this.#fastRun.patientUntilMs;
+  }
+
   #aheadLimitUs(): number {
     return this.#speed !== 'max' && this.#speed >= 1 ? this.#aheadUs : 0;
   }
@@ -174,6 +185,7 @@ export class Pace {
     const targetUs = fastRun !== undefined ? fastRun.untilUs : this.#speed === 'max' ? Number.POSITIVE_INFINITY : this.#targetUs();
     for (let events = 1; ; events++) {
       if (fastRun === undefined ? this.#speed === 'max' && cluster.idle : fastRun.stop(cluster)) break;
+      if (this.#isHeld()) return;
       const next = cluster.nextUs();
       // Computed again for each event, because an answer in this slice changes how far the clock may run ahead.
       const limitUs = fastRun === undefined ? Math.max(targetUs, this.#aheadLimitUs()) : targetUs;

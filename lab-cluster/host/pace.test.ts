@@ -1,0 +1,49 @@
+// Tests how a fast run treats a server on this computer that has not replied yet.
+import { expect, test } from 'vitest';
+import { bootedCluster } from '../testing/boot.ts';
+import { Pace } from './pace.ts';
+
+const cluster = bootedCluster({ workers: 1 });
+
+function heldRun() {
+  let [nowMs, next] = [0, undefined as { atMs: number; act: () => void } | undefined];
+  const after = (ms: number, act: () => void): (() => void) => {
+    next = { atMs: nowMs + ms, act };
+    return () => (next = undefined);
+  };
+  const rethrow = (error: unknown): never => {
+    throw error;
+  };
+  const pace = new Pace(cluster, { nowMs: () => nowMs, dateMs: () => nowMs, after }, () => {}, rethrow);
+  const fromUs = cluster.nowUs;
+  pace.awaitsReply = () => true;
+  void pace.runFast(fromUs + 1_000_000, () => false);
+  /** Returns the virtual time that has passed at a real instant. */
+  const passedUsAt = (ms: number): number => {
+    while (next !== undefined && next.atMs <= ms) {
+      const due = next;
+      [nowMs, next] = [due.atMs, undefined];
+      due.act();
+    }
+    return cluster.nowUs - fromUs;
+  };
+  return { pace, passedUsAt };
+}
+
+test('a fast run waits for the reply', () => {
+  const { pace, passedUsAt } = heldRun();
+  expect(passedUsAt(100)).toBe(0);
+  pace.awaitsReply = () => false;
+  expect(passedUsAt(200)).toBe(1_000_000);
+});
+
+test('a fast run goes on after five seconds without the reply', () => {
+  const { passedUsAt } = heldRun();
+  expect([passedUsAt(4900), passedUsAt(5100)]).toEqual([0, 1_000_000]);
+});
+
+test('a fast run goes on while a client waits', () => {
+  const { pace, passedUsAt } = heldRun();
+  pace.addWaitingClient();
+  expect(passedUsAt(100)).toBe(1_000_000);
+});
