@@ -127,6 +127,11 @@ describe('owner references', () => {
     const ownerReferences = [{ apiVersion, kind, name: 'x', uid: 'u' }];
     expect(messageOf(lab.post(MAPS, { metadata: { name: 'm', ownerReferences } }))).toContain(why);
   });
+
+  test('with two controllers are rejected', () => {
+    const ownerReferences = ['Boat', 'Ship'].map((kind) => ({ apiVersion: 'a.b/v1', kind, name: 'x', uid: kind, controller: true }));
+    expect(messageOf(lab.post(MAPS, { metadata: { name: 'm', ownerReferences } }))).toContain('in references for Boat/x and Ship/x');
+  });
 });
 
 describe('lengths are measured in bytes', () => {

@@ -137,7 +137,7 @@ function openWatch(
   const sendLastBookmark = (): void => {
     if (closed) return;
     timer = sim.clock.after(LAST_BOOKMARK_SECONDS * 1_000_000, true, expire);
-    if (cache.connected && cache.revision > (options.after ?? 0))
+    if (cache.connected && cache.revision >= (options.after ?? 0))
       sink.send({ type: 'BOOKMARK', object: resources.bookmarkAt(cache.revision) }, background);
   };
   let timer =

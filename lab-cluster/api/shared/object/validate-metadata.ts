@@ -84,7 +84,7 @@ export function validateFinalizer(errors: Errors, at: string, finalizer: string)
 }
 
 function validateOwners(errors: Errors, owners: readonly OwnerReference[]): void {
-  let controller: string | undefined;
+  let controller: (typeof owners)[number] | undefined;
   for (const owner of owners) {
     const { group, version } = readApiVersion(owner.apiVersion ?? '');
     if (version === '') errors.push(invalid('metadata.ownerReferences.apiVersion', owner.apiVersion ?? '', 'version must not be empty'));
@@ -95,10 +95,11 @@ function validateOwners(errors: Errors, owners: readonly OwnerReference[]): void
       errors.push(invalid('metadata.ownerReferences', owner, '/v1, Kind=Event is disallowed from being an owner'));
     if (owner.controller !== true) continue;
     if (controller === undefined) {
-      controller = owner.name;
+      controller = owner;
       continue;
     }
-    const rule = `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${owner.name}`;
+    const both = [controller, owner].map(({ kind = '', name = '' }) => `${kind}/${name}`).join(' and ');
+    const rule = `Only one reference can have Controller set to true. Found "true" in references for ${both}`;
     errors.push(invalid('metadata.ownerReferences', owners, rule));
   }
 }
