@@ -134,10 +134,12 @@ function openWatch(
     close();
     sink.end(background);
   };
+  // A watch that began with the present objects knows their revision.
+  const leastRevision = options.after ?? cache.revision + 1;
   const sendLastBookmark = (): void => {
     if (closed) return;
     timer = sim.clock.after(LAST_BOOKMARK_SECONDS * 1_000_000, true, expire);
-    if (cache.connected && cache.revision >= (options.after ?? 0))
+    if (cache.connected && cache.revision >= leastRevision)
       sink.send({ type: 'BOOKMARK', object: resources.bookmarkAt(cache.revision) }, background);
   };
   let timer =

@@ -194,7 +194,7 @@ export class Context {
     timer?.cancel();
     if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
     if (typeof result === 'string') throw faultError(result, server, request);
-    if (result.code === TLS_FAILURE) throw connectionError(statusOf(result).message ?? '', server, request);
+    if (result.code === TLS_FAILURE) throw connectionError((result.body as Status | undefined)?.message ?? '', server, request);
     const waitMs = retries < MOST_RETRIES ? throttledMs(result) : undefined;
     if (waitMs !== undefined) {
       const waited = new Promised<void>();
@@ -224,10 +224,13 @@ export function statusOf({ code, body, raw }: ApiResponse): Status {
   const text = raw?.text.trim() ?? 'unknown';
   const known: Readonly<Record<number, readonly [string, string]>> = {
     400: ['BadRequest', 'the server rejected our request for an unknown reason'],
+    401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
     403: ['Forbidden', text],
     404: ['NotFound', 'the server could not find the requested resource'],
     405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
+    429: ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'],
     503: ['ServiceUnavailable', 'the server is currently unable to handle the request'],
+    504: ['Timeout', 'the server was unable to return a response in the time allotted, but may still be processing the request'],
   };
   const [reason, message] = known[code] ?? [
     'InternalError',
