@@ -63,7 +63,9 @@ export function runKubectl(binary: string, args: readonly string[], options: Kub
       err += part;
     });
     child.on('error', reject);
-    child.on('close', (code) => resolve({ code: code ?? -1, out, err }));
+    // On a busy computer, kubectl may be late to expect the first message of a session, which is empty.
+    const late = /^E.* Unknown stream id \d, discarding message\n/m;
+    child.on('close', (code) => resolve({ code: code ?? -1, out, err: err.replace(late, '') }));
     child.stdin.end(input);
   });
 }

@@ -27,11 +27,8 @@ const hasTerminal = spawnSync(TERMINAL, ['--version']).status === 0;
 describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const binary = findKubectl(version);
   const options = (): KubectlOptions => ({ kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, `cache-${version}`) });
-  const run = async (args: string, more: Pick<KubectlOptions, 'input'> = {}): Promise<Ran> => {
-    const ran = await runKubectl(binary ?? '', args.split(' '), { ...options(), ...more });
-    // On a busy computer, kubectl 1.30 may be late to expect the first message, which is empty.
-    return { ...ran, err: ran.err.replace(/^E.* Unknown stream id 1, discarding message\n/m, '') };
-  };
+  const run = (args: string, more: Pick<KubectlOptions, 'input'> = {}): Promise<Ran> =>
+    runKubectl(binary ?? '', args.split(' '), { ...options(), ...more });
 
   test.skipIf(binary === undefined)('exec returns the output and the exit code of a command', async () => {
     expect(await run('exec web -- echo one two')).toEqual({ code: 0, out: 'one two\n', err: '' });
