@@ -41,7 +41,8 @@ function recordReported(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Cont
   if (version <= worker.reportedVersion) return;
   worker.reported = pod.status;
   worker.reportedVersion = version;
-  if (hasWrongReadiness(pod)) correctReadiness(kubelet, worker, ctx);
+  // etcd may have committed a patch that timed out. Later patches did not know of it.
+  if (hasWrongReadiness(pod) || worker.sendFailures > 0) correctReadiness(kubelet, worker, ctx);
 }
 
 /** Another client has set the condition of a readiness gate, or the node lifecycle controller has marked the pod as not ready. */
