@@ -12,6 +12,7 @@ import {
   pick,
   runCommand,
   treeRowNamed,
+  treeRow,
   treeRows,
   typeOver,
   until,
@@ -56,6 +57,8 @@ export const runningDeployment: readonly Step[] = [
       const { page } = context;
       await runCommand(page, 'Kill a Component');
       await pick(page, 'kube-scheduler');
+      // The row of the fault moves all other rows.
+      await treeRow(page, 'kube-scheduler is killed').waitFor();
       await expandRow(page, 'Control plane');
       await until(
         'the scheduler is down',
