@@ -14,6 +14,8 @@ export function solving(part: CoursePart, number: number): Step {
       await changeTheme(context, themes[number % themes.length] ?? 'dark');
       await startLesson(page, part, number);
       const frame = await lessonPage(page);
+      // A terminal that has just opened drops what is typed before its prompt.
+      await page.locator('.editor-group-container .xterm-rows').getByText('$').first().waitFor();
       for (const [index, { question, solution = '' }] of tasks.entries()) {
         const right = question?.choices.findIndex((choice) => choice.right === true);
         if (right !== undefined) await answer(page, right);
