@@ -93,9 +93,8 @@ export const runningDeployment: readonly Step[] = [
         (count) => count > 0,
       );
       await runCommand(page, 'Send a Packet to a Service');
-      // The palette has rows with "web", too, and VS Code reuses them for the next list.
-      await page.getByPlaceholder('To which Service?').waitFor();
-      await pick(page, 'web');
+      // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
+      await pick(page, 'LoadBalancer');
       const frame = await clusterPage(page);
       await frame.locator('kl-inspector').getByText('answered').first().waitFor();
       await takeScreenshots(context, '12-packet');
