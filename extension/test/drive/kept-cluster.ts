@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
+import { answerInput, clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -48,9 +48,7 @@ export const keptPast: readonly Step[] = [
     name: 'a bookmark and the time before a reload can be opened after it',
     async act({ page, folder }) {
       await runCommand(page, 'Kubelab: Add Bookmark');
-      await page.locator('.quick-input-widget:visible').filter({ hasText: 'The name of the bookmark' }).waitFor();
-      await page.locator('.quick-input-widget:visible input').first().fill('without extra');
-      await page.keyboard.press('Enter');
+      await answerInput(page, 'The name of the bookmark', 'without extra');
       writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
       const ready = codeLens(page, '1/1 ready').first();
       await openFile(page, 'extra.yaml');
@@ -67,8 +65,11 @@ export const keptPast: readonly Step[] = [
 
 /** Takes the newest bookmark with that name, and expects a replay. */
 async function continueFrom(page: Page, name: string): Promise<void> {
-  await runCommand(page, 'Continue from a Bookmark');
-  await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: name }).first().click();
+  // A page that opens again after the reload can take the focus, which closes the list.
+  await retry(async (timeout) => {
+    await runCommand(page, 'Continue from a Bookmark');
+    await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: name }).first().click({ timeout });
+  });
   const message = page
     .locator('.notification-list-item-message')
     .filter({ hasText: `continues from “${name}` })

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { insideContainers } from './inside-containers.ts';
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { deploymentText } from '../manifests.ts';
-import { codeLens, openFile, pick, retry, runCommand, until } from './workbench-actions.ts';
+import { answerInput, codeLens, openFile, pick, retry, runCommand, until } from './workbench-actions.ts';
 import type { Step, StepContext } from './step.ts';
 
 interface Screen {
@@ -137,8 +137,7 @@ export const screenSizes: readonly Step[] = [
         },
         { afterFailure: () => page.keyboard.press('Escape') },
       );
-      await page.locator('.quick-input-widget:visible input').first().fill('0');
-      await page.keyboard.press('Enter');
+      await answerInput(page, 'How many pods', '0');
       await readyPods(frame, 'crash', 0);
       await returnToLive(frame);
       await runCommand(page, 'Search Past Requests');

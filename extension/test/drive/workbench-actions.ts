@@ -44,6 +44,17 @@ export async function pick(page: Page, text: string): Promise<void> {
   await row.click();
 }
 
+/**
+ * Answers the input box that shows `prompt`, and waits until it has closed. VS Code asks the extension to validate the text first, and
+ * cancels the box if another one opens meanwhile.
+ */
+export async function answerInput(page: Page, prompt: string | RegExp, text: string): Promise<void> {
+  const box = page.locator('.quick-input-widget:visible').filter({ hasText: prompt });
+  await box.locator('.quick-input-box input').fill(text);
+  await page.keyboard.press('Enter');
+  await box.waitFor({ state: 'hidden' });
+}
+
 /** Opens a file of the workspace by its name. Retries, because the search may not find a new file at once. */
 export function openFile(page: Page, name: string): Promise<void> {
   return retry(
