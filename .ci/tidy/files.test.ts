@@ -42,6 +42,14 @@ describe('files', () => {
     expect(scripts.length).toBeGreaterThan(5);
   });
 
+  test('every npm script installs the packages that it needs', () => {
+    const { scripts } = JSON.parse(readSource('package.json').text) as { readonly scripts: Readonly<Record<string, string>> };
+    const installs = (command: string): boolean => readSource(command.split(' ')[1] ?? '').text.includes('ensurePackages(');
+    // npm itself runs `prepare`, after an installation.
+    const others = Object.entries(scripts).filter(([name, command]) => name !== 'prepare' && !installs(command));
+    expect(others).toEqual([]);
+  });
+
   test('names are kebab-case', () => {
     const odd = sources.filter(
       ({ file }) => !/^[a-z0-9]+(-[a-z0-9]+)*(\.(test|node|worker))?\.ts$/.test(path.posix.basename(file)) && file !== 'vitest.config.ts',
