@@ -13,8 +13,10 @@ export const killComponent = defineCommand({
     if (!(await app.ensureCluster())) return;
     const process = await componentTarget(app, argument, true);
     if (process === undefined) return;
+    const { announceFault, mayApply } = await import('../faults/short-forms.ts');
+    if (!(await mayApply(app, argument, { fault: 'kill' }, process))) return;
     await app.lab.call('kill', { process });
     vscode.window.setStatusBarMessage(`$(debug-disconnect) ${process} is down`, 5000);
-    await (await import('../faults/short-forms.ts')).announceFault(app, 'kill', process, 'begun');
+    await announceFault(app, 'kill', process, 'begun');
   },
 });

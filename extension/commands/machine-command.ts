@@ -43,9 +43,10 @@ export function defineMachineCommand({ id, title, part, order }: MachineCommand)
         ? pickObject(app, title, ['nodes'], '', faults[part])
         : objectTarget(app, argument, title));
       if (node === undefined) return;
+      const { announceFault, mayApply } = await import('../faults/short-forms.ts');
+      if (!(await mayApply(app, argument, faults[part], node.name))) return;
       const { change } = await app.lab.call('changeMachine', { machine: node.name, part });
       vscode.window.setStatusBarMessage(`$(server) ${node.name} ${outcomes[change]}`, 8000);
-      const { announceFault } = await import('../faults/short-forms.ts');
       await announceFault(app, faults[part].fault, node.name, repairs.has(change) ? 'ended' : 'begun');
     },
   });

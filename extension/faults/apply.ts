@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { parseNodeId } from '../views/tree-node.ts';
+import { confirmForecast } from './confirm-forecast.ts';
 import { showReport } from './report.ts';
 
 type Kind = LabMethods['fault']['result']['kinds'][number];
@@ -28,9 +29,7 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   if (parameters === undefined) return;
   const order = { fault: kind.name, target, parameters };
   const [planned] = (await app.lab.call('fault', { action: 'forecast', ...order })).faults;
-  if (planned === undefined) return;
-  const detail = [...planned.forecast.map((text) => `• ${text}`), '', `The reverse: ${planned.repair}.`].join('\n');
-  if (!(await app.confirm({ message: `What will happen if ${planned.title}`, detail, action: 'Apply the Fault' }))) return;
+  if (planned === undefined || !(await confirmForecast(app, planned))) return;
   const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
   if (applied === undefined) return;
   void vscode.window

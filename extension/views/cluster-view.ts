@@ -15,6 +15,7 @@ import type { EditorColumns } from './editor-columns.ts';
 import type { ObjectDocuments } from './object-documents.ts';
 import { clusterViewType } from './registry.ts';
 import { showPage } from './show-page.ts';
+import { componentId } from './tree-node.ts';
 
 /** The only methods that the page may call. */
 const allowed: ReadonlySet<string> = new Set<ViewMethod>([
@@ -323,7 +324,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       if (!allowed.has(method)) throw new Error(`The view may not call ${String(method)}.`);
       // These commands also show the forecast and the report.
       const isShortForm = (method === 'kill' || method === 'restart') && params !== null && 'process' in params;
-      if (isShortForm) await vscode.commands.executeCommand(`kubelab.${method}Component`, params.process);
+      if (isShortForm) await vscode.commands.executeCommand(`kubelab.${method}Component`, componentId(params.process));
       this.#post({ type: 'result', id, result: isShortForm ? this.#lab.state : await this.#lab.call(method, params) });
     } catch (error) {
       this.#post({ type: 'error', id, error: textOf(error) });

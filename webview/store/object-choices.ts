@@ -55,10 +55,11 @@ function liveChoices(view: ViewData, object: string, actions: UserActions): read
     ...repairChoices(view, nameOf(object), actions).filter(({ label }) => !/^(Switch|Plug|Free) /.test(label)),
     { label: 'More faults…', act: () => actions.applyFault({ target: nameOf(object) }) },
   ];
+  const switchOff = { label: 'Switch off', act: () => actions.applyFault({ fault: 'switch-off', target: nameOf(object), parameters: {} }) };
   const isOff = picture.components.every(({ host, up }) => host !== nameOf(object) || !up);
   return [
     ...(hasService ? [packet] : []),
-    ...(plural === 'nodes' ? [run(isOff ? 'Switch on' : 'Switch off', 'switchMachine')] : []),
+    ...(plural === 'nodes' ? [isOff ? run('Switch on', 'switchMachine') : switchOff] : []),
     ...offered(commands, object).map(([label, command]) => run(label, command)),
     ...(plural === 'nodes' ? faults() : []),
     ...offered(workloadCommands, workload).map(([label, command]) => run(`${label} ${nameOf(workload)}`, command, workload)),

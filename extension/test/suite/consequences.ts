@@ -35,6 +35,27 @@ async function answering(answer: 'yes' | 'no', act: () => Promise<void>): Promis
 
 export const consequences: readonly SuiteTest[] = [
   {
+    name: 'a click that kills a component or switches a machine off shows the forecast first, and a repair asks nothing',
+    async run() {
+      const { app } = exported();
+      const click = (command: string, row: string) => async () => void (await vscode.commands.executeCommand(`kubelab.${command}`, row));
+      const stopped = async (): Promise<readonly string[]> =>
+        (await app.lab.call('picture', { cursor: { at: 'live' } })).components.filter(({ up }) => !up).map(({ name }) => name);
+      for (const [fault, repair, row, process, forecast] of [
+        ['killComponent', 'restartComponent', 'component:kube-scheduler', 'kube-scheduler', /Pending/],
+        ['switchMachine', 'switchMachine', 'node:node-3', 'kubelet/node-3', /node-3 is NotReady/],
+      ] as const) {
+        const [question] = await answering('no', click(fault, row));
+        assert.match(question?.detail ?? '', forecast);
+        assert.ok(!(await stopped()).includes(process));
+        await agreeing(click(fault, row));
+        assert.ok((await stopped()).includes(process));
+        assert.deepEqual(await agreeing(click(repair, row)), []);
+        await until(`${process} to run`, stopped, (names) => !names.includes(process));
+      }
+    },
+  },
+  {
     name: 'an image that cannot be pulled is an error at its Deployment, and Describe shows the broken pod',
     async run() {
       const document = await openText(deploymentText('typo', 1, 'registry.invalid/nosuch:1'));
