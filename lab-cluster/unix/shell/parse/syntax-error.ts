@@ -72,7 +72,7 @@ function describeUnfinished(text: Bytes, { message, pos }: ParseError): string |
 function findToken(text: Bytes, script: ParsedScript, { message, pos }: ParseError): TokenPlace {
   if (message === 'expected redirect target') return { position: skip(text, pos, /[ \t]/) };
   if (message.startsWith('expected command in')) return { position: skip(text, pos + 1, /\s/) };
-  const before = endBefore(script, message, pos);
+  const before = endBefore(text, script, message, pos);
   if (before === undefined) return { position: skip(text, pos, /\s/) };
   return { position: skip(text, before.end, /[\s;&]/), isFirstCommand: before.isEmpty === true };
 }
@@ -89,7 +89,7 @@ interface CommandsEnd {
 }
 
 /** Where the commands end that stand before a missing keyword. */
-function endBefore(script: ParsedScript, message: string, position: number): CommandsEnd | undefined {
+function endBefore(text: Bytes, script: ParsedScript, message: string, position: number): CommandsEnd | undefined {
   let found: CommandsEnd | undefined;
   const endOf = ({ commands }: CompoundList, start: number): CommandsEnd => {
     const last = commands.at(-1);
@@ -102,17 +102,28 @@ function endBefore(script: ParsedScript, message: string, position: number): Com
     else if (message === "expected 'do'" && node.type === 'While') found = endOf(node.clause, node.pos + node.kind.length);
     else if (message === "expected 'do'" && node.type === 'For') found = { end: node.wordlist?.at(-1)?.end ?? node.name.end };
     else if (message.startsWith("expected 'in'") && node.type === 'Case') found = { end: node.word.end };
-    else if (/^expected '\S+' to close/.test(message) && node.type === 'Statement') found = { end: Math.max(found?.end ?? 0, node.end) };
+    else if (/^expected '\S+' to close/.test(message)) found = { end: Math.max(found?.end ?? 0, endInBlock(text, node)) };
     forEachChild(node, visit);
   };
   visit(script);
   return found;
 }
 
+/** Where a part of an open block ends, or 0. A block without its closing word has no end of its own. */
+function endInBlock(text: Bytes, node: SyntaxNode): number {
+  if (node.type === 'Case') return skip(text, node.word.end, /\s/) + 'in'.length;
+  if (node.type === 'TestCommand') return node.expression.end;
+  return node.type === 'Statement' || node.type === 'CaseItem' ? node.end : 0;
+}
+
+/** Skips comments, and the characters that match. */
 function skip(text: Bytes, position: number, pattern: RegExp): number {
   let at = position;
-  while (at < text.length && pattern.test(text[at] ?? '')) at++;
-  return at;
+  for (;;) {
+    if (text[at] === '#') at = text.includes('\n', at) ? text.indexOf('\n', at) : text.length;
+    else if (pattern.test(text[at] ?? '')) at++;
+    else return at;
+  }
 }
 
 function tokenAt(text: Bytes, position: number, end: string): string {
