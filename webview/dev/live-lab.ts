@@ -161,6 +161,8 @@ const requests: Readonly<Record<string, (argument: string) => ApiRequest>> = {
   service: (argument) => serviceRequest('web', argument || 'LoadBalancer'),
   scale: (argument) => scaleRequest('web', Number(argument)),
   roll: () => rollRequest,
+  namespace: (name) => ({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } }),
+  deployIn: (namespace) => ({ ...deploymentRequest('web', 1), path: `/apis/apps/v1/namespaces/${namespace}/deployments` }),
 };
 
 /** Performs actions in the cluster. `words` is a list such as `deploy,service,idle,packet`. */

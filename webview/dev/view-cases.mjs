@@ -80,6 +80,17 @@ export const states = [
 
 export const uses = [
   {
+    name: 'a namespace has the same colour in the legend and at its pods, also if an earlier namespace has no pods',
+    hash: 'state=lab&do=namespace~shop,idle,deployIn~shop,idle,pause',
+    async use(page) {
+      const colour = (owner) => owner.locator('.tick').evaluate((tick) => getComputedStyle(tick).backgroundColor);
+      assert.equal(
+        await colour(page.locator('.namespace', { hasText: 'shop' })),
+        await colour(page.locator('[data-object^="pods/shop/"]')),
+      );
+    },
+  },
+  {
     name: 'etcd: the replay of an election names each member that acts, and shows the roles of that instant',
     hash: `${election}&step=2`,
     async use(page) {

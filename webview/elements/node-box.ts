@@ -12,6 +12,7 @@ import { percent, shortPodName, shorten } from '../store/format.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import { podGlyph } from './pod-glyph.ts';
+import { tickClass } from './stage-head.ts';
 import { reducedMotion, ViewElement } from './view-element.ts';
 
 const agentNames = ['kube-proxy', 'kubelet', 'runtime'] as const;
@@ -38,7 +39,7 @@ export class NodeElement extends ViewElement {
   @property({ attribute: false }) followed = '';
   @property({ attribute: false }) selected = '';
   /** Class of a namespace's tick. */
-  @property({ attribute: false }) tickOf: (namespace: string) => string = () => '';
+  @property({ attribute: false }) namespaces: readonly string[] = [];
 
   /** The row of a deleted pod fades out. Then the rows below move up. */
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -150,7 +151,7 @@ export class NodeElement extends ViewElement {
     const hasAddress = words === '' && this.wide && podWords(pod) === '' && pod.ip.length * monoWidth <= this.#roomBeside(label);
     const aside = hasAddress ? html`<span class="monospace">${pod.ip}</span>` : words;
     return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${middle} data-object=${object} aria-description=${podLabel(pod)} title=${title} .style=${style}>
-      <i class="tick ${this.tickOf(pod.namespace)}"></i>${podGlyph(pod, followed, this.#glyphWidth)}<span class="name">${label}</span>
+      <i class="tick ${tickClass(this.namespaces, pod.namespace)}"></i>${podGlyph(pod, followed, this.#glyphWidth)}<span class="name">${label}</span>
       ${aside === '' ? nothing : html`<span class="pod-state">${aside}</span>`}
     </button>`;
   }

@@ -50,8 +50,6 @@ export class SidewaysStage extends ViewElement {
   #route: PacketRoute | undefined;
   #playedWay: string | undefined;
 
-  readonly #tickOf = (namespace: string) => tickClass(this.picture.namespaces, namespace);
-
   protected override render() {
     return this.model.level === 'tiles' ? this.#tiles() : this.#map();
   }
@@ -75,6 +73,7 @@ export class SidewaysStage extends ViewElement {
     this.#route = route;
     const head = stageHead({
       namespaces: picture.namespaces.filter((name) => this.#inUse(name)),
+      allNamespaces: picture.namespaces,
       packet: walk !== undefined,
       hasRollout: [...picture.pods.values()].some(({ version }) => version !== undefined),
       width: geometry.width,
@@ -100,7 +99,7 @@ export class SidewaysStage extends ViewElement {
     const { rowHeight, strip, podX, slim, compact, wide } = model.geometry;
     return html`<kl-node .row=${row} .pods=${pods} .box=${box} .agents=${agents} .rowHeight=${rowHeight} .strip=${strip} .podX=${podX}
       .font=${model.font} .slim=${slim} .compact=${compact} .glyphs=${model.level === 'glyphs'} .wide=${wide}
-      .followed=${followed} .selected=${this.selected} .tickOf=${this.#tickOf}></kl-node>`;
+      .followed=${followed} .selected=${this.selected} .namespaces=${this.picture.namespaces}></kl-node>`;
   }
 
   protected override updated(changed: PropertyValues): void {
@@ -190,7 +189,7 @@ export class SidewaysStage extends ViewElement {
     const classes = `pod inline ${followed ? 'followed' : ''} ${this.selected === object ? 'selected' : ''}`;
     return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${y + 9} data-x=${index * 100} data-object=${object}
       aria-description=${podLabel(pod)} title="${podLabel(pod)}. ${pod.reason}">
-      <i class="tick ${this.#tickOf(pod.namespace)}"></i>
+      <i class="tick ${tickClass(this.picture.namespaces, pod.namespace)}"></i>
       ${podGlyph(pod, followed, pod.containers.length > 1 ? 22 : 14)}
       <span class="name">${shortPodName(pod)}</span>
     </button>`;

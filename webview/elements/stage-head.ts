@@ -18,7 +18,10 @@ export function tickClass(namespaces: readonly string[], namespace: string): str
 }
 
 export interface HeadOptions {
+  /** The namespaces that have pods. */
   readonly namespaces: readonly string[];
+  /** Colours follow this list, as those of the pods do. */
+  readonly allNamespaces: readonly string[];
   readonly packet: boolean;
   /** Some pods have an old version. */
   readonly hasRollout: boolean;
@@ -42,14 +45,14 @@ const shapes: Readonly<Record<LegendMark, SVGTemplateResult>> = {
 };
 
 export function stageHead(options: HeadOptions): TemplateResult {
-  const { namespaces, packet, hasRollout, width, font, outside } = options;
+  const { namespaces, allNamespaces, packet, hasRollout, width, font, outside } = options;
   // A packet in this line does not pass the control plane, whose marks then need no legend.
   const marks = outside !== undefined ? [] : packet ? [...control, 'packet' as const] : hasRollout ? versions : control;
   const { namespaces: room, legend } = headParts(width, namespaces, marks, font, outside === undefined ? 0 : width - outside.clientX);
   const rest = room === 0 ? plural(namespaces.length, 'namespace') : `${namespaces.length - room} more`;
   return html`<div class="stage-head">
     ${namespaces.slice(0, room).map((name) => {
-      const tick = html`<i class="tick ${tickClass(namespaces, name)}"></i>`;
+      const tick = html`<i class="tick ${tickClass(allNamespaces, name)}"></i>`;
       return html`<span class="namespace">${tick}${name}</span>`;
     })}
     ${namespaces.length > room ? html`<span>${rest}</span>` : nothing}
