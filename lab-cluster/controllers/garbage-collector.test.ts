@@ -40,4 +40,41 @@ test('an owner in another namespace counts as gone for that dependent only, and 
   expect(namesIn(client, roles)).toContain('wide');
   expect(namesIn(client, MAPS)).toContain('near');
   expect(client.list<KubeEvent>(`${elsewhere}/events`).map(({ reason }) => reason)).toEqual(['OwnerRefInvalidNamespace']);
+  client.delete(`${MAPS}/owner`);
+  client.run(2);
+  expect(namesIn(client, MAPS)).not.toContain('near');
+  expect(namesIn(client, roles)).toContain('wide');
+});
+
+/** Deletes an owner in the foreground, and lets its dependents go one by one. Returns the number of simulated events. */
+function eventsOfForegroundDelete(dependents: number): number {
+  const client = new ClusterClient(bootedCluster({ workers: 1 }));
+  const names = Array.from({ length: dependents }, (_, index) => `part-${index}`);
+  client.post(MAPS, { metadata: { name: 'owner' } });
+  for (const name of names) client.post(MAPS, { metadata: { name, finalizers: ['example.com/hold'], ...ownedBy(client, 'owner') } });
+  const before = client.cluster.eventCount;
+  client.delete(`${MAPS}/owner`, { propagationPolicy: 'Foreground' });
+  client.run(dependents / 10);
+  for (const name of names) {
+    expect(client.get(`${MAPS}/owner`)).toBeDefined();
+    client.patch(`${MAPS}/${name}`, { metadata: { finalizers: null } }, 'merge');
+    client.run(0.1);
+  }
+  expect(namesIn(client, MAPS)).toEqual(['kube-root-ca.crt']);
+  return client.cluster.eventCount - before;
+}
+
+test('the work of a delete in the foreground grows linearly with the dependents', () => {
+  expect(eventsOfForegroundDelete(200) / eventsOfForegroundDelete(50)).toBeLessThan(5);
+});
+
+test('a dependent that is added during a delete in the foreground is deleted too', () => {
+  const client = new ClusterClient(bootedCluster({ workers: 1 }));
+  client.post(MAPS, { metadata: { name: 'owner' } });
+  client.post(MAPS, { metadata: { name: 'held', finalizers: ['example.com/hold'], ...ownedBy(client, 'owner') } });
+  client.delete(`${MAPS}/owner`, { propagationPolicy: 'Foreground' });
+  client.run(1);
+  client.post(MAPS, { metadata: { name: 'late', ...ownedBy(client, 'owner') } });
+  client.run(1);
+  expect(namesIn(client, MAPS)).toEqual(['held', 'kube-root-ca.crt', 'owner']);
 });

@@ -12,7 +12,7 @@ import { done, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../sim/sim.ts';
 import { ownerRemoval } from './adoption.ts';
 import { defineController, watchWith, type Tools } from './define-controller.ts';
-import { OwnerGraph, blockersOf, foregroundFinalizer, orphanFinalizer, type GraphNode, type Touched } from './owner-graph.ts';
+import { OwnerGraph, foregroundFinalizer, orphanFinalizer, type GraphNode, type Touched } from './owner-graph.ts';
 import { counted, listed } from './trace-texts.ts';
 
 /** Every kind in its stored version. Events have no owners and are numerous, so they are left out. */
@@ -24,6 +24,8 @@ export const garbageCollector = defineController<OwnerGraph>({
   eventSource: 'garbage-collector-controller',
   watches: watched.map((kind) => watchWith(kind, linkHandlers)),
   workers: 20,
+  // Upstream doubles the rate, because a deletion takes several requests.
+  clientLimits: { qps: 40, burst: 30 },
   memory(tools) {
     const memory = new OwnerGraph();
     tools.custom.follow((informer, ctx) => {
@@ -56,7 +58,7 @@ function linkHandlers({ memory, queue }: Tools<OwnerGraph>): InformerHandlers<Ku
   };
 }
 
-/** A reference may name a version that its definition no longer serves. Another version then shows the same object. */
+// Simplified: if a reference names a version that its definition does not serve, another version is read. Upstream retries for ever.
 function kindNamed({ custom }: Tools<OwnerGraph>, { apiVersion, kind }: Pick<OwnerReference, 'apiVersion' | 'kind'>): Kind | undefined {
   return kindOf(apiVersion, kind) ?? custom.kinds.find((one) => one.kind === kind && apiVersion.startsWith(`${one.group}/`));
 }
@@ -201,15 +203,16 @@ function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, refe
   const gone: OwnerReference[] = [];
   const waiting: OwnerReference[] = [];
   for (const reference of references) {
-    if (tools.memory.isAbsent(reference.uid)) {
+    const kind = kindNamed(tools, reference);
+    // An object without a namespace cannot name the namespace of its owner, so it is never collected.
+    const isUnresolvable = kind?.namespaced === true && node.namespace === undefined;
+    if (!isUnresolvable && tools.memory.isAbsent(reference.uid)) {
       gone.push(reference);
       continue;
     }
-    const kind = kindNamed(tools, reference);
     const isElsewhere = tools.memory.isElsewhere(reference, node);
     if (isElsewhere) reportNamespace(tools, ctx, node, reference);
-    // An object without a namespace cannot name the namespace of its owner, so it is never collected.
-    if (kind === undefined || (kind.namespaced && node.namespace === undefined)) {
+    if (kind === undefined || isUnresolvable) {
       solid.push(reference);
       continue;
     }
@@ -240,14 +243,13 @@ function reportNamespace({ recorder }: Tools<OwnerGraph>, ctx: Context, node: Gr
   );
 }
 
-/** Carries out a foreground delete: first the dependents are deleted, then the object loses its finalizer. */
+/** Carries out a foreground delete: the graph has queued the dependents, and the object loses its finalizer after the last one. */
 function* deleteDependents(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode): Task<Outcome> {
-  const blockers = blockersOf(node);
-  if (blockers.length > 0) {
-    for (const dependent of blockers) if (!dependent.deletingDependents) tools.queue.add(dependent.uid, ctx);
+  const { size } = node.blockers;
+  if (size > 0) {
     return done({
       saw: `${label(node)} is being deleted in the foreground`,
-      decided: `wait until ${counted(blockers.length, 'dependent')} ${blockers.length === 1 ? 'is' : 'are'} deleted`,
+      decided: `wait until ${counted(size, 'dependent')} ${size === 1 ? 'is' : 'are'} deleted`,
     });
   }
   const problem = yield* removeFinalizer(tools, ctx, kind, node, foregroundFinalizer);

@@ -1,5 +1,6 @@
 // Keeps a graph of owners and dependents for all objects of the cluster, from watch events. It makes no decisions and no requests.
 // Models pkg/controller/garbagecollector/graph_builder.go.
+import { append } from '../api/shared/append.ts';
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import type { KubeObject, OwnerReference } from '../api/shared/object/object.ts';
 
@@ -16,6 +17,8 @@ export interface GraphNode {
   readonly name: string;
   owners: readonly OwnerReference[];
   readonly dependents: Set<GraphNode>;
+  /** The dependents that block a foreground delete of the object. */
+  readonly blockers: Set<GraphNode>;
   beingDeleted: boolean;
   /** Whether the object is being deleted but waits until its dependents are deleted. */
   deletingDependents: boolean;
@@ -74,7 +77,7 @@ export class OwnerGraph {
     return touched;
   }
 
-  /** Must be called when an object was deleted. Returns its dependents, and owners that waited for it. */
+  /** Must be called when an object was deleted. Returns its dependents, and owners that waited only for it. */
   forget(uid: string): Touched {
     const node = this.#nodes.get(uid);
     if (node === undefined) return [];
@@ -85,7 +88,7 @@ export class OwnerGraph {
     for (const { uid: ownerUid } of node.owners) {
       const owner = this.#nodes.get(ownerUid);
       owner?.dependents.delete(node);
-      if (owner?.deletingDependents === true) touched.push(owner);
+      unblock(owner, node, touched);
       if (owner?.virtual === true && owner.dependents.size === 0) this.#nodes.delete(ownerUid);
     }
     return touched;
@@ -101,6 +104,7 @@ export class OwnerGraph {
       name,
       owners: ownerReferences,
       dependents: virtual?.dependents ?? new Set(),
+      blockers: virtual?.blockers ?? new Set(),
       beingDeleted: false,
       deletingDependents: false,
       orphaning: false,
@@ -120,7 +124,8 @@ export class OwnerGraph {
         touched.push(owner);
       }
       owner.dependents.add(node);
-      if (this.isElsewhere(reference, node)) touched.push(node);
+      if (reference.blockOwnerDeletion === true) owner.blockers.add(node);
+      if (owner.deletingDependents || this.isElsewhere(reference, node)) touched.push(node);
     }
   }
 
@@ -132,9 +137,7 @@ export class OwnerGraph {
       const still = owners.find((owner) => owner.uid === reference.uid);
       const owner = this.#nodes.get(reference.uid);
       if (still === undefined) owner?.dependents.delete(node);
-      // This object no longer blocks the deletion of its owner.
-      const unblocked = reference.blockOwnerDeletion === true && still?.blockOwnerDeletion !== true;
-      if (unblocked && owner?.deletingDependents === true) touched.push(owner);
+      if (still?.blockOwnerDeletion !== true) unblock(owner, node, touched);
     }
     this.#link(node, owners, touched);
     touched.push(node);
@@ -148,9 +151,14 @@ export class OwnerGraph {
     if (orphaning && !node.orphaning) touched.push(node);
     node.orphaning = orphaning;
     const deletingDependents = node.beingDeleted && finalizers.includes(foregroundFinalizer);
-    if (deletingDependents && !node.deletingDependents) touched.push(...node.dependents, node);
+    if (deletingDependents && !node.deletingDependents) append(touched, [...node.dependents, node]);
     node.deletingDependents = deletingDependents;
   }
+}
+
+/** Simplified: upstream checks the owner and all its blockers again after each one, which takes quadratic time. */
+function unblock(owner: GraphNode | undefined, dependent: GraphNode, touched: GraphNode[]): void {
+  if (owner?.blockers.delete(dependent) === true && owner.blockers.size === 0 && owner.deletingDependents) touched.push(owner);
 }
 
 function virtualOwner(reference: OwnerReference, namespace: string | undefined): GraphNode {
@@ -163,6 +171,7 @@ function virtualOwner(reference: OwnerReference, namespace: string | undefined):
     name,
     owners: [],
     dependents: new Set(),
+    blockers: new Set(),
     beingDeleted: false,
     deletingDependents: false,
     orphaning: false,
@@ -176,12 +185,5 @@ function sameLinks({ metadata: one }: KubeObject, { metadata: other }: KubeObjec
     one.deletionTimestamp === other.deletionTimestamp &&
     (one.ownerReferences === other.ownerReferences || deepEqual(one.ownerReferences, other.ownerReferences)) &&
     (one.finalizers === other.finalizers || deepEqual(one.finalizers, other.finalizers))
-  );
-}
-
-/** The dependents that block a foreground delete of `node`. */
-export function blockersOf(node: GraphNode): readonly GraphNode[] {
-  return [...node.dependents].filter((dependent) =>
-    dependent.owners.some((owner) => owner.uid === node.uid && owner.blockOwnerDeletion === true),
   );
 }
