@@ -9,7 +9,7 @@ import type { Client } from '../client/client.ts';
 import type { EventRecorder } from '../client/event-recorder.ts';
 import type { Informer, InformerHandlers } from '../client/informer-types.ts';
 import type { Outcome } from '../client/reconcile-loop.ts';
-import type { WorkQueue } from '../client/work-queue.ts';
+import type { RetryDelays, WorkQueue } from '../client/work-queue.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import type { Authority } from '../x509/authority.ts';
 import type { CustomResources } from './custom-resources.ts';
@@ -48,6 +48,8 @@ export interface ControllerSpec<Memory> {
   readonly workers?: number;
   /** Requests per second and in a burst. The defaults are 20 and 30. */
   readonly clientLimits?: { readonly qps: number; readonly burst: number };
+  /** The waits after failed passes. They grow from 5 ms to 1,000 s by default. */
+  readonly retryDelays?: RetryDelays;
   /** State between passes. A restart loses it, so it must only save work. Add indexes here. */
   memory?(tools: Tools): Memory;
   /** Its purpose in plain words, and with a port and an office as metaphor. Those of Kubernetes' own controllers are in view/roles.ts. */

@@ -99,7 +99,7 @@ function prepare(sim: Sim, { transport, informers, custom, rootCertificate, auth
     sim: lane,
     client,
     recorder: createEventRecorder(lane, client, { component: controller.eventSource ?? controller.name }),
-    queue: createWorkQueue(lane),
+    queue: createWorkQueue(lane, controller.retryDelays),
     rootCertificate,
     authority,
     custom,

@@ -5,7 +5,7 @@ import { pods } from '../api/core/pod/kind.ts';
 import type { Kind } from '../api/kind.ts';
 import { kinds } from '../api/registry.ts';
 import { serviceUnavailable } from '../api/shared/errors/status-errors.ts';
-import type { Status } from '../api/shared/errors/status.ts';
+import type { Result, Status } from '../api/shared/errors/status.ts';
 import { isStored } from '../api/stored-version.ts';
 import { done, requeueAfter, retry, type Outcome } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../sim/sim.ts';
@@ -17,7 +17,9 @@ import { counted, listed } from './trace-texts.ts';
 const finalizer = 'kubernetes';
 /** Waits before it deletes contents, so that all API servers know that the namespace is terminating. */
 const graceMs = 5000;
-const podGraceSeconds = 30;
+/** Upstream checks again after half the time that it expects pods or finalizers to need, plus a second. */
+const podsWaitMs = 16_000;
+const finalizersWaitMs = 8000;
 const podResource = kinds.filter((kind) => kind.resource === pods.resource);
 /** Deletes owned objects before their owners, so that the garbage collector has no work. Upstream's order is random. */
 const ownedFirst = ['replicasets.apps', 'endpointslices.discovery.k8s.io', 'endpoints'];
@@ -43,6 +45,7 @@ export const namespaceController = defineController({
   workers: 10,
   // The controller sends two requests for each kind in each namespace. Models startNamespaceController, which raises the limits for it.
   clientLimits: { qps: 20 * 20, burst: 100 * 30 },
+  retryDelays: { firstMs: 5, mostMs: 60_000 },
   reconcile,
 });
 
@@ -58,11 +61,17 @@ function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
 
   // Pods are deleted first, because they may need their secrets, config maps and volumes for a clean shutdown.
   const first = yield* deleteContent(tools, ctx, name, podResource);
-  if (first.remaining.length > 0 || first.failures.length > 0) return yield* wait(tools, ctx, namespace, first, emptyContent);
-  const stored = yield* deleteContent(tools, ctx, name, [...tools.custom.kinds.filter((kind) => kind.namespaced), ...otherResources]);
+  if (!isEmpty(first)) return yield* wait(tools, ctx, namespace, first, { reported: emptyContent, waitMs: podsWaitMs });
+  // Upstream reads the version that discovery prefers. So it needs the conversion webhook if objects are stored in another one.
+  const customKinds = tools.custom.catalog.customKinds.filter(({ namespaced, custom }) => namespaced && custom?.isPreferred === true);
+  const stored = yield* deleteContent(tools, ctx, name, [...customKinds, ...otherResources]);
   const rest = yield* deleteAggregated(tools, ctx, name, stored);
-  if (rest.remaining.length + rest.failures.length + rest.undiscovered.length > 0) return yield* wait(tools, ctx, namespace, rest, rest);
+  if (!isEmpty(rest)) return yield* wait(tools, ctx, namespace, rest, { reported: rest, waitMs: finalizersWaitMs });
   return yield* finalize(tools, ctx, namespace);
+}
+
+function isEmpty({ remaining, failures, undiscovered }: Content): boolean {
+  return remaining.length + failures.length + undiscovered.length === 0;
 }
 
 const emptyContent: Content = { remaining: [], finalizers: [], failures: [], undiscovered: [] };
@@ -92,36 +101,47 @@ function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources
   return { remaining, failures, finalizers: [...finalizers].map(([name, count]) => ({ name, count })), undiscovered: [] };
 }
 
-/** Writes the conditions with the remaining contents, and checks again later. `reported` is the content that they describe. */
-function* wait(tools: Tools, ctx: Context, namespace: Namespace, content: Content, reported: Content): Task<Outcome> {
-  const { name } = namespace.metadata;
-  const conditions = namespaceConditions(namespace.status.conditions, reported, tools.sim.clock.timestamp);
-  const isAway = content.undiscovered.length > 0;
-  const ofServers = {
-    saw: `the server of ${listed(content.undiscovered)} does not answer, and may still have objects in namespace ${name}`,
-    decided: 'keep the namespace and ask again',
-  };
-  const ofObjects = {
-    saw: `namespace ${name} still has ${listed(content.remaining.map(({ resource, count }) => `${counted(count, 'object')} of ${resource}`))}`,
-    decided: 'delete them and check again',
-  };
-  const report = isAway ? ofServers : ofObjects;
-  let wrote = '';
-  if (conditions !== undefined && conditions !== namespace.status.conditions) {
-    const updated = yield* tools.client.updateStatus(ctx, namespaces, { ...namespace, status: { ...namespace.status, conditions } });
-    if (!updated.ok) return retry(updated.status, report);
-    wrote = `conditions of ${name}`;
-  }
-  const [problem = isAway ? serviceUnavailable(discoveryProblem(content)) : undefined] = content.failures;
-  if (problem !== undefined) return retry(problem, { ...report, wrote });
-  return requeueAfter((podGraceSeconds / 2 + 1) * 1000, { ...report, wrote });
+interface Waiting {
+  /** The content that the conditions describe. */
+  readonly reported: Content;
+  readonly waitMs: number;
 }
 
-function* finalize(tools: Tools, ctx: Context, namespace: Namespace): Task<Outcome> {
+/** Writes the conditions with the remaining contents, and checks again later. */
+function* wait(tools: Tools, ctx: Context, namespace: Namespace, content: Content, { reported, waitMs }: Waiting): Task<Outcome> {
   const { name } = namespace.metadata;
-  const finalizers = (namespace.spec.finalizers ?? []).filter((held) => held !== finalizer);
-  const report = { saw: `namespace ${name} is empty`, decided: 'remove its finalizer' };
-  const next = { ...namespace, spec: { ...namespace.spec, finalizers } };
+  const report = reportOf(name, content);
+  const updated = yield* writeConditions(tools, ctx, namespace, reported);
+  if (!updated.ok) return retry(updated.status, report);
+  const wrote = updated.value === namespace ? '' : `conditions of ${name}`;
+  const [problem = content.undiscovered.length > 0 ? serviceUnavailable(discoveryProblem(content)) : undefined] = content.failures;
+  return problem === undefined ? requeueAfter(waitMs, { ...report, wrote }) : retry(problem, { ...report, wrote });
+}
+
+function reportOf(name: string, { undiscovered, remaining }: Content): { readonly saw: string; readonly decided: string } {
+  if (undiscovered.length > 0) {
+    const saw = `the server of ${listed(undiscovered)} does not answer, and may still have objects in namespace ${name}`;
+    return { saw, decided: 'keep the namespace and ask again' };
+  }
+  if (remaining.length === 0) return { saw: `objects in namespace ${name} could not be deleted`, decided: 'keep the namespace and retry' };
+  const objects = listed(remaining.map(({ resource, count }) => `${counted(count, 'object')} of ${resource}`));
+  return { saw: `namespace ${name} still has ${objects}`, decided: 'delete them and check again' };
+}
+
+/** Returns `namespace` itself if its conditions are up to date. */
+function* writeConditions({ client, sim }: Tools, ctx: Context, namespace: Namespace, content: Content): Task<Result<Namespace>> {
+  const conditions = namespaceConditions(namespace.status.conditions, content, sim.clock.timestamp);
+  if (conditions === undefined || conditions === namespace.status.conditions) return { ok: true, value: namespace };
+  return yield* client.updateStatus(ctx, namespaces, { ...namespace, status: { ...namespace.status, conditions } });
+}
+
+/** The conditions come first, because other finalizers can keep the namespace. */
+function* finalize(tools: Tools, ctx: Context, namespace: Namespace): Task<Outcome> {
+  const report = { saw: `namespace ${namespace.metadata.name} is empty`, decided: 'remove its finalizer' };
+  const updated = yield* writeConditions(tools, ctx, namespace, emptyContent);
+  if (!updated.ok) return retry(updated.status, report);
+  const { spec } = updated.value;
+  const next = { ...updated.value, spec: { ...spec, finalizers: (spec.finalizers ?? []).filter((held) => held !== finalizer) } };
   const finalized = yield* tools.client.updateSubresource(ctx, namespaces, next, 'finalize');
   if (finalized.ok || finalized.status.reason === 'NotFound') return done({ ...report, wrote: `removed finalizer ${finalizer}` });
   return retry(finalized.status, report);
