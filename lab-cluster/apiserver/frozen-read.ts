@@ -1,8 +1,10 @@
 // Answers requests outside simulated time: reads while the cluster is paused, and requests that were rejected before they entered
 // the simulation. The audit log records them like all others.
+import { deprecationOf } from '../api/object-warnings.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import { encodeAnswer } from './encoding/encode-answer.ts';
-import { createCall, passRequestStages } from './pipeline.ts';
+import { sentWarnings } from './encoding/sent-warnings.ts';
+import { createCall, passRequestStages, warn } from './pipeline.ts';
 import { route } from './request/route.ts';
 import type { Server } from './server-state.ts';
 
@@ -13,7 +15,9 @@ export function answerFrozen(server: Server, request: ApiRequest, address: strin
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
   const refused = passRequestStages(call, server);
-  const response = encodeAnswer(request, refused === undefined ? read() : { code: refused.code, body: refused });
+  const encoded = encodeAnswer(request, refused === undefined ? read() : { code: refused.code, body: refused });
+  if (refused === undefined && call.route.type === 'resource') for (const text of deprecationOf(call.route.kind)) warn(call, text);
+  const response = call.warnings.length === 0 ? encoded : { ...encoded, warnings: sentWarnings(call.warnings) };
   if (record === undefined) return response;
   server.frozenAuditor.logAnswer(record, call, response, false);
   return { ...response, headers: { ...response.headers, 'audit-id': record.id } };

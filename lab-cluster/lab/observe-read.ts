@@ -28,13 +28,16 @@ export function isReadOfTheStore(request: ApiRequest, catalog: Catalog): boolean
   if (target.type === 'nonResource')
     return target.verb === 'get' && (target.path.startsWith('apis/') || discover(target.path, {}, catalog) !== undefined);
   const { verb, kind, subresource } = target;
-  if (hasConversionWebhook(kind) && kind.custom?.version.storage !== true) return false;
   return (verb === 'get' || verb === 'list') && kind.computed !== true && (subresource === undefined || subresource === 'status');
 }
 
-/** How a client of a paused cluster gets its answer. Undefined if an aggregated server has to give it. */
+/** How a client of a paused cluster gets its answer. Undefined if an aggregated server or a conversion webhook is needed. */
 export function frozenRead(server: Server, request: ApiRequest, ofStore: () => ApiResponse): (() => ApiResponse) | undefined {
   const target = route(request, server.cache.catalog);
+  if (target.type === 'resource' && hasConversionWebhook(target.kind)) {
+    const { kind } = target;
+    if (server.cache.of(kind).some(({ apiVersion }) => apiVersion !== kind.apiVersion)) return undefined;
+  }
   const remote = server.remotes.serverOf(target);
   if (remote !== undefined && !(target.type === 'nonResource' && isStartingMetricsServer(server, remote.apiService))) {
     if (!isAvailable(remote.apiService)) return () => refused(UNAVAILABLE);

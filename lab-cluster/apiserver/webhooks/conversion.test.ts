@@ -6,7 +6,8 @@ import { messageOf, patching, WebhookLab } from '../../testing/webhook-lab.ts';
 
 const lab = new WebhookLab(bootedCluster({ workers: 1 }));
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema }));
+const scale = { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' };
+const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema, subresources: { scale } }));
 const webhook = { clientConfig: { url: 'https://localhost:8443/convert' }, conversionReviewVersions: ['v1'] };
 const names = { plural: 'sites', kind: 'Site' };
 const spec = { group: 'example.com', scope: 'Cluster', names, versions, conversion: { strategy: 'Webhook', webhook } };
@@ -46,5 +47,33 @@ describe('a conversion webhook', () => {
     lab.responders.set('old', ({ object }) => patching({ op: 'add', path: '/spec', value: { seenAs: object?.apiVersion } }));
     lab.register('Mutating', 'old', { rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }] });
     expect(create('mutated').body).toMatchObject({ apiVersion: 'example.com/v2', spec: { seenAs: 'example.com/v1' } });
+  });
+});
+
+it('a webhook for the scale of another version gets the resource in that version', () => {
+  const rules = [{ operations: ['UPDATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites/scale'] }];
+  lab.register('Validating', 'scale', { rules });
+  lab.patch('/apis/example.com/v2/sites/labelled/scale', { spec: { replicas: 2 } });
+  const review = lab.calls.find(({ name }) => name === 'scale')?.review;
+  expect(review).toMatchObject({ kind: { kind: 'Scale' }, resource: { version: 'v1' }, requestResource: { version: 'v2' } });
+});
+
+describe('a paused cluster', () => {
+  const user = { name: 'ann', groups: ['system:masters'] };
+  const read = (version: string) => lab.cluster.readAs({ method: 'GET', path: `/apis/example.com/${version}/sites`, user });
+  const changeVersions = (...changes: readonly object[]): void => {
+    const body = { spec: { versions: versions.map((version, at) => ({ ...version, ...changes[at] })) } };
+    lab.patch('/apis/apiextensions.k8s.io/v1/customresourcedefinitions/sites.example.com', body);
+    lab.run(1);
+  };
+
+  it('warns of a deprecated version', () => {
+    changeVersions({ deprecated: true });
+    expect(read('v1')).toMatchObject({ code: 200, warnings: ['example.com/v1 Site is deprecated; use example.com/v2 Site'] });
+  });
+
+  it('answers no read that needs the conversion webhook, even in a new storage version', () => {
+    changeVersions({ storage: false }, { storage: true });
+    expect(read('v2')).toBeUndefined();
   });
 });

@@ -61,7 +61,7 @@ export function requestFacts(
   // A Namespace object counts as being in the namespace of its own name.
   const inside = kind.group === '' && kind.plural === 'namespaces' ? object.metadata.name : namespace;
   return {
-    ...(isPart ? names : namesOf(seenAs)),
+    ...(isPart ? { ...namesOf(seenAs), kind: names.kind } : namesOf(seenAs)),
     ...(subresource === '' ? {} : { subResource: subresource }),
     requestKind: names.kind,
     requestResource: names.resource,
