@@ -51,7 +51,8 @@ function validateResources(errors: Errors, at: string, resources: readonly strin
   if (resources.length > 1 && resources.includes('*/*')) {
     errors.push(invalid(at, resources, "if '*/*' is present, must not specify other resources"));
   }
-  if (resources.includes('*') && resources.some((text) => text !== '*' && text !== '' && !text.includes('/'))) {
+  // Upstream looks only at the last resource without a subresource, so it accepts `['pods', '*']`.
+  if (resources.includes('*') && resources.findLast((text) => text !== '' && !text.includes('/')) !== '*') {
     errors.push(invalid(at, resources, "if '*' is present, must not specify other resources without subresources"));
   }
 }

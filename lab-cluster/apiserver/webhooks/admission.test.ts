@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type AuditEvent, createCluster, type DialAnswer, replay } from '../../index.ts';
 import { bootedCluster } from '../../testing/boot.ts';
-import { ALLOW, CONFIG_MAPS, configMap, messageOf, patching, rulesFor, WebhookLab } from '../../testing/webhook-lab.ts';
+import { ALLOW, CONFIG_MAPS, configMap, messageOf, patching, registration, rulesFor, WebhookLab } from '../../testing/webhook-lab.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const OPTIONS = { addons: false, workers: 1 };
@@ -24,7 +24,25 @@ beforeEach(() => {
   lab.responders.clear();
 });
 
+it('accepts a rule that lists a resource before `*`, and rejects the other order', () => {
+  const codeFor = (...resources: string[]): number => lab.ask(registration('Validating', 'all', { rules: rulesFor(...resources) })).code;
+  expect([codeFor('*', 'pods'), codeFor('pods', '*')]).toEqual([422, 201]);
+});
+
 describe('mutating webhooks', () => {
+  it('can deny a generated name with the reason AlreadyExists', () => {
+    lab.responders.set('unique', () => ({ allowed: false, status: { code: 409, reason: 'AlreadyExists' } }));
+    lab.register('Mutating', 'unique', {});
+    expect(messageOf(lab.post(CONFIG_MAPS, { metadata: { generateName: 'map-' } }))).toContain('denied the request');
+  });
+
+  it('may begin their answer with a byte order mark', () => {
+    const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview' };
+    lab.responders.set('marked', ({ uid }) => http(200, `\xef\xbb\xbf${JSON.stringify({ ...review, response: { uid, allowed: true } })}`));
+    lab.register('Mutating', 'marked', {});
+    expect(lab.post(CONFIG_MAPS, configMap('marked')).code).toBe(201);
+  });
+
   it('get a new object without identity, and the plugins complete what they add', () => {
     lab.responders.set('inject', () => patching({ op: 'add', path: '/spec/containers/-', value: { name: 'side', image: 'busybox:1' } }));
     const rules = [{ ...rulesFor('pods')[0], operations: ['CREATE'] }];

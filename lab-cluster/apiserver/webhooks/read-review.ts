@@ -45,7 +45,9 @@ const UNKNOWN_KIND = "couldn't get version/kind; json parse error: ";
 const NAMED = { kind: 'Review' };
 
 /** Returns the review without unknown fields and nulls, or Go's error. */
-export function readReview<Response>(text: string, type: ReviewType): Review<Response> | string {
+export function readReview<Response>(answer: string, type: ReviewType): Review<Response> | string {
+  // Upstream reads a text that begins with a byte order mark as YAML, which skips the mark.
+  const text = answer.replace(/^\ufeff/, '');
   const isJson = text.trimStart().startsWith('{');
   const body = isJson ? parseJson(text, NAMED) : parseText(text, 'yaml', NAMED);
   if (!body.ok) return `${isJson ? UNKNOWN_KIND : ''}${body.problem ?? body.status.message ?? ''}`;

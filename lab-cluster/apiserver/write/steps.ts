@@ -93,7 +93,9 @@ export function* createObject(call: ResourceCall, server: Server, query: WriteQu
   for (let attempt = 1; ; attempt++) {
     const stored = yield* takeSteps(write, createSteps);
     invariant(stored.type !== 'overtaken', () => 'a new object replaces none that another request could have changed');
-    const result: Result<Written> = stored.type === 'settled' ? stored.result : { ok: false, status: stored.status };
+    // A webhook may deny with the reason AlreadyExists. Another attempt would skip the mutating webhooks, and so ignore the denial.
+    if (stored.type === 'refused') return { ok: false, status: stored.status };
+    const { result } = stored;
     if (result.ok || result.status.reason !== 'AlreadyExists') return result;
     if (write.requestName !== '' || attempt === NAME_ATTEMPTS) return { ok: false, status: takenName(write, result.status) };
     write.isRenamed = true;
