@@ -14,7 +14,7 @@ import {
   setHeaderOptions,
   Watch,
 } from '@kubernetes/client-node';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { type Boat, BoatOperator, BOATS, FINALIZER, startBoatWebhook } from '../testing/boat-operator.ts';
 import { parseArguments, type ServeArguments } from './arguments.ts';
 import { createAuthority, createSigned } from './certificates.ts';
@@ -30,6 +30,7 @@ let cluster: Awaited<ReturnType<typeof startCluster>>;
 let operators: BoatOperator[] = [];
 let webhook: Server;
 let webhookPort = 0;
+let hasFailed = false;
 
 async function startCluster(port: string) {
   let end = (): void => {};
@@ -95,6 +96,12 @@ beforeAll(async () => {
   await admission.createMutatingWebhookConfiguration({ body: { metadata: { name: 'boats' }, webhooks: [hasty, hook] } });
   await eventually(() => boats().listNamespacedCustomObject(BOATS));
   operators = [new BoatOperator('first', config).start()];
+});
+
+// Each test continues from the one before it. After a failure, the others would wait minutes for an operator that was never started.
+beforeEach(({ skip, onTestFailed }) => {
+  skip(hasFailed, 'an earlier test has failed');
+  onTestFailed(() => void (hasFailed = true));
 });
 
 afterAll(async () => {
