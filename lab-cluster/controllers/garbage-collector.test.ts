@@ -78,3 +78,12 @@ test('a dependent that is added during a delete in the foreground is deleted too
   client.run(1);
   expect(namesIn(client, MAPS)).toEqual(['held', 'kube-root-ca.crt', 'owner']);
 });
+
+test('a reference may name the kind of its owner in lower case', () => {
+  const client = new ClusterClient(bootedCluster({ workers: 1 }));
+  client.post(MAPS, {
+    metadata: { name: 'left', ownerReferences: [{ apiVersion: 'apps/v1', kind: 'deployment', name: 'gone', uid: '1' }] },
+  });
+  client.run(1);
+  expect(namesIn(client, MAPS)).not.toContain('left');
+});

@@ -60,7 +60,13 @@ function linkHandlers({ memory, queue }: Tools<OwnerGraph>): InformerHandlers<Ku
 
 // Simplified: if a reference names a version that its definition does not serve, another version is read. Upstream retries for ever.
 function kindNamed({ custom }: Tools<OwnerGraph>, { apiVersion, kind }: Pick<OwnerReference, 'apiVersion' | 'kind'>): Kind | undefined {
-  return kindOf(apiVersion, kind) ?? custom.kinds.find((one) => one.kind === kind && apiVersion.startsWith(`${one.group}/`));
+  // Upstream's REST mapper also knows each kind in lower case.
+  const isNamed = (one: Kind): boolean => one.kind === kind || one.kind.toLowerCase() === kind;
+  return (
+    kindOf(apiVersion, kind) ??
+    custom.kinds.find((one) => isNamed(one) && apiVersion.startsWith(`${one.group}/`)) ??
+    kinds.find((one) => isNamed(one) && one.apiVersion === apiVersion)
+  );
 }
 
 function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<Outcome> {

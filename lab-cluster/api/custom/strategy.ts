@@ -92,7 +92,8 @@ function typeErrors(object: KubeObject, apiVersion: string, kind: string): reado
 /** Built-in kinds reject such names. */
 function finalizerWarnings({ metadata }: KubeObject, previous: KubeObject | undefined): readonly string[] {
   if (metadata.finalizers === undefined) return [];
-  const added = new Set(metadata.finalizers.filter((name) => previous?.metadata.finalizers?.includes(name) !== true));
+  const known = new Set(previous?.metadata.finalizers);
+  const added = new Set(metadata.finalizers.filter((name) => !known.has(name)));
   return [...added].sort().flatMap((name) => {
     const advice = `prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''}`;
     const isQualified = name.includes('/') || STANDARD_FINALIZERS.includes(name);

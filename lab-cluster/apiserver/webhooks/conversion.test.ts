@@ -1,4 +1,4 @@
-// Tests what the API server accepts from a conversion webhook.
+// Tests what the API server accepts from the webhooks of a custom resource with two versions.
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { bootedCluster } from '../../testing/boot.ts';
@@ -47,6 +47,20 @@ describe('a conversion webhook', () => {
     lab.responders.set('old', ({ object }) => patching({ op: 'add', path: '/spec', value: { seenAs: object?.apiVersion } }));
     lab.register('Mutating', 'old', { rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }] });
     expect(create('mutated').body).toMatchObject({ apiVersion: 'example.com/v2', spec: { seenAs: 'example.com/v1' } });
+  });
+});
+
+describe('the patch of a mutating webhook', () => {
+  it('loses labels of the wrong type, and keeps the other metadata', () => {
+    const labels = { op: 'add', path: '/metadata/labels', value: { a: 1 } };
+    lab.responders.set('old', () => patching(labels, { op: 'add', path: '/metadata/annotations', value: { b: 'c' } }));
+    const { metadata } = create('mistyped').body as KubeObject;
+    expect([metadata.labels, metadata.annotations]).toEqual([undefined, { b: 'c' }]);
+  });
+
+  it('fails the request if it removes the apiVersion', () => {
+    lab.responders.set('old', () => patching({ op: 'remove', path: '/apiVersion' }));
+    expect(messageOf(create('untyped'))).toContain('/, Kind=Site is unstructured');
   });
 });
 

@@ -1,5 +1,6 @@
 // Applies the patch of a mutating webhook to the object of its request.
 // Models the end of callAttrMutatingHook of apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
+import { dropMalformed } from '../../api/custom/schema/embedded.ts';
 import { kindOf } from '../../api/registry.ts';
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
 import { internalError } from '../../api/shared/errors/status-errors.ts';
@@ -81,10 +82,14 @@ function patchedObject({ hook, subject, shown }: Allowed, operations: Operations
   const named = kind.custom === undefined ? kindOf(String(value['apiVersion']), String(value['kind'])) : undefined;
   const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value));
   if (other?.ok === false) return other.problem;
+  // As upstream, a custom object silently loses a field of its metadata that has the wrong type.
+  if (kind.custom !== undefined) dropMalformed({ fields: value, path: [], at: '' });
   const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), 'Ignore', { duplicates: [], isYaml: false });
   if (!decoded.ok) return decoded.failure?.why ?? decoded.status.message ?? '';
   const { object } = decoded.value;
+  if (kind.custom === undefined) return objectText(object) === shown.object ? undefined : object;
+  if (value['apiVersion'] === undefined)
+    return `/, Kind=${object.kind} is unstructured and is not suitable for converting to ${goQuote(kind.apiVersion)}`;
   // Unknown fields of a custom object stay until it is stored, so later webhooks see them.
-  if (kind.custom !== undefined) return { ...value, metadata: object.metadata } as unknown as KubeObject;
-  return objectText(object) === shown.object ? undefined : object;
+  return { ...value, metadata: object.metadata } as unknown as KubeObject;
 }
