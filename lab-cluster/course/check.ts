@@ -28,7 +28,7 @@ export interface World {
   readonly cluster: Cluster;
   /** What the learner did during the task. */
   readonly deeds: readonly Deed[];
-  /** What the checks about time remember, by their fields. */
+  /** What checks remember, by their fields. */
   readonly marks: Map<object, Mark>;
   test(check: Check): Verdict;
 }

@@ -109,10 +109,21 @@ export class MvccStore {
   /** Fills an unused store with the keys that another store had at a revision. Older revisions count as compacted. */
   load(versions: readonly KeyValue[], revision: number, nowUs: number): void {
     for (const version of versions) this.#keys.set(version.key, [version]);
-    this.#revision = revision;
+    // A store that was never compacted began at revision 1.
+    this.#revision = Math.max(1, revision);
     this.#compactRevision = revision;
-    this.#firstTimed = revision;
+    this.#firstTimed = this.#revision;
     this.#timesUs = [nowUs];
+  }
+
+  /** Adds a version of the present or the next revision, as another store has written it. Call this after `load`. */
+  replay(version: KeyValue, committedUs: number): void {
+    if (version.modRevision > this.#revision) this.#timesUs.push(committedUs);
+    this.#revision = version.modRevision;
+    this.#events.push(version);
+    const history = this.#keys.get(version.key);
+    if (history !== undefined) history.push(version);
+    else this.#keys.set(version.key, [version]);
   }
 
   /** An independent store with the same history. The versions are immutable, so both share them. */

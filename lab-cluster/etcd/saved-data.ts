@@ -1,9 +1,10 @@
-// Converts an etcd member's data to plain values for saving, and back. Like `etcdctl snapshot`, but without older revisions.
+// Converts an etcd member's data to plain values for saving, and back. The older revisions are optional.
 import { type Machine } from '../sim/machine.ts';
 import type { Context, Micros } from '../sim/sim.ts';
-import { isDeletion, type KeyValue, type LeaseId } from './api.ts';
-import { newestData } from './data.ts';
-import type { Stamp } from './mvcc.ts';
+import { type Alarm, isDeletion, type KeyValue, type LeaseId } from './api.ts';
+import { newestData, stateOf } from './data.ts';
+import type { MvccStore, Stamp } from './mvcc.ts';
+import { versionBytes } from './space.ts';
 import { StateMachine } from './state-machine.ts';
 
 /** The newest version of a key. For a deleted key it has version 0 and no value. */
@@ -14,6 +15,22 @@ export interface SavedKey {
   readonly modRevision: number;
   readonly version: number;
   readonly lease: LeaseId;
+}
+
+export interface SavedVersion extends SavedKey {
+  /** The instant of its commit. Only versions after the compaction have it. */
+  readonly timeUs?: Micros;
+}
+
+/** What a real member also finds on its disk after a restart. */
+export interface SavedHistory {
+  readonly compactRevision: number;
+  /** The instant at which that revision was committed. */
+  readonly compactUs: Micros;
+  readonly alarms: readonly Alarm[];
+  readonly peakBytes?: number;
+  /** The versions at `compactRevision`, and then all later ones in order. Unless the data is `whole`, only the new ones. */
+  readonly versions: readonly SavedVersion[];
 }
 
 export interface SavedLeases {
@@ -31,8 +48,12 @@ export interface SavedData {
   /** True when `keys` has all keys. False when it has only those changed since the revision that the caller named. */
   readonly whole: boolean;
   readonly keys: readonly SavedKey[];
+  /** Absent: older revisions count as compacted. */
+  readonly history?: SavedHistory;
 }
 
+/** Simplified: if the replaced versions of one save are larger, the oldest of them count as compacted. It keeps a start quick. */
+const MOST_HISTORY_BYTES = 4 * 1024 * 1024;
 const PAST: Context = Object.freeze({ span: 0, background: true });
 
 /**
@@ -44,9 +65,7 @@ export function saveData(machines: readonly Machine[], since?: number): SavedDat
   const { store, lessor } = data.state;
   const changed = since === undefined || since > store.revision ? undefined : store.eventsFrom(since + 1);
   const whole = changed === undefined || !changed.ok;
-  const newest = new Map<string, KeyValue>();
-  if (!whole) for (const version of changed.value) newest.set(version.key, version);
-  const versions = whole ? store.newest() : [...newest.values()];
+  const versions = whole ? store.newest() : newestUpTo(store.revision, changed.value);
   const { generation } = data.roster;
   return {
     revision: store.revision,
@@ -59,14 +78,58 @@ export function saveData(machines: readonly Machine[], since?: number): SavedDat
   };
 }
 
-/** The state machine with the saved keys and leases. Older revisions count as compacted. */
+/** The history that belongs to `saved`, which `saveData` has just returned for the same arguments. */
+export function saveHistory(machines: readonly Machine[], saved: SavedData, since = 0): SavedHistory | undefined {
+  const state = stateOf(machines);
+  if (state === undefined) return undefined;
+  const { store, alarms, space } = state;
+  const written = store.eventsFrom((saved.whole ? store.compactRevision : since) + 1);
+  if (!written.ok) return undefined;
+  const compactRevision = lastTooOld(store, written.value) ?? store.compactRevision;
+  const compactUs = store.timeOf(Math.max(1, compactRevision)) ?? 0;
+  const compacted = newestUpTo(compactRevision, saved.whole ? store.versions() : written.value);
+  const later = written.value.filter(({ modRevision }) => modRevision > compactRevision);
+  const timed = (version: KeyValue): SavedVersion => ({ ...savedKey(version), timeUs: store.timeOf(version.modRevision) ?? compactUs });
+  const { peakBytes } = space;
+  const versions = [...compacted.map(savedKey), ...later.map(timed)];
+  return { compactRevision, compactUs, alarms, ...(peakBytes !== undefined && { peakBytes }), versions };
+}
+
+/** The newest revision that must count as compacted, so that the versions that `written` has replaced fit the limit. */
+function lastTooOld(store: MvccStore, written: readonly KeyValue[]): number | undefined {
+  let bytes = 0;
+  return written.findLast((version) => {
+    const replaced = store.before(version);
+    return replaced !== undefined && (bytes += versionBytes(replaced)) > MOST_HISTORY_BYTES;
+  })?.modRevision;
+}
+
+/** The state machine with the saved keys and leases, and with the saved history if there is one. */
 export function stateFrom(saved: SavedData, stamp: Stamp, nowUs: Micros): StateMachine {
   const state = StateMachine.empty(stamp);
   const { store, lessor } = state;
-  const versions = saved.keys.filter(({ version }) => version > 0).map(loadedKey);
-  store.load(versions, saved.revision, nowUs);
-  lessor.load(saved.leases, versions, nowUs);
+  const { history } = saved;
+  const keys = saved.keys.filter(({ version }) => version > 0);
+  if (history === undefined) store.load(keys.map(loadedKey), saved.revision, nowUs);
+  else loadHistory(state, history);
+  lessor.load(saved.leases, keys, nowUs);
   return state;
+}
+
+function loadHistory(state: StateMachine, { compactRevision, compactUs, alarms, peakBytes, versions }: SavedHistory): void {
+  const compacted = newestUpTo(compactRevision, versions).filter(({ version }) => version > 0);
+  state.store.load(compacted.map(loadedKey), compactRevision, compactUs);
+  for (const version of versions)
+    if (version.modRevision > compactRevision) state.store.replay(loadedKey(version), version.timeUs ?? compactUs);
+  state.loadAlarms(alarms);
+  state.space.load(peakBytes);
+}
+
+/** The last version of each key up to a revision. The versions of a key must be in order. */
+function newestUpTo<Version extends SavedKey>(revision: number, versions: readonly Version[]): readonly Version[] {
+  const newest = new Map<string, Version>();
+  for (const version of versions) if (version.modRevision <= revision) newest.set(version.key, version);
+  return [...newest.values()];
 }
 
 /** It names each field, because a spread takes several times as long. */

@@ -42,6 +42,15 @@ export class Space {
     return Math.max(this.#peakBytes ?? 0, this.inUseBytes);
   }
 
+  /** What a saved cluster needs besides the versions to have the same file size. */
+  get peakBytes(): number | undefined {
+    return this.#peakBytes;
+  }
+
+  load(peakBytes: number | undefined): void {
+    this.#peakBytes = peakBytes;
+  }
+
   /** From now on the file keeps its size in a compaction. Observers must not call it, because it changes later answers. */
   follow(): void {
     this.#peakBytes ??= 0;

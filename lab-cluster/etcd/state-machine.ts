@@ -61,6 +61,10 @@ export class StateMachine {
     return this.#alarms;
   }
 
+  loadAlarms(alarms: readonly Alarm[]): void {
+    this.#alarms = alarms;
+  }
+
   /** A snapshot with all history. Later commands change only the state machine that applies them. */
   copy(): StateMachine {
     return new StateMachine(this.store.copy(), this.lessor.copy(), this.historyLimit, this);

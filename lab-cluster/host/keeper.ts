@@ -56,7 +56,9 @@ export class Keeper implements Saver {
   #file: KeptFile | undefined;
   #kept: KeptCluster | undefined;
   #past: KeptPast | undefined;
-  /** The faults of the kept cluster, until they are applied. */
+  /** The faults of the kept cluster, until the cluster that continues it exists. */
+  #keptFaults: KeptCluster['faults'] = [];
+  /** Those that this cluster gets after its start. */
   #faults: KeptCluster['faults'] = [];
   #lastState: LabState | undefined;
 
@@ -103,7 +105,7 @@ export class Keeper implements Saver {
 
   /** The options that continue `kept`. The next cluster gets its faults. */
   continue(kept: KeptCluster, wanted: LabOptions): LabOptions {
-    this.#faults = kept.faults;
+    this.#keptFaults = kept.faults;
     return optionsToContinue(kept, wanted);
   }
 
@@ -112,7 +114,10 @@ export class Keeper implements Saver {
     const { isBooting, progress, bookmarks } = this.#owner;
     const past = this.#past;
     past?.follow(cluster, options, bookmarks());
-    this.#faults = applyLasting(cluster, this.#faults);
+    const early = this.#keptFaults.filter(({ isLate }) => isLate !== true);
+    const left = applyLasting(cluster, early);
+    this.#faults = this.#keptFaults.filter((fault) => fault.isLate === true || left.includes(fault));
+    this.#keptFaults = [];
     this.#kept = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
     const source: StateSource = {
@@ -120,12 +125,17 @@ export class Keeper implements Saver {
         return isBooting() ? 0 : cluster.revision;
       },
       save(since) {
-        const state = isBooting() ? undefined : cluster.save(since);
+        const state = isBooting() ? undefined : cluster.save(since, 'all');
         if (state !== undefined) past?.save();
         return state && withNotes(state, cluster, options, progress());
       },
     };
     this.#file?.follow(source, options);
+  }
+
+  /** Whether the containers must run before `afterBoot`, because an outage of the API begins then. */
+  get hasLateFaults(): boolean {
+    return this.#faults.some(({ isLate }) => isLate === true);
   }
 
   /** Call this when a cluster has started. Faults of containers need them running. */

@@ -198,7 +198,9 @@ export class Lab {
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, 'another cluster was started before the answer came');
     this.afterChange();
-    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? BOOT_LIMIT_US : RESUME_LIMIT_US), createBootCheck(cluster));
+    const isBooted = createBootCheck(cluster);
+    const isStarted = (): boolean => isBooted() && (!this.keeper.hasLateFaults || cluster.idle);
+    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? BOOT_LIMIT_US : RESUME_LIMIT_US), isStarted);
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     this.#isBooting = false;

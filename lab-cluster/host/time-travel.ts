@@ -225,7 +225,9 @@ export class TimeTravel {
     const { revision } = goal;
     const first = options.resume?.etcd.revision ?? 1;
     const segment = cluster.parts.store.archive?.holding(revision);
-    if (revision > cluster.revision || (revision < first && (segment === undefined || revision < segment.first.revision)))
+    // The archive also has the revisions that a saved cluster has brought along.
+    const isOwn = segment !== undefined && revision >= segment.first.revision && segment.timeOf(revision) >= (options.resume?.timeUs ?? 0);
+    if (revision > cluster.revision || (revision < first && !isOwn))
       throw new Error(`this timeline has the revisions ${Math.min(first, cluster.revision)} to ${cluster.revision}, not ${revision}`);
     const fromUs = segment === undefined || revision < segment.first.revision ? 0 : segment.nearest(revision).timeUs;
     return { revision, fromUs, toUs: segment?.timeOf(revision) ?? cluster.nowUs };

@@ -18,7 +18,7 @@ import type { StoredChange, StoreObserver } from './observe-store.ts';
 import type { KubectlProcess } from './kubectl-process.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import type { Login } from './logins.ts';
-import type { SavedState } from './saved-state.ts';
+import type { Extent, SavedState } from './saved-state.ts';
 import type { AnyVisit } from './visits.ts';
 
 export interface ClusterOptions {
@@ -225,7 +225,7 @@ export interface Cluster {
   /** Calls `listener` with the path of each request that a user sends from a shell or from the computer. It is called once. */
   onPacket(listener: (walk: PacketWalk) => void): void;
   /** Returns the state to save: all of it, or the changes since a revision. Undefined before etcd has started for the first time. */
-  save(since?: number): SavedState | undefined;
+  save(since?: number, extent?: Extent): SavedState | undefined;
   /** All writes after `revision`, oldest first. */
   changesSince(revision: number): readonly StoredChange[];
   /** An object as it was at an instant (default: now). `object` is `plural/namespace/name` or `plural/name`. */

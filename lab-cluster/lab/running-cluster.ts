@@ -25,7 +25,7 @@ import { NewestEntries } from './newest-entries.ts';
 import type { SessionHandlers } from './session-handlers.ts';
 import { Sessions } from './sessions.ts';
 import { describeVisit, objectOfVisit, withService } from './visits.ts';
-import { type SavedState, saveState } from './saved-state.ts';
+import { type Extent, type SavedState, saveState } from './saved-state.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../sim/sim.ts';
 import { collectEpisode, episodeAround, episodeTitle } from '../view/episode.ts';
@@ -261,8 +261,8 @@ export class RunningCluster implements Cluster {
     this.parts.packets.listener = listener;
   }
 
-  save(since?: number): SavedState | undefined {
-    return saveState(this.#kernel, this.#machines, this.#starts, since);
+  save(since?: number, extent: Extent = 'newest'): SavedState | undefined {
+    return saveState(this.#kernel, this.#machines, this.#starts, since, extent);
   }
 
   changesSince(revision: number): readonly StoredChange[] {

@@ -1,6 +1,6 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
-import { saveData, type SavedData } from '../etcd/saved-data.ts';
+import { saveData, type SavedData, saveHistory } from '../etcd/saved-data.ts';
 import { BACKUPS, loadBackups, saveBackups } from '../faults/backups.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Micros } from '../sim/sim.ts';
@@ -8,6 +8,7 @@ import type { Machines } from './machines.ts';
 import { CONTROL_PLANE_NODES, loadControlPlane, saveControlPlane } from './saved-control-plane.ts';
 import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
+import { IMAGES, loadImages, saveImages } from './saved-images.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
 export interface SavedState {
@@ -19,17 +20,27 @@ export interface SavedState {
   readonly files: Readonly<Record<string, string>>;
 }
 
+/** `all` adds what a cluster can continue without: etcd's old revisions and alarms, and the images that the nodes have pulled. */
+export type Extent = 'newest' | 'all';
+
 /** Returns all state, or with `since` only what has changed in etcd after that revision. Undefined before etcd has ever started. */
-export function saveState(kernel: Kernel, machines: Machines, starts: number, since?: number): SavedState | undefined {
+export function saveState(
+  kernel: Kernel,
+  machines: Machines,
+  starts: number,
+  since: number | undefined,
+  extent: Extent,
+): SavedState | undefined {
   const { controlPlane } = machines;
   const etcd = saveData(machines.etcd, since);
   if (etcd === undefined) return undefined;
+  const history = extent === 'all' ? saveHistory(machines.etcd, etcd, since) : undefined;
   const files: Record<string, string> = {};
   for (const [name, content] of controlPlane.disk) if (typeof content === 'string') files[name] = content;
   return {
     timeUs: kernel.nowUs,
     starts,
-    etcd,
+    etcd: history === undefined ? etcd : { ...etcd, history },
     files: {
       ...files,
       ...saveMachines(machines),
@@ -37,6 +48,7 @@ export function saveState(kernel: Kernel, machines: Machines, starts: number, si
       ...saveMembers(machines),
       ...saveVolumes(machines),
       ...saveBackups(kernel),
+      ...(extent === 'all' && saveImages(machines)),
     },
   };
 }
@@ -48,9 +60,10 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   kernel.advanceTo(saved.timeUs);
   loadMachines(machines, saved.files[MACHINES]);
   for (const [name, content] of Object.entries(saved.files)) {
-    if (![MACHINES, CONTROL_PLANE_NODES, ETCD_MEMBERS, BACKUPS].includes(name) && !loadVolume(machines, name, content))
+    if (![MACHINES, CONTROL_PLANE_NODES, ETCD_MEMBERS, BACKUPS, IMAGES].includes(name) && !loadVolume(machines, name, content))
       controlPlane.disk.set(name, content);
   }
+  loadImages(machines, saved.files[IMAGES]);
   loadBackups(kernel, saved.files[BACKUPS]);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }

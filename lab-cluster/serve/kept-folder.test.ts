@@ -100,6 +100,20 @@ test.each([{ etcdMembers: 3 }, { preset: 'stacked' }])('continues without a quor
   await next.end();
 });
 
+test('gives the faults of a saved cluster to no other cluster that replaces it during its start', async () => {
+  const dir = mkdtempSync(path.join(root, 'replaced-'));
+  const first = worker();
+  await first.keep(dir);
+  await first.call('start', { workers: 1 });
+  await first.call('kill', { process: 'kube-apiserver' });
+  await first.end();
+  const next = worker();
+  await next.keep(dir);
+  await Promise.all([next.call('start', {}), next.call('start', { workers: 1 })]);
+  expect(await next.call('activeFaults', null)).toEqual([]);
+  await next.end();
+});
+
 test('saves the new history after a rewind, and sets the file aside for a new cluster', async () => {
   const dir = copyOf(original);
   const next = worker();

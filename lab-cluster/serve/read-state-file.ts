@@ -1,7 +1,7 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync, readFileSync } from 'node:fs';
 import { isRuntimeName } from '../index.ts';
-import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts';
+import { decodeLine, type HeadRecord, type SavedHistory, type StateRecord } from './state-format.ts';
 import { readHead1, readState1 } from './state-format-1.ts';
 import { damaged, incomplete, type SavedCluster, type Line, linesOf, StateSum } from './state-lines.ts';
 
@@ -67,6 +67,7 @@ function readContent(file: string, content: Buffer, decode: Decode = ({ bytes })
 
 function readState(file: string, length: number, head: Line, lines: Iterable<Line>, decode: Decode): Omit<SavedCluster, 'seed' | 'nodes'> {
   const sum = new StateSum();
+  const records: StateRecord[] = [];
   let parts: StateRecord[] = [];
   let last: StateRecord | undefined;
   let leases: StateRecord['leases'];
@@ -84,6 +85,7 @@ function readState(file: string, length: number, head: Line, lines: Iterable<Lin
       parts.push(record);
       if (record.more === true) continue;
       for (const { keys } of parts) sum.add(keys, { whole: false });
+      records.push(...parts);
       leases = record.leases ?? leases;
       files = record.files ?? files;
       last = record;
@@ -95,9 +97,19 @@ function readState(file: string, length: number, head: Line, lines: Iterable<Lin
   // The first batch was on disk before the file got its final name, so it cannot be missing.
   if (last === undefined || leases === undefined || files === undefined) throw incomplete(file, torn ?? head);
   const { term, index, revision, timeUs, starts } = last;
+  const history = historyOf(records);
   return {
-    state: { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present } },
+    state: { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present, ...(history && { history }) } },
     ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.offset + torn.bytes.length === length } }),
     ...(bytes === length && { end: { bytes, firstBytes, batches: last.batch, revision } }),
   };
+}
+
+/** Undefined unless every batch has one. A batch that left out old versions names a later compaction than the batches after it. */
+function historyOf(records: readonly StateRecord[]): SavedHistory | undefined {
+  const all = records.flatMap(({ history }) => history ?? []);
+  const last = all.at(-1);
+  if (last === undefined || all.length < records.length) return undefined;
+  const { compactRevision, compactUs } = all.reduce((one, other) => (other.compactRevision > one.compactRevision ? other : one));
+  return { ...last, compactRevision, compactUs, versions: records.flatMap(({ keys }) => keys) };
 }

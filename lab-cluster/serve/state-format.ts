@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import type { RuntimeName, SavedState } from '../index.ts';
 
 export type SavedKey = SavedState['etcd']['keys'][number];
+export type SavedHistory = NonNullable<SavedState['etcd']['history']>;
 
 /** What a state file stores about its cluster. */
 export interface StateHead {
@@ -40,6 +41,8 @@ export interface StateRecord {
   /** Absent if they have not changed since the previous batch. */
   readonly leases?: SavedState['etcd']['leases'];
   readonly files?: SavedState['files'];
+  /** If present, `keys` has the versions of the history. A reader that ignores this field takes the last version of each key. */
+  readonly history?: Omit<SavedHistory, 'versions'>;
   readonly keys: readonly SavedKey[];
 }
 

@@ -110,14 +110,17 @@ export class StateLog {
   }
 
   *#encode({ timeUs, starts, files, etcd }: SavedState): Generator<Buffer> {
-    const { term, index, revision, keys } = etcd;
+    const { term, index, revision } = etcd;
     const leasesText = JSON.stringify(etcd.leases);
     const filesText = JSON.stringify(files);
     const changed = { ...(leasesText !== this.#leases && { leases: etcd.leases }), ...(filesText !== this.#files && { files }) };
     this.#leases = leasesText;
     this.#files = filesText;
     this.#batches++;
-    yield* encodeBatch({ batch: this.#batches, term, index, revision, timeUs, starts, ...changed }, keys);
+    const about = { batch: this.#batches, term, index, revision, timeUs, starts, ...changed };
+    if (etcd.history === undefined) return yield* encodeBatch(about, etcd.keys);
+    const { versions, ...history } = etcd.history;
+    yield* encodeBatch({ ...about, history }, versions);
   }
 
   #write(bytes: Buffer): void {

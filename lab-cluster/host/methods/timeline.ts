@@ -11,7 +11,7 @@ export const timeline = defineMethod({
     return {
       fromUs: rewindFromUs,
       toUs: cluster.nowUs,
-      revisions: store.revisions(since),
+      revisions: store.revisions(since).filter(({ timeUs }) => timeUs >= rewindFromUs),
       /** When it changes, revisions that the caller has got earlier are no longer kept. */
       shape: `${complete.revision} ${keyframes} ${store.archive?.segments.at(-1)?.first.timeUs}`,
       traceHash: cluster.traceHash,

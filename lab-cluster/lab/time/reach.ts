@@ -22,10 +22,13 @@ export function reachOf(cluster: Cluster, startUs: Micros): Reach {
   const { archive } = cluster.parts.store;
   const segments = archive?.segments ?? [];
   const present = { revision: cluster.revision, timeUs: cluster.nowUs };
-  const oldest = segments[0]?.first ?? present;
+  // A cluster that continues with etcd's history has older revisions, but the picture lacks the processes and the trace of that time.
+  const sinceStart = (kept: KeptRevision): KeptRevision =>
+    kept.timeUs >= startUs ? kept : { revision: cluster.parts.store.revisionAt(startUs), timeUs: startUs };
+  const oldest = sinceStart(segments[0]?.first ?? present);
   return {
     oldest,
-    complete: segments.findLast(({ keyframes }) => keyframes > 0)?.firstComplete ?? oldest,
+    complete: sinceStart(segments.findLast(({ keyframes }) => keyframes > 0)?.firstComplete ?? oldest),
     keyframes: segments.reduce((sum, { keyframes }) => sum + keyframes, 0),
     rewindFromUs: startUs,
     ...(cluster.inputsEndUs !== undefined && { rewindBeforeUs: cluster.inputsEndUs }),

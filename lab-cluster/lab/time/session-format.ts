@@ -167,13 +167,32 @@ function stateIn(state: unknown, path: string): SavedState {
   need(isWhole(starts), `${path}.starts`, 'a whole number');
   need(isPlainObject(files) && Object.values(files).every((text) => typeof text === 'string'), `${path}.files`, 'a map of texts');
   need(isPlainObject(etcd), `${path}.etcd`, 'a map');
-  const { revision, term, index, leases, keys } = etcd;
+  const { revision, term, index, leases, keys, history } = etcd;
   need(isWhole(revision) && isWhole(term) && isWhole(index), `${path}.etcd`, 'a map with revision, term and index');
   need(isPlainObject(leases) && Array.isArray(leases['leases']), `${path}.etcd.leases`, 'a map with a list of leases');
   need(Array.isArray(keys), `${path}.etcd.keys`, 'a list');
   const wrong = keys.findIndex((key) => !isKey(key, revision));
   need(wrong < 0, `${path}.etcd.keys[${wrong}]`, 'a key with its value and revisions');
+  need(history === undefined || isHistory(history, revision), `${path}.etcd.history`, 'a compaction with the versions since then');
   return state as unknown as SavedState;
+}
+
+function isHistory(history: unknown, newest: number): boolean {
+  if (!isPlainObject(history)) return false;
+  const { compactRevision, compactUs, alarms, peakBytes = 0, versions } = history;
+  if (!isWhole(compactRevision) || !isInstant(compactUs) || !isWhole(peakBytes)) return false;
+  if (!Array.isArray(alarms) || !alarms.every(isPlainObject) || !Array.isArray(versions)) return false;
+  let revision = Math.max(1, compactRevision);
+  const follows = (entry: unknown): boolean => {
+    // A deletion has no value.
+    if (!isPlainObject(entry) || !isKey(entry['version'] === 0 ? { ...entry, value: '' } : entry, revision + 1)) return false;
+    const modRevision = entry['modRevision'] as number;
+    if (modRevision <= compactRevision) return true;
+    if (modRevision < revision || !isInstant(entry['timeUs'])) return false;
+    revision = modRevision;
+    return true;
+  };
+  return versions.every(follows) && revision === newest;
 }
 
 function isKey(entry: unknown, newest: number): boolean {

@@ -66,7 +66,7 @@ tasks:
         target: node-1
         is: repaired
       - title: You have read the report
-        printed: "became NotReady"
+        printed: 'became NotReady|\d s  the fault ended'
       - title: node-1 is Ready
         object: node/node-1
         condition: Ready

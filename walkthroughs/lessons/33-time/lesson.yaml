@@ -2,7 +2,7 @@ title: Go back in time
 chapter: Experiments
 summary: Rewind, look, undo, restore and fork, and pause the cluster at a write.
 minutes: 10
-cluster: { workers: 2 }
+cluster: { workers: 2, compaction: false }
 start: |
   kubectl create deployment web --image=nginx:1.27 --replicas=4
   kubectl create configmap menu --from-literal=dish=soup
@@ -48,7 +48,7 @@ tasks:
     text: |
       Looking changes nothing. Run **Kubelab: Look at a Past Revision**, choose **Another instant…**, and type `0:50`.
 
-      Count the pods of `web` in the cluster view.
+      Count the pods of `web` in the cluster view. After a reload of the window, the command offers a fork, which shows the same.
     question:
       ask: How many did it have at 0:50?
       choices:
