@@ -1,6 +1,6 @@
 // Applies committed entries and snapshots to a member's state machine and roster, and keeps its log short.
 import { quorumOf } from '../raft/membership.ts';
-import type { Context, Sim, SpanEnd } from '../sim/sim.ts';
+import type { Context, Sim } from '../sim/sim.ts';
 import type { MembersResult } from './cluster-api.ts';
 import { type EtcdData, installSnapshot, type MemberNode } from './data.ts';
 import type { LogEntry, LogSnapshot, Proposal } from './log.ts';
@@ -89,10 +89,11 @@ export class Applier {
   /** Adds a span for each foreground entry that a follower has written. */
   traceCopies(entries: readonly LogEntry[]): void {
     const { trace, clock } = this.#sim;
+    const from = this.#leaderName();
     for (const { index, term, value } of entries) {
       if (value === undefined || value.ctx.background || (value.committedUs >= 0 && clock.nowUs - value.committedUs > LATE_US)) continue;
-      trace.end(trace.start('replicate', value.ctx, { ...value.fields, verb: 'append' }), {
-        saw: `Entry ${index} of term ${term} from ${this.#leaderName()}.`,
+      trace.end(trace.start('replicate', value.ctx, { verb: 'append', object: value.fields.object ?? '' }), {
+        saw: `Entry ${index} of term ${term} from ${from}.`,
         decided: 'It follows the entries that this member has, so accept it.',
         wrote: 'The entry is on disk, and the leader gets a confirmation.',
       });
@@ -105,7 +106,7 @@ export class Applier {
     if (isRosterCommand(command)) return this.#changeRoster(entry, proposal, command);
     const { state } = this.#data;
     const applied = state.apply(command, proposal.committedUs, ctx);
-    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, { revision: state.store.revision, wrote: describeApplied(command, applied) });
+    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, describeApplied(command, applied), state.store.revision);
     this.#parts.service.applied(command, applied);
     this.#parts.requests.answer(proposal, applied.reply);
   }
@@ -117,20 +118,22 @@ export class Applier {
     data.roster = changeRoster(data.roster, command);
     if (op !== 'memberPublish' || member.raftId === data.raftId)
       this.#log.write('info', line, { 'cluster-id': data.roster.clusterId, 'member-id': member.id, 'peer-urls': member.peerUrls });
-    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, { wrote: `${nameOf(member)} ${wrote}` });
+    if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, `${nameOf(member)} ${wrote}`, 0);
     const value: MembersResult = { members: data.roster.members.map(infoOf), ...(op === 'memberAdd' && { added: infoOf(member) }) };
     this.#parts.requests.answer(proposal, { ok: true, value });
     this.#parts.rosterChanged(proposal.ctx);
   }
 
-  #endSpan({ index, term }: LogEntry, proposal: Proposal, fields: SpanEnd): void {
+  /** It names each field, because a spread here took a tenth of the time of a replicated write. */
+  #endSpan({ index, term }: LogEntry, proposal: Proposal, wrote: string, revision: number): void {
     const { membership } = this.#parts.node;
     const { trace } = this.#sim;
     const { ctx } = proposal;
     proposal.isSpanEnded = true;
-    if (ctx.background || membership.voters.length === 1) return trace.end(ctx, fields);
+    if (ctx.background || membership.voters.length === 1) return trace.end(ctx, { revision, wrote });
     trace.end(ctx, {
-      ...fields,
+      revision,
+      wrote,
       saw: `Entry ${index} of term ${term} is on the disks of at least ${quorumOf(membership)} of ${membership.voters.length} members.`,
       decided: `That is a majority, so ${this.#leaderName()} committed it.`,
     });

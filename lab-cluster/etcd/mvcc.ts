@@ -145,7 +145,12 @@ export class MvccStore {
 
   /** The version that a put or deletion replaced. Undefined if the key was absent, or if that version is compacted. */
   before({ key, version, modRevision }: KeyValue): KeyValue | undefined {
-    return version === 1 ? undefined : versionAt(this.#keys.get(key) ?? [], modRevision - 1);
+    if (version === 1) return undefined;
+    const history = this.#keys.get(key) ?? [];
+    // Most callers ask about the newest version.
+    const previous = history.at(-2);
+    const isNewest = history.at(-1)?.modRevision === modRevision && previous?.modRevision !== modRevision;
+    return isNewest ? previous : versionAt(history, modRevision - 1);
   }
 
   /** All stored versions, in the order of their keys. */

@@ -113,7 +113,8 @@ export class Leader<V, S> {
     if (message.type === 'appendReply') {
       follower.acknowledged(message.index);
       this.#handOverIfCaughtUp(follower);
-      this.commit();
+      // The second reply for an entry finds it committed.
+      if (follower.match > this.#log.commit) this.commit();
     } else if (message.type === 'appendReject') {
       follower.rejected(message.index, this.#log.lastPossibleMatch(message.hintIndex, message.hintTerm));
     } else if (message.type === 'heartbeatReply') {

@@ -114,7 +114,9 @@ export class RaftNode<V, S> {
   /** Proposes an entry, which may also change the members. A follower forwards it, and does not learn if the leader rejects it. */
   propose(value: V, change?: MembershipChange): ProposalResult {
     if (this.#leader !== undefined) return this.#leader.propose(value, change);
-    return this.#forward({ type: 'propose', value, change }) ? 'accepted' : 'noLeader';
+    if (this.#leaderId === 0) return 'noLeader';
+    this.#outbox.send({ type: 'propose', from: this.#settings.id, to: this.#leaderId, term: this.#term, value, change });
+    return 'accepted';
   }
 
   /** Starts a linearizable read; `Ready.reads` returns the token. False without a leader. A change of the leader can lose the read. */
