@@ -3,7 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createAuthority, createSigned, type KeyPair } from './certificates.ts';
-import { flushDirectory, flushFile } from './durable-files.ts';
+import { flushDirectory, flushFile, flushInBackground } from './durable-files.ts';
 
 /** The names in the server's certificate, as kubeadm writes them. */
 const SERVER_NAMES = [
@@ -43,9 +43,11 @@ export function certificatesIn(dir: string, nowMs: number): Certificates {
 }
 
 /** Writes the certificates and their directory entries to the disk. */
-export function flushCertificates(dir: string): void {
-  for (const name of PAIRS) for (const file of filesOf(dir, name)) flushFile(file);
-  flushDirectory(dir);
+export function flushCertificates(dir: string): Promise<void> {
+  return flushInBackground(
+    dir,
+    PAIRS.flatMap((name) => filesOf(dir, name)),
+  );
 }
 
 function newAuthority(dir: string, nowMs: number): KeyPair {

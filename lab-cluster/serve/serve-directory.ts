@@ -46,7 +46,8 @@ export async function serveHeldDirectory(gateway: Gateway, options: ServeOptions
   const url = `https://127.0.0.1:${https.port}`;
   const file = path.resolve(dir, 'kubeconfig');
   try {
-    writePrivate(file, kubeconfig({ server: url, authority: authority.certificate, admin }));
+    // Each start writes it again, so it needs no flush.
+    writePrivate(file, kubeconfig({ server: url, authority: authority.certificate, admin }), { flush: false });
   } catch (error) {
     await https.close();
     throw error;

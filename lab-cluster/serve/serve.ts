@@ -131,11 +131,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       // Listen before the cluster starts, so that a taken port is reported at once.
       const { server, kubeconfig } = await lab.call('serve', { port: args.port, dir });
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
-      const { phase } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
+      const started = lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
+      const [{ phase }] = await Promise.all([started, state && flushCertificates(dir)]);
       if (phase === 'failed') return 1;
       await useStartFiles(lab);
       if (state !== undefined) {
-        flushCertificates(dir);
         const problem = await new Promise(state.afterSave.bind(state));
         if (problem !== undefined) return 1;
       }

@@ -55,6 +55,8 @@ function reconciledRules(found: RbacObject, wanted: RbacObject): Partial<RbacObj
   if (wanted.aggregationRule !== undefined) {
     return found.aggregationRule === undefined ? { aggregationRule: wanted.aggregationRule } : undefined;
   }
+  // Comparing each verb of each resource takes much longer.
+  if (deepEqual(found.rules, wanted.rules)) return undefined;
   const missing = uncovered(found.rules ?? [], wanted.rules ?? []);
   return missing.length === 0 ? undefined : { rules: [...(found.rules ?? []), ...missing] };
 }

@@ -16,14 +16,14 @@ const UNITS: Readonly<Record<string, bigint>> = {
   m: 60n * NANOS,
   h: 3600n * NANOS,
 };
-const DURATION = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/;
+const DURATION = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
 
 /** Parses a duration like `1h30m`, as Go does. Undefined for other texts. */
 export function parseDuration(text: string): Value | undefined {
   const match = DURATION.exec(text);
   if (match === null) return undefined;
   let nanos = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(/(\d*)\.?(\d*)(ns|us|µs|μs|ms|s|m|h)/g)) {
+  for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(/(\d*)\.?(\d*)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g)) {
     const size = UNITS[unit] ?? 1n;
     nanos += BigInt(whole === '' ? '0' : whole) * size;
     if (fraction !== '') nanos += (BigInt(fraction) * size) / 10n ** BigInt(fraction.length);

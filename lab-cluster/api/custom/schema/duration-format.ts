@@ -7,7 +7,7 @@ const LONGEST_GO_DURATION = 100;
 const SECOND = 1_000_000_000n;
 const UNITS: readonly (readonly [RegExp, bigint])[] = [
   [/^(?:ns$|nano)/, 1n],
-  [/^(?:[uµ]s$|micro)/, 1000n],
+  [/^(?:[u\u00b5]s$|micro)/, 1000n],
   [/^(?:ms$|milli)/, 1_000_000n],
   [/^(?:s$|sec)/, SECOND],
   [/^(?:m$|min)/, 60n * SECOND],
@@ -20,7 +20,7 @@ export function durationNanos(text: string): bigint | undefined {
   const plain = text.length > LONGEST_GO_DURATION ? undefined : parseDuration(text);
   if (plain instanceof CelDuration) return plain.nanos;
   let nanos: bigint | undefined;
-  for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-zµ]+)/g)) {
+  for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-z\u00b5]+)/g)) {
     if (Number(count) >= 2 ** 63) return undefined;
     const unit = UNITS.find(([names]) => names.test(word.toLowerCase()));
     if (unit !== undefined) nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(count) * unit[1]);
