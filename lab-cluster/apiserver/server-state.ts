@@ -32,6 +32,8 @@ export interface Server {
   readonly remotes: Remotes;
   readonly authorizers: Authorizers;
   readonly tokens: TokenAuthority;
+  /** The PEM certificate of the authority that signs the certificates of clients. Empty if there is none. */
+  readonly clientAuthority: () => string;
   readonly services: ServiceAllocator;
   readonly podSecurity: PodSecuritySettings;
   readonly metrics: Metrics;

@@ -15,6 +15,7 @@ import type { AuditLog } from './audit/audit-record.ts';
 import { Authorizers } from './authz/authorize.ts';
 import { keepAvailability } from './aggregation/availability.ts';
 import { Remotes } from './aggregation/remotes.ts';
+import { keepAuthenticationMap } from './bootstrap/authentication-map.ts';
 import { bootstrap, SELF } from './bootstrap/bootstrap.ts';
 import { keepIdentityLease } from './bootstrap/identity-lease.ts';
 import { keepOwnEndpoint } from './bootstrap/own-endpoint.ts';
@@ -52,6 +53,8 @@ export interface ApiServerOptions {
   readonly outbound?: Outbound;
   /** Without it, the server reaches no webhooks and no aggregated servers. */
   readonly dial?: Dial;
+  /** Returns the PEM certificate that aggregated servers get for verifying clients. Upstream has --client-ca-file. */
+  readonly clientAuthority?: () => string;
   /** Objects that a new cluster has from its provider. */
   readonly providerObjects?: readonly InitialObject[];
   /** Without it, namespaces without labels allow every pod. */
@@ -87,6 +90,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     remotes: new Remotes(),
     authorizers: new Authorizers(cache),
     tokens: new TokenAuthority(sim.machine.disk, sim.rng),
+    clientAuthority: options.clientAuthority ?? (() => ''),
     services: new ServiceAllocator(sim.rng),
     podSecurity: options.podSecurity ?? NO_SETTINGS,
     metrics,
@@ -119,6 +123,7 @@ function* open(server: Server, addons: readonly InstalledAddon[], life: Context)
   yield* bootstrap(server, life);
   keepDefinitions(server, life);
   keepAvailability(server);
+  keepAuthenticationMap(server, life);
   if (server.hasPeers) {
     keepOwnEndpoint(server, life);
     server.sim.spawn(keepIdentityLease(server, { span: life.span, background: true }));

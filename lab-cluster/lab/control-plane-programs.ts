@@ -16,6 +16,7 @@ import type { ComponentContainer } from '../node/runtime/component-types.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Context, Sim } from '../sim/sim.ts';
+import { createAuthority } from '../x509/authority.ts';
 import { dialOf } from './api-dial.ts';
 import { outboundOf } from './api-outbound.ts';
 import type { NetworkSources } from './cluster-network.ts';
@@ -148,6 +149,7 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
           compactionIntervalUs,
           outbound: outboundOf(kernel, sim),
           dial: dialOf(sources, sim, options.computerCalls),
+          clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.signerSeed).certificate,
           providerObjects: hasCloud ? storageObjects : [],
           addons: machine === machines.controlPlane ? addons : [],
           podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),

@@ -64,12 +64,14 @@ async function exchange(request: DialRequest, sockets: Socket[]): Promise<Reply>
 }
 
 /** `certificateProblem` verifies the certificate afterwards, before the request is sent. */
-async function connect({ host, port, serverName, caBundle = '' }: DialRequest, sockets: Socket[]): Promise<TLSSocket> {
+async function connect(request: DialRequest, sockets: Socket[]): Promise<TLSSocket> {
+  const { host, port, serverName, caBundle = '', clientCertificate } = request;
   if (!isComputer(host)) throw new GoError(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
   const options = {
     port,
     ...(isIP(serverName) === 0 && { servername: serverName }),
     ...(caBundle !== '' && { ca: Buffer.from(caBundle, 'base64') }),
+    ...(clientCertificate && { cert: clientCertificate.certificate, key: clientCertificate.key }),
     // Go trusts every certificate of the bundle, also one that is no root.
     allowPartialTrustChain: true,
     rejectUnauthorized: false,

@@ -30,7 +30,15 @@ const END_MS = Date.UTC(2049, 11, 31);
 const CERT_AND_CRL_SIGN = 0x06;
 const SIGNATURE_ENCIPHERMENT = 0xa0;
 
+/** Several components of a cluster need its authority, and computing it takes 10 ms. */
+let newest: { readonly seed: number; readonly authority: Authority } | undefined;
+
 export function createAuthority(seed: number): Authority {
+  if (newest?.seed !== seed) newest = { seed, authority: computeAuthority(seed) };
+  return newest.authority;
+}
+
+function computeAuthority(seed: number): Authority {
   const key = privateKeyFrom(`kubernetes-lab-signer/${seed}`);
   const point = publicKeyOf(key);
   const keyId = keyIdOf(pointBytes(point));

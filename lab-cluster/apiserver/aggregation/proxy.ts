@@ -1,5 +1,5 @@
 // Passes an authorised request on to an aggregated server, and its answer back. Models proxyHandler of kube-aggregator/pkg/apiserver.
-// Simplified: the API server shows no client certificate, and does not pass on requests that change the protocol.
+// Simplified: the API server does not pass on requests that change the protocol.
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { ApiRequest, ApiResponse, BytesFrame, Parameters, StreamFrame, TextFrame } from '../../api/shared/requests/request.ts';
 import { latinOfBase64 } from '../../api/shared/text/base64.ts';

@@ -3,6 +3,7 @@ import type { APIService } from '../../api/apiregistration/api-service/kind.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import { utf8ByteText } from '../../api/shared/text/utf8.ts';
 import type { Context, Task } from '../../sim/sim.ts';
+import { frontProxyClient } from '../../x509/front-proxy.ts';
 import type { Server } from '../server-state.ts';
 import type { Headers } from '../subresources/outbound.ts';
 import { type OutPlace, placeOfService } from '../webhooks/call-out.ts';
@@ -26,7 +27,7 @@ export function endpointOf(server: Server, { spec }: APIService): Endpoint | str
 export function sendTo(
   server: Server,
   { spec }: APIService,
-  { host, port }: Endpoint,
+  { type, host, port }: Endpoint,
   request: RemoteRequest,
   ctx: Context,
 ): Task<DialAnswer> {
@@ -34,7 +35,9 @@ export function sendTo(
   const serverName = `${spec.service?.name}.${spec.service?.namespace}.svc`;
   const caBundle = spec.insecureSkipTLSVerify === true ? undefined : (spec.caBundle ?? '');
   const headers = [['Host', hostWithPort(host, port)] as const, ...request.headers, ...userHeaders(user)];
-  return server.dial({ ...sent, headers, host, port, serverName, caBundle }, ctx);
+  // Simplified: TLS in the simulation has no client certificates.
+  const identity = type === 'computer' && { clientCertificate: frontProxyClient() };
+  return server.dial({ ...sent, ...identity, headers, host, port, serverName, caBundle }, ctx);
 }
 
 /** A request of the aggregator itself. */

@@ -7,6 +7,7 @@ import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../api/apiregist
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { kindOf, kinds } from '../../api/registry.ts';
 import type { Context, Task } from '../../sim/sim.ts';
+import { newAuthenticationMap, storedAuthenticationMap } from './authentication-map.ts';
 import { fairnessObjects, type InitialObject } from './initial-fairness.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { Server } from '../server-state.ts';
@@ -50,6 +51,7 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
     const metadata = { ...object.metadata, uid: server.sim.rng.uuid(), resourceVersion: '', creationTimestamp: now };
     missing.push({ ...object, metadata } as KubeObject);
   }
+  if (isNew && storedAuthenticationMap(server) === undefined) missing.push(newAuthenticationMap(server));
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;
 }
 

@@ -47,7 +47,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   {
     name: 'Aggregated API servers: availability, proxying, stale discovery',
     test: `${here}/aggregation/aggregation.test.ts`,
-    simplified: 'No client certificate and no upgrades of the protocol; OpenAPI version 2 omits their schemas.',
+    simplified:
+      'Only servers on your computer get the client certificate. No upgrades of the protocol; OpenAPI version 2 omits their schemas.',
   },
   { name: 'OpenAPI v3 and v2', test: `${here}/openapi/openapi.test.ts` },
   { name: 'JSON, YAML, Table and metadata answers', test: `${here}/encoding/negotiation.test.ts` },

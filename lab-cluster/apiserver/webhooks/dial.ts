@@ -2,6 +2,7 @@
 // because the API server knows nothing of the network.
 import type { Bytes } from '../../api/shared/requests/session.ts';
 import type { Context, Task } from '../../sim/sim.ts';
+import type { ClientCertificate } from '../../x509/front-proxy.ts';
 import type { Headers, RestOfAnswer } from '../subresources/outbound.ts';
 
 /** Simplified: upstream reads answers of any size. The largest object has 3 MiB, and its patch 4 MiB in base64. */
@@ -19,6 +20,8 @@ export interface DialRequest {
   readonly serverName: string;
   /** The authorities in PEM, as base64. Empty: those of the system. Undefined: the certificate is not verified. */
   readonly caBundle: string | undefined;
+  /** For a server on the user's computer that asks for one. */
+  readonly clientCertificate?: ClientCertificate;
   readonly method: string;
   /** Path and query. */
   readonly target: string;
