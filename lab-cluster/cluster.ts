@@ -18,6 +18,7 @@ import { startInternet } from './network/internet/internet.ts';
 import { startRouter } from './network/router.ts';
 import { startPolicyAgent } from './network/policy/policy-agent.ts';
 import { ImageCatalogue } from './node/images/image-catalogue.ts';
+import { registerService } from './node/journal.ts';
 import { startKubeProxy } from './node/kube-proxy/kube-proxy.ts';
 import { copyFiles } from './node/saved-files.ts';
 import { startKubelet } from './node/kubelet/kubelet.ts';
@@ -260,8 +261,14 @@ function startNode(
   const nodeName = machine.name;
   const controlPlane = sources.machines.controlPlanes.includes(machine) ? preset.controlPlane : undefined;
   if (controlPlane !== undefined) writeFiles(machine, controlPlane, sources.machines.etcd);
-  const start = (name: keyof typeof STARTUP_MS, run: (sim: Sim) => void): void =>
-    sources.kernel.start(machine, { name: `${name}/${nodeName}`, run: program(name, run) }, cause);
+  const start = (name: keyof typeof STARTUP_MS, run: (sim: Sim) => void): void => {
+    const runProcess = (sim: Sim): void => {
+      // ssh and systemctl must also find a kubelet that is stopped before it has come up, as in a saved cluster.
+      if (name === 'kubelet') registerService(name, sim);
+      program(name, run)(sim);
+    };
+    sources.kernel.start(machine, { name: `${name}/${nodeName}`, run: runProcess }, cause);
+  };
   start(runtimeOf(machine).process, (sim) =>
     startRuntime(sim, {
       nodeName,

@@ -49,6 +49,7 @@ test.each([
   'lessons/30-backup-and-restore',
   'lessons/31-high-availability',
   'lessons/32-faults',
+  'drills/03-node-is-not-ready',
   'drills/35-every-request-times-out',
   'drills/36-member-keeps-exiting',
   'drills/37-nothing-can-be-created',

@@ -95,6 +95,8 @@ tasks:
       - when: { etcd: { available: 3 } }
         say: The links work again, so `etcd-0` gets every write. Click **Undo**.
         mistake: kubelab fault repair all
+      - when: { printed: '(?s)Error: .*\ncolor\nblue' }
+        say: A reload of the window gives every member the newest data, so `etcd-0` has no old value. Click **Skip task**.
       - say: Click **Run** beside the commands.
     solution: |
       etcdctl --endpoints etcd-1:2379 put color blue
