@@ -138,18 +138,18 @@ async function fillStore(lab: LiveLab, configMaps: number): Promise<void> {
 }
 
 /** Pods of an image without a file allow every request. Until they are ready, the call fails. */
-async function addWebhook(lab: LiveLab): Promise<void> {
+async function addWebhooks(lab: LiveLab, names: readonly string[]): Promise<void> {
   await lab.call('api', deploymentRequest('policy', 1, 'shop/policy:1'));
   await lab.call('api', serviceRequest('policy', 'ClusterIP'));
   const webhook = {
-    name: 'policy.example.com',
     clientConfig: { service: { namespace: 'default', name: 'policy', port: 80 } },
     rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['deployments'] }],
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
   };
   const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
-  await lab.call('api', { method: 'POST', path, body: { metadata: { name: 'policy' }, webhooks: [webhook] } });
+  const webhooks = names.map((name) => ({ name: `${name}.example.com`, ...webhook }));
+  await lab.call('api', { method: 'POST', path, body: { metadata: { name: 'policy' }, webhooks } });
 }
 
 /** The actions that are one request. */
@@ -178,7 +178,7 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         void lab.call('api', deploymentRequest('patient', 1));
         break;
       case 'webhook':
-        await addWebhook(lab);
+        await addWebhooks(lab, (argument || 'policy').split('@'));
         break;
       case 'idle':
         await lab.call('runToIdle', { limitMs: 120_000 });

@@ -80,6 +80,17 @@ export const states = [
 
 export const uses = [
   {
+    name: 'each of five webhooks is in the picture during its step',
+    hash: 'state=lab&do=webhook~a@b@c@d@e,idle,deploy,idle,pause,follow&step=2',
+    async use(page) {
+      for (const name of 'abcde') {
+        await answer(page, `${name}.example.com`);
+        await page.locator(`[data-component="webhook/${name}.example.com"]`).waitFor();
+        await page.keyboard.press('ArrowRight');
+      }
+    },
+  },
+  {
     name: 'a namespace has the same colour in the legend and at its pods, also if an earlier namespace has no pods',
     hash: 'state=lab&do=namespace~shop,idle,deployIn~shop,idle,pause',
     async use(page) {

@@ -28,9 +28,11 @@ const usual = ['deployment-controller', 'replicaset-controller', 'endpointslice-
 /** The most rows that the controller manager can have. */
 export const fullColumn: readonly string[] = [...usual, moreKey];
 
+/** `acting`: the places of the current step. */
 export function leftRows(
   components: readonly ComponentRow[],
   trace: TraceModel | undefined,
+  acting: readonly string[],
   width: number,
   font: Font,
 ): readonly LeftRow[] {
@@ -39,7 +41,7 @@ export function leftRows(
   const fitting = (...labels: readonly string[]) => labels.find((label) => font.width(label, 12) <= room) ?? labels.at(-1) ?? '';
   const manager = actingRow(components, 'kube-controller-manager');
   const controllers = manager?.controllers ?? [];
-  const guests = [...new Set(trace?.steps.flatMap(({ places }) => places.filter(isGuest)))].slice(0, mostGuests);
+  const guests = chooseGuests(trace, acting);
   const shown = chooseControllers(
     controllers.map((controller) => controller.name),
     trace,
@@ -107,6 +109,13 @@ function words(plurals: readonly string[]): string {
     return '';
   }
   return second !== undefined && first.length + second.length <= 14 ? `${first}, ${second}` : first;
+}
+
+/** The first webhooks and operators of the request. A later one takes the last row during its own step. */
+function chooseGuests(trace: TraceModel | undefined, acting: readonly string[]): readonly string[] {
+  const first = [...new Set(trace?.steps.flatMap(({ places }) => places.filter(isGuest)))].slice(0, mostGuests);
+  const current = acting.find(isGuest);
+  return current === undefined || first.includes(current) ? first : [...first.slice(0, mostGuests - 1), current];
 }
 
 /** Controllers that take part in the request are shown first. Their order on screen is always the same, so that rows do not move. */

@@ -114,7 +114,7 @@ export function createSidewaysModeler(): (input: StageModelInput) => SidewaysMod
     const sizes = picture.nodes.map((node) => ({ name: node.name, pods: podsOn(picture, node.name).length }));
     const level = chooseLevel({ width, height, nodes: sizes, etcdMembers: picture.etcd.length, font, before });
     before = level;
-    const rows = leftRows(picture.components, input.trace, columnsOf(width).left, font);
+    const rows = leftRows(picture.components, input.trace, input.steps[input.step - 1]?.places ?? [], columnsOf(width).left, font);
     const controllers = rows.filter((row) => row.sub || isGuest(row.key)).map((row) => row.key);
     const shownSizes = level === 'tiles' ? [] : sizes;
     const geometry = layout({
