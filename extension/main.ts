@@ -1,7 +1,7 @@
 // Activates the extension: creates its services, and registers the commands and views. It starts no cluster, except one that ran before.
 import * as path from 'node:path';
 import { vscode } from './vscode.ts';
-import type { App, Question } from './app.ts';
+import type { App } from './app.ts';
 import { commands } from './commands/registry.ts';
 import { DebugSupport } from './debug/debug-support.ts';
 import { createCodeLenses } from './editor/code-lens.ts';
@@ -25,6 +25,7 @@ import { LabKubeApi } from './lab/lab-kube-api.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
 import { CourseLoader } from './lessons/course-loader.ts';
 import { createLog } from './log.ts';
+import { confirm, showError } from './notifications.ts';
 import { Forwards } from './pods/forwards.ts';
 import { readSetting } from './settings.ts';
 import { Terminals } from './terminal/terminals.ts';
@@ -138,10 +139,6 @@ function reachComputer({ addresses, lab }: App): void {
   lab.call('callComputer', { on: true }).catch(() => undefined);
 }
 
-async function confirm({ message, detail, action }: Question): Promise<boolean> {
-  return (await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) === action;
-}
-
 /** The copies of objects are valid only for the running cluster. */
 function connectStore(lab: Lab, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
   return [
@@ -161,6 +158,6 @@ async function runCommand(app: App, command: (typeof commands)[number], args: re
   try {
     await command.run(app, ...args);
   } catch (error) {
-    void vscode.window.showErrorMessage(`${command.title}: ${textOf(error)}`);
+    void showError(`${command.title}: ${textOf(error)}`);
   }
 }

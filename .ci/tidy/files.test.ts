@@ -86,6 +86,11 @@ describe('files', () => {
     expect(lab.length).toBeGreaterThan(20);
   });
 
+  test('one file shows all notifications, so that no text becomes a link', () => {
+    const showing = product.filter(({ text }) => /\bshow(Information|Warning|Error)Message\b/.test(text));
+    expect(showing.map(({ file }) => file)).toEqual(['extension/notifications.ts']);
+  });
+
   test('no file mentions a local path or a host that is not allowed', () => {
     // Common folders such as /tmp and /home may appear in files. In such a folder, only the path of the checkout itself is forbidden.
     const parent = path.dirname(root);

@@ -1,5 +1,5 @@
 // Applies a whole file: the one in the active editor, or the one that the user chose in the file explorer.
-import { vscode } from '../vscode.ts';
+import { showInformation } from '../notifications.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { fileText } from './file-text.ts';
@@ -16,7 +16,7 @@ export const applyFile = defineCommand({
   ],
   async run(app, uri) {
     const file = await fileText(uri);
-    if (file === undefined) void vscode.window.showInformationMessage('Open the YAML file that you want to apply.');
+    if (file === undefined) void showInformation('Open the YAML file that you want to apply.');
     else await applyText(app, file);
   },
 });

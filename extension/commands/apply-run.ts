@@ -8,6 +8,7 @@ import { refOfManifest } from '../kube/resources.ts';
 import { stringAt, valueAt } from '../../lab-cluster/kubectl/values.ts';
 import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
+import { showError, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { outcomeText } from './outcome-text.ts';
@@ -59,7 +60,7 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
   if (advice !== undefined) {
     app.log('', `$ kubectl ${verb} -f ${source}`, ...errors);
     // A warning disappears by itself, and the error stays underlined.
-    void vscode.window.showWarningMessage(`Nothing was sent. ${source}, ${advice}`.replaceAll('](', '] ('));
+    void showWarning(`Nothing was sent. ${source}, ${advice}`);
     return undefined;
   }
   if (objects.length === 0) {
@@ -81,11 +82,11 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
     }
     const isUnderlined = await app.refusals.show(document, outcomes);
     const cause = document && outcomes.some(({ status }) => isUnreadablePatch(status)) ? underlinedError(document, text) : undefined;
-    if (cause !== undefined) void vscode.window.showWarningMessage(`Rejected. ${source}, ${cause}`.replaceAll('](', '] ('));
+    if (cause !== undefined) void showWarning(`Rejected. ${source}, ${cause}`);
     return { outcomes, ...(isUnderlined && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
-    void vscode.window.showErrorMessage(textOf(error));
+    void showError(textOf(error));
     return undefined;
   }
 }
@@ -131,11 +132,11 @@ export function showOutcomes(app: App, outcomes: readonly Outcome[], { underline
   }
   if (underlinedIn !== undefined) {
     // A warning disappears by itself, unlike an error message with a button. The errors stay underlined.
-    void vscode.window.showWarningMessage(text, 'Show Problems').then((choice) => {
+    void showWarning(text, 'Show Problems').then((choice) => {
       if (choice !== undefined) void vscode.commands.executeCommand('workbench.actions.view.problems');
     });
     return;
   }
   // The command does not wait for the user to answer the message.
-  void vscode.window.showErrorMessage(text, 'Show Output').then((choice) => choice !== undefined && app.showLog());
+  void showError(text, 'Show Output').then((choice) => choice !== undefined && app.showLog());
 }

@@ -1,5 +1,6 @@
 // Applies the selected text, or without a selection the manifest that contains the cursor.
 import { vscode } from '../vscode.ts';
+import { showInformation } from '../notifications.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { sourceName } from './file-text.ts';
@@ -15,7 +16,7 @@ export const applySelection = defineCommand({
     if (editor === undefined) return;
     const { document, selection } = editor;
     const text = selection.isEmpty ? (await lensText(app, undefined))?.text : document.getText(selection);
-    if (text === undefined) void vscode.window.showInformationMessage('Select a manifest, or place the cursor in one.');
+    if (text === undefined) void showInformation('Select a manifest, or place the cursor in one.');
     else await applyText(app, { text, source: sourceName(document) });
   },
 });

@@ -1,5 +1,5 @@
 // Deletes all objects that a file describes.
-import { vscode } from '../vscode.ts';
+import { showInformation } from '../notifications.ts';
 import { deleteText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { fileText } from './file-text.ts';
@@ -14,7 +14,7 @@ export const deleteFile = defineCommand({
   ],
   async run(app, uri) {
     const file = await fileText(uri);
-    if (file === undefined) void vscode.window.showInformationMessage('Open the YAML file whose objects you want to delete.');
+    if (file === undefined) void showInformation('Open the YAML file whose objects you want to delete.');
     else await deleteText(app, file);
   },
 });

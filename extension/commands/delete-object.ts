@@ -4,6 +4,7 @@ import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
 import { objectPath } from '../../lab-cluster/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
+import { showError } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { objectTarget } from './targets.ts';
@@ -28,7 +29,7 @@ export const deleteObject = defineCommand({
     });
     if (isFailure(response)) {
       app.log(refusal(response.body));
-      void vscode.window.showErrorMessage(refusal(response.body));
+      void showError(refusal(response.body));
       return;
     }
     app.log(`${resource.kind.toLowerCase()} "${ref.name}" deleted`);

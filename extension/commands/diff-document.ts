@@ -4,6 +4,7 @@ import type { App } from '../app.ts';
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import { applyManifests, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
 import { refText } from '../../lab-cluster/kubectl/resources.ts';
+import { showInformation } from '../notifications.ts';
 import { type ManifestText, readTarget, showOutcomes } from './apply-run.ts';
 import { defineCommand } from './command.ts';
 import { sourceName } from './file-text.ts';
@@ -18,7 +19,7 @@ export const diffDocument = defineCommand({
   async run(app, target) {
     const found = await lensText(app, target);
     if (found === undefined) {
-      void vscode.window.showInformationMessage('Put the cursor into the manifest that you want to compare with the cluster.');
+      void showInformation('Put the cursor into the manifest that you want to compare with the cluster.');
       return;
     }
     await diffText(app, { text: found.text, source: sourceName(found.document), document: found.document });

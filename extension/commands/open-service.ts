@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { ServicePort } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 import { openAddress } from '../pods/open-in-browser.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
@@ -20,7 +21,7 @@ export const openService = defineCommand({
     const ports = argument === undefined ? app.addresses.ports : await portsOf(app, argument);
     if (ports.length > 0) return openOne(ports);
     const text = 'No Service has a load balancer or a node port yet. “Forward a Port” reaches every Service.';
-    if (argument === undefined) void vscode.window.showInformationMessage(text);
+    if (argument === undefined) void showInformation(text);
     else await vscode.commands.executeCommand('kubelab.forwardPort', argument);
   },
 });

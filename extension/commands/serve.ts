@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { hasRealTerminals, type Served } from '../lab/kubectl-server.ts';
 import { isShellIntegrationOn } from '../lab/kubectl-terminal.ts';
+import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 
 export const serve = defineCommand({
@@ -33,7 +34,7 @@ async function offerTerminal(app: App, { server, kubeconfig }: Served): Promise<
     vscode.window.setStatusBarMessage(`$(check) kubectl reaches this cluster at ${server}`, 8000);
     return;
   }
-  const choice = await vscode.window.showInformationMessage(
+  const choice = await showInformation(
     `kubectl reaches this cluster at ${server} from new terminals of this window.${warnings}`,
     'Open a Terminal',
     'Copy KUBECONFIG',

@@ -1,5 +1,6 @@
 // Lists the forwarded ports, to open one in the browser or to stop it.
 import { vscode } from '../vscode.ts';
+import { showInformation } from '../notifications.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
 import { defineCommand, when } from './command.ts';
 
@@ -12,7 +13,7 @@ export const showForwards = defineCommand({
       { label: `$(globe) Open ${forward.target.name}`, description: forward.address, act: () => openInBrowser(forward) },
       { label: `$(debug-stop) Stop ${forward.target.name}`, description: forward.address, act: () => app.forwards.stop(forward) },
     ]);
-    if (items.length === 0) void vscode.window.showInformationMessage('No port is forwarded.');
+    if (items.length === 0) void showInformation('No port is forwarded.');
     else (await vscode.window.showQuickPick(items, { title: 'Forwarded ports' }))?.act();
   },
 });

@@ -1,5 +1,5 @@
 // Takes a backup of etcd, which the fault "Restore a backup of etcd" can restore.
-import { vscode } from '../vscode.ts';
+import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 
 export const takeBackup = defineCommand({
@@ -13,6 +13,6 @@ export const takeBackup = defineCommand({
     if (backup === undefined) return;
     const { name, keys, revision } = backup;
     const text = `The backup ${name} has ${keys} keys, at revision ${revision}. Restore it with "Apply a Fault…".`;
-    void vscode.window.showInformationMessage(text);
+    void showInformation(text);
   },
 });

@@ -12,6 +12,7 @@ import { refOfManifest, resourceByPlural } from '../kube/resources.ts';
 import { refOf } from '../kube/owners.ts';
 import { countOf, summarize } from '../kube/summary.ts';
 import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 
 const pickable = ['deployments', 'replicasets', 'pods', 'services', 'configmaps', 'secrets', 'nodes', 'namespaces'];
@@ -65,7 +66,7 @@ export async function pickObject(
   const objects = lists.flat();
   if (objects.length === 0) {
     const which = labelSelector === '' ? '' : ` with the label ${labelSelector}`;
-    void vscode.window.showInformationMessage(`The cluster has no ${plurals.join(' or ')}${which} yet. Apply a manifest first.`);
+    void showInformation(`The cluster has no ${plurals.join(' or ')}${which} yet. Apply a manifest first.`);
     return undefined;
   }
   const items = objects.map(({ ref, object }) => ({
@@ -102,7 +103,7 @@ export async function componentTarget(app: App, argument: unknown, up: boolean):
   const { components } = await app.lab.call('picture', { cursor: { at: 'live' } });
   const items = components.filter((component) => component.up === up && component.host !== laptop).map(itemOf);
   if (items.length === 0) {
-    void vscode.window.showInformationMessage(up ? 'Every component is down.' : 'No component is down: there is nothing to restart.');
+    void showInformation(up ? 'Every component is down.' : 'No component is down: there is nothing to restart.');
     return undefined;
   }
   const title = up ? 'Kill a component' : 'Restart a component';
@@ -128,7 +129,7 @@ export async function serviceTarget(app: App, argument: unknown): Promise<string
   }));
   if (items.length === 0) {
     const name = ref === undefined ? '' : ` ${ref.name}`;
-    void vscode.window.showInformationMessage(`The cluster has no Service${name} yet. Apply one first.`);
+    void showInformation(`The cluster has no Service${name} yet. Apply one first.`);
     return undefined;
   }
   if (ref !== undefined && items.length === 1) return items[0]?.key;

@@ -5,6 +5,7 @@ import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
 import { type Revision, revisionsOf } from '../../lab-cluster/kubectl/revisions.ts';
 import { valueAt } from '../../lab-cluster/kubectl/values.ts';
+import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';
 
@@ -27,9 +28,7 @@ export const undoRollout = defineCommand({
     if (isFailure(response)) throw new Error(refusal(response.body));
     const revisions = revisionsOf(object, (response.body as ObjectList).items).slice(1);
     if (revisions.length === 0) {
-      void vscode.window.showInformationMessage(
-        `${resource.kind} ${ref.name} has no earlier revision. A change of its template makes one.`,
-      );
+      void showInformation(`${resource.kind} ${ref.name} has no earlier revision. A change of its template makes one.`);
       return;
     }
     const revision = revisions.length === 1 ? revisions[0] : await pickRevision(revisions);

@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
 
@@ -16,7 +17,7 @@ export const why = defineCommand({
     const ref = await objectTarget(app, argument, 'Why is an object in its state?');
     if (ref === undefined) return;
     const answer = await app.lab.call('why', { object: refText(ref) });
-    if (answer === undefined) void vscode.window.showInformationMessage(`${ref.name} is not in the cluster. Apply its manifest first.`);
+    if (answer === undefined) void showInformation(`${ref.name} is not in the cluster. Apply its manifest first.`);
     else await show(app, ref, answer);
   },
 });
@@ -28,7 +29,7 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
   const command = commandIn(next);
   const buttons = [explainButton, ...(command === undefined ? [] : [copyButton])];
   const message = [text, ...(isProblem ? faults : steps), next].filter((part) => part !== '').join(' ');
-  const picked = await (isProblem ? vscode.window.showWarningMessage : vscode.window.showInformationMessage)(message, ...buttons);
+  const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
   if (picked === explainButton) await app.clusterView.select(refText(ref));
   if (picked === copyButton && command !== undefined) await vscode.env.clipboard.writeText(command);
 }

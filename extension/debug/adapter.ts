@@ -4,6 +4,7 @@ import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { DebugServices } from './services.ts';
 import { textOf } from '../lab/errors.ts';
+import { showInformation } from '../notifications.ts';
 import { BreakpointList } from './breakpoint-list.ts';
 import { StopView } from './stop-view.ts';
 
@@ -148,7 +149,7 @@ export class DebugAdapter implements vscode.DebugAdapter {
 
   async #move(how: LabMethods['debugMove']['params']['how']): Promise<void> {
     const { notice } = await this.#services.lab.call('debugMove', { how }).catch((error: unknown) => ({ notice: textOf(error) }));
-    if (notice !== '') void vscode.window.showInformationMessage(notice);
+    if (notice !== '') void showInformation(notice);
   }
 
   /** Tells VS Code when the cluster has paused, has moved while paused, or runs again. */

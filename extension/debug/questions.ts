@@ -17,7 +17,7 @@ export async function addBreakpoint(app: App, argument: unknown): Promise<void> 
   const isSame = (breakpoint: vscode.Breakpoint): boolean =>
     breakpoint instanceof vscode.FunctionBreakpoint && breakpoint.functionName === text;
   const problem = await app.lab.call('checkBreakpoint', { text });
-  if (problem !== '') throw new Error(problem.replaceAll('](', '] ('));
+  if (problem !== '') throw new Error(problem);
   // The same breakpoint may be there, but disabled.
   vscode.debug.removeBreakpoints(vscode.debug.breakpoints.filter(isSame));
   vscode.debug.addBreakpoints([new vscode.FunctionBreakpoint(text)]);

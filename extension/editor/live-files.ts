@@ -12,6 +12,7 @@ import type { Change, LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
+import { showWarning } from '../notifications.ts';
 import type { DiffDocuments } from '../views/diff-documents.ts';
 import type { EditorColumns } from '../views/editor-columns.ts';
 import { LiveObject, type Resolution } from './live-object.ts';
@@ -191,7 +192,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     const title = `Conflict in ${ref.name}: cluster ↔ your text`;
     await this.#sources.diffs.openBeside({ title, name: refText(ref), before: await this.#render(live) }, document.uri);
     const keepBoth = canKeepBoth ? ' If you keep both changes, yours win where both changed the same field.' : '';
-    const button = await vscode.window.showWarningMessage(
+    const button = await showWarning(
       `${resource.kind} ${ref.name} has changed in the cluster. Its present state is on the left, your unsaved text on the right.${keepBoth}`,
       ...(canKeepBoth ? (['Keep Both Changes', 'Overwrite'] as const) : (['Overwrite'] as const)),
     );

@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
 import { showReport } from './report.ts';
@@ -32,9 +33,7 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   if (planned === undefined || !(await confirmForecast(app, planned))) return;
   const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
   if (applied === undefined) return;
-  void vscode.window
-    .showInformationMessage(`Fault ${applied.id}: ${applied.title}.`, reportButton)
-    .then((picked) => picked && showReport(app, applied.id));
+  void showInformation(`Fault ${applied.id}: ${applied.title}.`, reportButton).then((picked) => picked && showReport(app, applied.id));
 }
 
 /** The argument is a row of the explorer, or a wish from the cluster view or a key binding. */

@@ -1,6 +1,7 @@
 // Repairs faults, and opens the report of one that the user picks.
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { showReport } from './report.ts';
 
@@ -11,11 +12,11 @@ export async function repair(app: App, argument: unknown): Promise<void> {
   if (fault === undefined) return;
   const { faults, staying } = await app.lab.call('fault', { action: 'repair', fault: String(fault) });
   const last = faults.at(-1);
-  if (last === undefined) return void vscode.window.showInformationMessage(staying ?? 'No fault is active.');
+  if (last === undefined) return void showInformation(staying ?? 'No fault is active.');
   const text = faults.length === 1 ? `Fault ${last.id} is repaired after ${last.seconds} s.` : `${faults.length} faults are repaired.`;
-  void vscode.window
-    .showInformationMessage(staying === undefined ? text : `${text} ${staying}`, reportButton)
-    .then((picked) => picked && showReport(app, last.id));
+  void showInformation(staying === undefined ? text : `${text} ${staying}`, reportButton).then(
+    (picked) => picked && showReport(app, last.id),
+  );
 }
 
 export async function report(app: App, argument: unknown): Promise<void> {
@@ -37,6 +38,6 @@ async function faultOf(app: App, argument: unknown, title: string, wanted: 'acti
       description: `fault ${id}, ${state === 'active' ? 'active for' : 'over after'} ${seconds} s`,
     }));
   if (items.length > 0) return (await vscode.window.showQuickPick(items.reverse(), { title, placeHolder: 'Which fault?' }))?.id;
-  void vscode.window.showInformationMessage(wanted === 'any' ? 'The cluster has had no fault.' : 'No fault is active.');
+  void showInformation(wanted === 'any' ? 'The cluster has had no fault.' : 'No fault is active.');
   return undefined;
 }

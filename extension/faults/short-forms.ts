@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
 import { showReport } from './report.ts';
@@ -31,7 +32,7 @@ export async function announceFault(app: App, name: string, target: string, chan
     change === 'begun'
       ? [`Fault ${id}: ${title}. What will happen: ${forecast.join(' ')}`, 'Show What Happens']
       : [`Fault ${id} is repaired after ${seconds} s (${title}).`, 'Show What Happened'];
-  void vscode.window.showInformationMessage(text, button).then((picked) => (picked === undefined ? undefined : showReport(app, id)));
+  void showInformation(text, button).then((picked) => (picked === undefined ? undefined : showReport(app, id)));
 }
 
 /** Gives the items of a list the forecast of their fault as the second line. An impossible fault has none. */

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
+import { showInformation, showWarning } from '../notifications.ts';
 import type { Lab } from './lab.ts';
 
 /** Lessons and recordings have a folder of their own, so that they do not replace the user's cluster. */
@@ -105,7 +106,7 @@ export class ClusterKeeper implements vscode.Disposable {
     if (vscode.workspace.workspaceFolders === undefined) void this.#memory.update(windowKey, this.#window);
     const text = `Another window uses the saved cluster. This window has a separate one, in ${this.#folder(shelf, this.#window)}.`;
     this.#log(text);
-    void vscode.window.showInformationMessage(plain(text));
+    void showInformation(text);
     return result;
   }
 
@@ -119,7 +120,7 @@ export class ClusterKeeper implements vscode.Disposable {
     const sentence = `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
     if (works) {
       this.#log(sentence);
-      return void vscode.window.showInformationMessage(plain(sentence));
+      return void showInformation(sentence);
     }
     if ((await this.#warn(sentence, 'Continue Without Saving')) === undefined || !this.#lab.isRunning) return;
     this.#isKept = false;
@@ -128,11 +129,6 @@ export class ClusterKeeper implements vscode.Disposable {
 
   async #warn(text: string, ...choices: readonly string[]): Promise<string | undefined> {
     this.#log(text);
-    return vscode.window.showWarningMessage(plain(text), ...choices);
+    return showWarning(text, ...choices);
   }
-}
-
-/** A notification would turn a Markdown link in a path or in the file's text into a command. */
-function plain(text: string): string {
-  return text.replaceAll('](', '] (');
 }

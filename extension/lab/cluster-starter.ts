@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
 import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
+import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import type { ClusterKeeper, Shelf } from './cluster-keeper.ts';
 import { textOf } from './errors.ts';
@@ -73,7 +74,7 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     }
   };
   const offerRestart = async (text: string): Promise<void> => {
-    const choice = await vscode.window.showErrorMessage(text, 'Restart', 'Reset Cluster');
+    const choice = await showError(text, 'Restart', 'Reset Cluster');
     if (choice !== undefined) await (choice === 'Restart' ? ensure() : startAfresh());
   };
   const recover = async (reason: string): Promise<void> => {
@@ -83,7 +84,7 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     // A start that fails has a message of its own.
     if (starting !== undefined) return;
     if (isRepeated) return offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
-    if (await ensure()) void vscode.window.showWarningMessage(`${firstLine(reason)} It was started again from its saved state.`);
+    if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
   };
   const subscriptions = [lab.onState((state) => keys.update(state)), lab.onCrash((reason) => void recover(reason))];
   // After the activation, which must stay quick.
@@ -100,7 +101,7 @@ async function offerReset(kept: LabOptions, wanted: LabOptions): Promise<boolean
   if (others.length === 0) return false;
   const names = others.map(([name]) => `kubelab.${name}`).join(', ');
   const text = `The saved cluster continues as it was created. Your settings (${names}) apply to a new cluster.`;
-  return (await vscode.window.showInformationMessage(text, 'Reset Cluster')) !== undefined;
+  return (await showInformation(text, 'Reset Cluster')) !== undefined;
 }
 
 async function readImages(log: (line: string) => void): Promise<readonly ImageDefinition[]> {
@@ -109,7 +110,7 @@ async function readImages(log: (line: string) => void): Promise<readonly ImageDe
   for (const problem of problems) log(problem);
   if (first !== undefined) {
     const more = others.length === 0 ? '' : ` (and ${others.length} more in the output “Kubelab”)`;
-    void vscode.window.showWarningMessage(`${first}${more}`);
+    void showWarning(`${first}${more}`);
   }
   return images;
 }

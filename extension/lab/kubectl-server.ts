@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { showError, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { Emitter } from './emitter.ts';
 import { textOf } from './errors.ts';
@@ -124,8 +125,8 @@ export class KubectlServer implements vscode.Disposable {
   offerFreePort(error: unknown, then: (served: Served) => void): void {
     const text = `The cluster is not served to kubectl: ${textOf(error)}`;
     this.#log(text);
-    void vscode.window.showWarningMessage(text, 'Use a Free Port').then((choice) => {
-      if (choice !== undefined) this.start(0).then(then, (again: unknown) => vscode.window.showErrorMessage(textOf(again)));
+    void showWarning(text, 'Use a Free Port').then((choice) => {
+      if (choice !== undefined) this.start(0).then(then, (again: unknown) => showError(textOf(again)));
     });
   }
 
@@ -153,7 +154,7 @@ export class KubectlServer implements vscode.Disposable {
     // After a reset, the next cluster is served at the same address, or another message says why not.
     const isReplaced = this.#lastAddress !== undefined && this.#lab.state !== null;
     if (this.#served !== undefined || isReplaced || !hasRealTerminals()) return;
-    void vscode.window.showWarningMessage(
+    void showWarning(
       'The simulated cluster is no longer served to kubectl. In new and relaunched terminals of this window, kubectl uses your own clusters again.',
     );
   }

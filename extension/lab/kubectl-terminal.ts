@@ -1,6 +1,7 @@
 // Opens a terminal for kubectl and checks which cluster kubectl uses there. Because of a start-up file or an alias, it may be a real one.
 import { readFile } from 'node:fs/promises';
 import { vscode } from '../vscode.ts';
+import { showWarning } from '../notifications.ts';
 import { checkContext } from './context-check.ts';
 import { type Served, variablesOf } from './kubectl-server.ts';
 
@@ -81,9 +82,7 @@ async function readCheck(terminal: vscode.Terminal, execution: vscode.TerminalSh
   for await (const data of execution.read()) output += data;
   const check = checkContext(output, expected);
   if (check.found === 'missing') {
-    void vscode.window.showWarningMessage(
-      'This terminal has no kubectl. Install kubectl 1.27 or newer to use it with the simulated cluster.',
-    );
+    void showWarning('This terminal has no kubectl. Install kubectl 1.27 or newer to use it with the simulated cluster.');
   } else if (check.found === 'other') {
     await warn(
       terminal,
@@ -93,7 +92,7 @@ async function readCheck(terminal: vscode.Terminal, execution: vscode.TerminalSh
 }
 
 async function warn(terminal: vscode.Terminal, text: string): Promise<void> {
-  const choice = await vscode.window.showWarningMessage(text, 'Close the Terminal');
+  const choice = await showWarning(text, 'Close the Terminal');
   if (choice !== undefined) terminal.dispose();
 }
 

@@ -3,6 +3,7 @@ import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
+import { showInformation } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { lessonsViewId } from '../views/registry.ts';
 import { Catalog, type CatalogEntry, type LoadedLesson } from './catalog.ts';
@@ -268,8 +269,8 @@ export class Course implements vscode.Disposable {
   async #announce(page: RunningPage): Promise<void> {
     const { next } = page;
     const onwards = next === undefined ? [] : [`Start ${entryName(next)}`];
-    const message = `${resultText(page)}.${next === undefined ? '' : ` Next: ${next.title.replaceAll('](', '] (')}.`}`;
-    const choice = await vscode.window.showInformationMessage(message, ...onwards, 'Show Result');
+    const message = `${resultText(page)}.${next === undefined ? '' : ` Next: ${next.title}.`}`;
+    const choice = await showInformation(message, ...onwards, 'Show Result');
     if (choice === 'Show Result') await this.open(page.entry.id);
     else if (choice !== undefined && next !== undefined) await this.start(next.id, 0);
   }

@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import { counted, type LessonRecord } from '../../webview/lesson/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
+import { showInformation } from '../notifications.ts';
 import { joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
 
 /** A later format needs another key, because Settings Sync also brings the value to older versions. */
@@ -53,17 +54,16 @@ export class ProgressStore {
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${JSON.stringify(progressData(this.records), undefined, 2)}\n`));
-    void vscode.window.showInformationMessage('Your progress is saved. On the other computer, run “Kubelab: Import Course Progress”.');
+    void showInformation('Your progress is saved. On the other computer, run “Kubelab: Import Course Progress”.');
   }
 
   async importFile(source?: vscode.Uri): Promise<void> {
     const uri = source ?? (await vscode.window.showOpenDialog({ title: 'Import course progress', filters }))?.[0];
     if (uri === undefined) return;
     const imported = readProgress(parsed(new TextDecoder().decode(await vscode.workspace.fs.readFile(uri))));
-    // A notification would turn a Markdown link in the file's text into a command.
-    if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported.replaceAll('](', '] (')}.`);
+    if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported}.`);
     this.#save(joinedRecords(this.records, imported));
-    void vscode.window.showInformationMessage(`The progress in ${counted(imported.size, 'lesson')} was added to yours.`);
+    void showInformation(`The progress in ${counted(imported.size, 'lesson')} was added to yours.`);
   }
 
   #save(records: Records): void {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { vscode } from '../vscode.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
+import { showInformation, showWarning } from '../notifications.ts';
 import { type Catalog, type CatalogEntry, lessonFile } from './catalog.ts';
 import { filesOfLine, isInside, readFolder } from './folder-files.ts';
 import { lessonTemplate } from './lesson-template.ts';
@@ -94,7 +95,7 @@ export class Teacher implements vscode.Disposable {
     const { title, root, recording } = this.#recorder;
     const { steps, files } = recording;
     if (steps.length === 0) {
-      void vscode.window.showInformationMessage('The recording had no commands, so no lesson was written.');
+      void showInformation('The recording had no commands, so no lesson was written.');
     } else {
       // If this fails, the recording goes on, so that nothing is lost.
       const text = await this.#withProgress('Writing the lesson', () => this.#worker.call('draftLesson', { title, steps, files }));
@@ -118,12 +119,10 @@ export class Teacher implements vscode.Disposable {
     if (result === undefined) return;
     await this.#catalog.noteCheck(entry.id, result.problems);
     if (result.problems.length > 0) {
-      void vscode.window.showWarningMessage(`The lesson has ${counted(result.problems.length, 'problem')}.`);
+      void showWarning(`The lesson has ${counted(result.problems.length, 'problem')}.`);
       await vscode.commands.executeCommand('workbench.actions.view.problems');
     } else {
-      void vscode.window.showInformationMessage(
-        'The lesson is sound: the start fails, the solutions pass, and each mistake gets its hint.',
-      );
+      void showInformation('The lesson is sound: the start fails, the solutions pass, and each mistake gets its hint.');
     }
   }
 

@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import { isMap } from '../../lab-cluster/kubectl/values.ts';
 import type { App } from '../app.ts';
+import { showInformation } from '../notifications.ts';
 import { bookmarkFacts, bookmarkIcon } from '../views/bookmarks-view.ts';
 import { announceFork, withReplay } from './travel.ts';
 
@@ -56,7 +57,7 @@ async function bookmarkOf({ lab }: App, argument: unknown, title: string): Promi
     return found;
   }
   if (all.length === 0) {
-    void vscode.window.showInformationMessage('There is no bookmark yet. “Kubelab: Add Bookmark” sets one, and so does each fork.');
+    void showInformation('There is no bookmark yet. “Kubelab: Add Bookmark” sets one, and so does each fork.');
     return undefined;
   }
   const items = all.toReversed().map((row) => ({ label: `$(${bookmarkIcon(row)}) ${row.name}`, description: bookmarkFacts(row), row }));

@@ -4,7 +4,8 @@ import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Status } from '../../lab-cluster/index.ts';
 import { clockText } from '../../webview/protocol.ts';
 import type { App } from '../app.ts';
-import { fork, lookAt, withoutLinks } from './travel.ts';
+import { showInformation } from '../notifications.ts';
+import { fork, lookAt } from './travel.ts';
 
 type Version = LabMethods['objectHistory']['result']['versions'][number];
 
@@ -14,7 +15,7 @@ const changedLinesInARow = 3;
 /** `object` is `plural/namespace/name`. */
 export async function showHistory(app: App, object: string): Promise<void> {
   const { versions, count } = await app.lab.call('objectHistory', { object, limit: listedVersions });
-  if (count === 0) throw new Error(withoutLinks(`No version of ${object} is kept.`));
+  if (count === 0) throw new Error(`No version of ${object} is kept.`);
   const items = versions.map((version) => ({
     label: `Revision ${version.revision}: ${headline(version)}`,
     description: [clockText(version.timeUs, true), changedLines(version)].filter((part) => part !== '').join('  '),
@@ -47,7 +48,7 @@ export async function showHistory(app: App, object: string): Promise<void> {
 
 export async function showDeletedHistory(app: App): Promise<void> {
   const deleted = await app.lab.call('deletedObjects', null);
-  if (deleted.length === 0) return void vscode.window.showInformationMessage('No object has been deleted in the kept history.');
+  if (deleted.length === 0) return void showInformation('No object has been deleted in the kept history.');
   const items = deleted.map(({ object, revision }) => ({ label: object, description: `deleted at revision ${revision}` }));
   const choice = await vscode.window.showQuickPick(items, { title: 'Deleted objects', placeHolder: 'Which object?' });
   if (choice !== undefined) await showHistory(app, choice.label);
@@ -87,7 +88,7 @@ async function showDiff(app: App, object: string, version: Version): Promise<voi
 
 async function undo(app: App, object: string, revision: number): Promise<void> {
   const response = await app.lab.call('undoObject', { object, revision });
-  if (response.code >= 400) throw new Error(withoutLinks((response.body as Status).message ?? `HTTP ${response.code}`));
+  if (response.code >= 400) throw new Error((response.body as Status).message ?? `HTTP ${response.code}`);
   app.log(`${object} has the content of revision ${revision} again.`);
   vscode.window.setStatusBarMessage(`$(discard) ${object} is as it was at revision ${revision}`, 5000);
 }

@@ -4,7 +4,8 @@ import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
-import { withoutLinks, withReplay } from './travel.ts';
+import { showInformation, showWarning } from '../notifications.ts';
+import { withReplay } from './travel.ts';
 
 const filters = { 'Kubelab sessions': ['kubelab'] };
 
@@ -15,7 +16,7 @@ export async function saveSession(app: App, argument?: unknown): Promise<void> {
   if (uri === undefined) return;
   const sentences = await app.lab.call('saveSessionTo', { path: uri.fsPath });
   app.log(...sentences);
-  void vscode.window.showWarningMessage(withoutLinks(sentences.join(' ')));
+  void showWarning(sentences.join(' '));
 }
 
 export async function openSession(app: App, argument?: unknown): Promise<void> {
@@ -28,10 +29,10 @@ export async function openSession(app: App, argument?: unknown): Promise<void> {
     if (opened === undefined) return;
     const sentence = `${name}: ${opened.text} A bookmark keeps the cluster that ran before.`;
     app.log(sentence);
-    if (opened.outcome === 'diverged') void vscode.window.showWarningMessage(withoutLinks(sentence));
-    else void vscode.window.showInformationMessage(withoutLinks(sentence));
+    if (opened.outcome === 'diverged') void showWarning(sentence);
+    else void showInformation(sentence);
   } catch (error) {
-    throw new Error(withoutLinks(`Cannot open ${name}: ${textOf(error)}.`));
+    throw new Error(`Cannot open ${name}: ${textOf(error)}.`);
   }
 }
 
@@ -47,9 +48,9 @@ export async function importObjects(app: App, argument?: unknown): Promise<void>
     const [summary = '', ...details] = lines;
     app.log(`${source}: ${summary}`, ...details);
     const more = details.length === 0 ? [] : ['Show What Was Left Out or Changed'];
-    void vscode.window.showInformationMessage(summary, ...more).then((choice) => choice !== undefined && app.showLog());
+    void showInformation(summary, ...more).then((choice) => choice !== undefined && app.showLog());
   } catch (error) {
-    throw new Error(withoutLinks(`Cannot import ${source}: ${textOf(error)}.`));
+    throw new Error(`Cannot import ${source}: ${textOf(error)}.`);
   }
 }
 

@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
+import { showInformation } from '../notifications.ts';
 import { type Point, pointOf, pointText } from './pick-point.ts';
 
 /** Shorter replays show no notification. */
@@ -16,14 +17,14 @@ export async function lookAt(app: App, argument?: unknown): Promise<void> {
   if ('revision' in point && point.revision > (app.lab.state?.revision ?? 0))
     throw new Error(`Revision ${point.revision} is in the future.`);
   if ('revision' in point && nearest.revision !== point.revision)
-    void vscode.window.showInformationMessage(`Revision ${point.revision} is no longer kept, so you see ${nearest.revision}. ${text[0]}`);
+    void showInformation(`Revision ${point.revision} is no longer kept, so you see ${nearest.revision}. ${text[0]}`);
   app.clusterView.showPast('timeUs' in point ? point.timeUs : nearest.timeUs);
 }
 
 /** The past before a restart is on disk, and only a replay shows it. */
 async function offerFork(app: App, point: Point): Promise<void> {
   const text = `The cluster was restarted after ${pointText(point)}. A fork runs that time again, and a bookmark keeps the present.`;
-  if ((await vscode.window.showInformationMessage(text, 'Fork from There')) !== undefined && app.lab.isRunning)
+  if ((await showInformation(text, 'Fork from There')) !== undefined && app.lab.isRunning)
     await vscode.commands.executeCommand('kubelab.fork', point);
 }
 
@@ -52,14 +53,9 @@ export async function fork(app: App, argument?: unknown): Promise<void> {
 export function announceFork(app: App, sentence: string, left: BookmarkRow | undefined): void {
   const text = `${sentence}${left === undefined ? '' : ` The bookmark “${left.name}” keeps the other timeline.`}`;
   app.log(text);
-  void vscode.window.showInformationMessage(withoutLinks(text), ...(left === undefined ? [] : ['Go Back'])).then((choice) => {
+  void showInformation(text, ...(left === undefined ? [] : ['Go Back'])).then((choice) => {
     if (choice !== undefined) void vscode.commands.executeCommand('kubelab.continueFromBookmark', left);
   });
-}
-
-/** A notification would turn a Markdown link in a name into a command. */
-export function withoutLinks(text: string): string {
-  return text.replaceAll('](', '] (');
 }
 
 /** Waits for work that replays history. If that takes long, the user can cancel it; the result is then undefined. */
@@ -79,7 +75,7 @@ export async function withReplay<T>(app: App, title: string, work: Promise<T>): 
     return await work;
   } catch (error) {
     if (isCancelled) return undefined;
-    throw new Error(withoutLinks(textOf(error)));
+    throw new Error(textOf(error));
   } finally {
     clearTimeout(timer);
   }

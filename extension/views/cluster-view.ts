@@ -9,6 +9,7 @@ import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
+import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { AppliedSources } from './applied-sources.ts';
 import type { EditorColumns } from './editor-columns.ts';
@@ -337,7 +338,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     try {
       await this.#documents.openYaml(ref, timeUs === undefined ? undefined : await this.#revisionAt(timeUs));
     } catch (error) {
-      void vscode.window.showErrorMessage(textOf(error));
+      void showError(textOf(error));
     }
   }
 

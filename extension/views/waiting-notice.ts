@@ -2,6 +2,7 @@
 // time. It does not appear if the cluster view is visible, because the view shows the same.
 import { vscode } from '../vscode.ts';
 import type { Lab } from '../lab/lab.ts';
+import { showInformation } from '../notifications.ts';
 
 export function createWaitingNotice(lab: Lab, view: { readonly isVisible: boolean }): vscode.Disposable {
   let hadWaiting = false;
@@ -16,7 +17,7 @@ export function createWaitingNotice(lab: Lab, view: { readonly isVisible: boolea
 }
 
 async function showNotice(waiting: readonly string[]): Promise<void> {
-  const choice = await vscode.window.showInformationMessage(waitingText(waiting), 'Resume', 'Step');
+  const choice = await showInformation(waitingText(waiting), 'Resume', 'Step');
   if (choice !== undefined) await vscode.commands.executeCommand(choice === 'Resume' ? 'kubelab.resume' : 'kubelab.step');
 }
 

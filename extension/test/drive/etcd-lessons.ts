@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { pick, runCommand, until } from './workbench-actions.ts';
+import { answerInput, pick, runCommand, until } from './workbench-actions.ts';
 
 export const etcdLessons: readonly Step[] = [
   {
@@ -108,8 +108,7 @@ async function runTask(page: Page): Promise<void> {
 async function goToInstant(page: Page, command: string, instant: string): Promise<void> {
   await runCommand(page, command);
   await pick(page, 'Another instant');
-  await page.locator('.quick-input-widget:visible').getByText('An instant before').waitFor();
-  await page.keyboard.type(`${instant}\n`);
+  await answerInput(page, 'An instant before', instant);
 }
 
 /** A narrow picture draws pods as tiles without a description, so this only counts them. */

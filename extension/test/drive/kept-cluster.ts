@@ -61,6 +61,16 @@ export const keptPast: readonly Step[] = [
       await ready.waitFor();
     },
   },
+  {
+    name: 'a Markdown link in a name stays text in a notification',
+    async act({ page }) {
+      await runCommand(page, 'Kubelab: Add Bookmark');
+      await answerInput(page, 'The name of the bookmark', '[stop](command:kubelab.stop)');
+      await continueFrom(page, '[stop]');
+      const links = await page.locator('.notification-list-item-message a').filter({ hasText: 'stop' }).count();
+      if (links > 0) throw new Error('the notification has a link');
+    },
+  },
 ];
 
 /** Takes the newest bookmark with that name, and expects a replay. */

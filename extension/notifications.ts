@@ -1,0 +1,26 @@
+// Shows notifications. VS Code turns a Markdown link in one into a command, and messages quote files, objects and webhooks.
+// So all notifications pass through this file, where their text stays text.
+import { vscode } from './vscode.ts';
+import type { Question } from './app.ts';
+
+/** Resolves with the button that the user has clicked, like the two functions below. */
+export function showInformation<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+  return vscode.window.showInformationMessage(withoutLinks(text), ...buttons);
+}
+
+export function showWarning<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+  return vscode.window.showWarningMessage(withoutLinks(text), ...buttons);
+}
+
+export function showError<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+  return vscode.window.showErrorMessage(withoutLinks(text), ...buttons);
+}
+
+/** Asks in a dialog, which shows no links. */
+export async function confirm({ message, detail, action }: Question): Promise<boolean> {
+  return (await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) === action;
+}
+
+function withoutLinks(text: string): string {
+  return text.replaceAll('](', '] (');
+}
