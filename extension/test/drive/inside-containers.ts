@@ -6,7 +6,18 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
-import { codeLens, editorTab, openFile, openSideBar, pick, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
+import {
+  answerInput,
+  codeLens,
+  editorTab,
+  openFile,
+  openSideBar,
+  pick,
+  runCommand,
+  statusItem,
+  treeRow,
+  until,
+} from './workbench-actions.ts';
 
 const small = { width: 1280, height: 720 };
 const usual = { width: 1400, height: 900 };
@@ -109,8 +120,7 @@ export const insideContainers: readonly Step[] = [
       await runCommand(page, 'Forward a Port');
       await pick(page, 'shop-');
       // nginx needs no declared port, so the command asks for one.
-      await page.getByText('On which port').waitFor();
-      await page.keyboard.type('80\n');
+      await answerInput(page, 'On which port', '80');
       await statusItem(page, /shop-/).waitFor();
       await takeAll(context, 'forward');
       await page.keyboard.press('Escape');
