@@ -17,6 +17,7 @@ import type { Lab } from './lab/lab.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
+import type { Question } from './notifications.ts';
 import type { Forwards } from './pods/forwards.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
@@ -57,11 +58,4 @@ export interface App {
   confirm(question: Question): Promise<boolean>;
   /** The namespace of objects that name none. */
   readonly namespace: string;
-}
-
-export interface Question {
-  readonly message: string;
-  readonly detail: string;
-  /** The text of the button that confirms. */
-  readonly action: string;
 }

@@ -1,7 +1,13 @@
 // Shows notifications. VS Code turns a Markdown link in one into a command, and messages quote files, objects and webhooks.
 // So all notifications pass through this file, where their text stays text.
 import { vscode } from './vscode.ts';
-import type { Question } from './app.ts';
+
+export interface Question {
+  readonly message: string;
+  readonly detail: string;
+  /** The text of the button that confirms. */
+  readonly action: string;
+}
 
 /** Resolves with the button that the user has clicked, like the two functions below. */
 export function showInformation<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {

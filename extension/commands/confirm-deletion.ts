@@ -1,7 +1,8 @@
 // Asks the user before a deletion if the cluster would also delete dependent objects, and names them. Other deletions need no question.
 import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
-import type { App, Question } from '../app.ts';
+import type { App } from '../app.ts';
+import type { Question } from '../notifications.ts';
 import { findDependents } from '../kube/dependents.ts';
 
 /** A dialog with more lines than this does not fit on a small screen. */

@@ -1,5 +1,5 @@
 // Shows the forecast and the report for the commands that stand for one fault, such as "Kill a Component".
-import { vscode } from '../vscode.ts';
+import type * as vscode from 'vscode';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { showInformation } from '../notifications.ts';

@@ -1,7 +1,7 @@
 // Tests what users see of broken pods, kinds without a controller and deletions, and in which column files open.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import type { Question } from '../../app.ts';
+import type { Question } from '../../notifications.ts';
 import { clickLens, exported, lensesOf, openText, until } from './editor.ts';
 import { deploymentText } from '../manifests.ts';
 import type { SuiteTest } from './suite-test.ts';
