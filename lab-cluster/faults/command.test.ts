@@ -87,7 +87,7 @@ test('a container prints the time of its machine', () => {
 
 test('a goal of a lesson tells whether a fault is active or repaired', () => {
   const verdict = (name: string, target: string | undefined, state: string): Verdict =>
-    testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: lab.cluster } as World);
+    testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: lab.cluster, marks: new Map() } as World);
   expect(verdict('unplug', 'node-3', 'repaired')).toEqual({ holds: false, text: 'The cluster has had no fault unplug on node-3.' });
   sh('kubelab machine node-3 unplug');
   expect(verdict('unplug', 'node-3', 'active')).toEqual({ holds: true, text: 'Active: node-3 is unplugged.' });
