@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
-import { clickLens, clickText, codeLens, openFile, pick, retry, runCommand, typeOver } from './workbench-actions.ts';
+import { clickLens, clickText, codeLens, openFile, retry, runCommand, typeOver } from './workbench-actions.ts';
 
 const topFrame = (page: Page, text: RegExp): Locator =>
   page.locator('.debug-call-stack .monaco-list-row[data-index="0"]').filter({ hasText: text });
@@ -25,10 +25,7 @@ export const debugging: readonly Step[] = [
   {
     name: 'a breakpoint from the palette pauses at a write of the scheduler, with its causes and its decision',
     async act({ page, screenshots }) {
-      await runCommand(page, 'Kubelab: Add a Breakpoint');
-      await pick(page, 'A component writes');
-      await page.locator('.quick-input-widget:visible input[placeholder="Which component?"]').fill('kube-scheduler');
-      await pick(page, 'kube-scheduler');
+      await runCommand(page, 'Kubelab: Add a Breakpoint', 'A component writes', { search: 'kube-scheduler' }, 'kube-scheduler');
       await page.locator('.debug-breakpoints .monaco-list-row').filter({ hasText: 'write kube-scheduler' }).waitFor();
       await press(page, 'Continue');
       await topFrame(page, /Scheduler changed Pod web-/).waitFor();

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { answerInput, pick, runCommand, until } from './workbench-actions.ts';
+import { runCommand, until } from './workbench-actions.ts';
 
 export const etcdLessons: readonly Step[] = [
   {
@@ -40,9 +40,7 @@ export const etcdLessons: readonly Step[] = [
       const { page } = context;
       await typeInTerminal(page, 'clear; kubectl delete configmap menu');
       await untilPrinted(page, /"menu" deleted/);
-      await runCommand(page, 'Kubelab: Apply a Fault');
-      await page.locator('.quick-input-widget:visible input').first().fill('Restore a backup');
-      await pick(page, 'Restore a backup of etcd');
+      await runCommand(page, 'Kubelab: Apply a Fault', { search: 'Restore a backup' }, 'Restore a backup of etcd');
       await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Apply the Fault' }).click();
       await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
       const text = await untilPrinted(page, /^menu\s.*end of list/ms);
@@ -64,12 +62,7 @@ export const etcdLessons: readonly Step[] = [
       await inspect(context, '16-look');
       await answer(page, 'Four');
       await nextTask(page);
-      await runCommand(page, 'Kubelab: Show History of an Object');
-      await page.locator('.quick-input-widget:visible').getByText('Show the history of an object').waitFor();
-      await page.locator('.quick-input-widget:visible input').first().fill('menu');
-      await pick(page, 'menu');
-      await pick(page, 'created by');
-      await pick(page, 'Undo to This Version');
+      await runCommand(page, 'Kubelab: Show History of an Object', { search: 'menu' }, 'menu', 'created by', 'Undo to This Version');
       await nextTask(page);
     },
   },
@@ -80,13 +73,11 @@ export const etcdLessons: readonly Step[] = [
       await returnToLive(await clusterPage(page));
       await press(await lessonPage(page), /^Run/);
       await untilPods(page, 0);
-      await runCommand(page, 'Kubelab: Restore a Past Revision');
-      await pick(page, 'before:');
+      await runCommand(page, 'Kubelab: Restore a Past Revision', 'before:');
       await nextTask(page);
       await typeInTerminal(page, 'kubectl scale deployment web --replicas=6');
       await untilPods(page, 6);
-      await runCommand(page, 'Kubelab: Fork from a Past Instant');
-      await pick(page, 'before:');
+      await runCommand(page, 'Kubelab: Fork from a Past Instant', 'before:');
       await untilPods(page, 2);
       await inspect(context, '17-fork');
       await answer(page, 'A bookmark keeps it');
@@ -106,9 +97,7 @@ async function runTask(page: Page): Promise<void> {
 }
 
 async function goToInstant(page: Page, command: string, instant: string): Promise<void> {
-  await runCommand(page, command);
-  await pick(page, 'Another instant');
-  await answerInput(page, 'An instant before', instant);
+  await runCommand(page, command, 'Another instant', { prompt: 'An instant before', text: instant });
 }
 
 /** A narrow picture draws pods as tiles without a description, so this only counts them. */

@@ -1,7 +1,7 @@
 // Steps that break a node from the explorer and repair it in the cluster view. They need the Deployment `web` with 3 pods.
 import { clusterPage } from './cluster-page.ts';
 import type { Step } from './step.ts';
-import { chooseInMenu, expandRow, openSideBar, pick, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
+import { answerQuestions, chooseInMenu, expandRow, openSideBar, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
 
 export const faults: readonly Step[] = [
   {
@@ -9,8 +9,7 @@ export const faults: readonly Step[] = [
     async act({ page, screenshots }) {
       await openSideBar(page, 'Kubelab');
       await expandRow(page, 'Nodes');
-      await chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Apply a Fault');
-      await pick(page, 'Switch a machine off');
+      await answerQuestions(page, () => chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Apply a Fault'), ['Switch a machine off']);
       const dialog = page.locator('.monaco-dialog-box');
       await dialog.getByText(/After about \d+ s node-1 is NotReady/).waitFor();
       await page.screenshot({ path: `${screenshots}/22-forecast-dark.png` });

@@ -3,7 +3,7 @@ import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
 import { inspect, lessonPage, lessonText, press, typeInTerminal, unfold, untilTabs, untilText } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { clickLens, closeTab, expandRow, openSideBar, pick, runCommand, treeRow, typeOver } from './workbench-actions.ts';
+import { clickLens, closeTab, expandRow, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
 
 const first = lessonText('lessons', 1);
 const withFile = lessonText('lessons', 3);
@@ -14,8 +14,7 @@ export const firstLesson: readonly Step[] = [
     async act(context) {
       const { page } = context;
       await page.setViewportSize({ width: 1366, height: 768 });
-      await runCommand(page, 'Welcome: Open Walkthrough...');
-      await pick(page, 'Learn Kubernetes');
+      await runCommand(page, 'Welcome: Open Walkthrough...', 'Learn Kubernetes');
       await page.locator('.getting-started-step').getByText('Open the Course').click();
       const frame = await lessonPage(page);
       await openSideBar(page, 'Lessons');

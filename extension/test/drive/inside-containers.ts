@@ -6,18 +6,7 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
-import {
-  answerInput,
-  codeLens,
-  editorTab,
-  openFile,
-  openSideBar,
-  pick,
-  runCommand,
-  statusItem,
-  treeRow,
-  until,
-} from './workbench-actions.ts';
+import { codeLens, editorTab, openFile, openSideBar, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
 
 const small = { width: 1280, height: 720 };
 const usual = { width: 1400, height: 900 };
@@ -72,8 +61,7 @@ export const insideContainers: readonly Step[] = [
       await codeLens(page, 'From this computer: http://127.0.0.1:').first().waitFor();
       await openSideBar(page, 'Kubelab');
       await treeRow(page, /shop.*here :\d+/).waitFor();
-      await runCommand(page, 'Send a Packet to a Service');
-      await pick(page, 'shop');
+      await runCommand(page, 'Send a Packet to a Service', 'shop');
       await frame.getByRole('button', { name: 'Send again' }).waitFor();
       // A short view has the address only in its explanation.
       const address = frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ });
@@ -91,8 +79,7 @@ export const insideContainers: readonly Step[] = [
     name: 'Open Shell runs typed commands, and the cluster view shows the path of their requests',
     async act(context) {
       const { page } = context;
-      await runCommand(page, 'Open Shell');
-      await pick(page, 'shop-');
+      await runCommand(page, 'Open Shell', 'shop-');
       await untilTerminal(page, '# ');
       await typeInTerminal(page, 'curl -s http://shop | head -4\n', 'Welcome to nginx');
       await takeAll(context, 'shell');
@@ -106,8 +93,7 @@ export const insideContainers: readonly Step[] = [
     name: 'Follow Logs shows new lines, and how the container ended',
     async act(context) {
       const { page } = context;
-      await runCommand(page, 'Follow Logs');
-      await pick(page, 'clock');
+      await runCommand(page, 'Follow Logs', 'clock');
       await untilTerminal(page, 'tick 2');
       await untilTerminal(page, 'exit code 1');
       await takeAll(context, 'logs');
@@ -117,10 +103,8 @@ export const insideContainers: readonly Step[] = [
     name: 'Forward a Port opens the browser, and lists the port among the forwarded ones',
     async act(context) {
       const { page } = context;
-      await runCommand(page, 'Forward a Port');
-      await pick(page, 'shop-');
       // nginx needs no declared port, so the command asks for one.
-      await answerInput(page, 'On which port', '80');
+      await runCommand(page, 'Forward a Port', 'shop-', { prompt: 'On which port', text: '80' });
       await statusItem(page, /shop-/).waitFor();
       await takeAll(context, 'forward');
       await page.keyboard.press('Escape');

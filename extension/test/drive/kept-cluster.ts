@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { answerInput, clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
+import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -47,8 +47,7 @@ export const keptPast: readonly Step[] = [
   {
     name: 'a bookmark and the time before a reload can be opened after it',
     async act({ page, folder }) {
-      await runCommand(page, 'Kubelab: Add Bookmark');
-      await answerInput(page, 'The name of the bookmark', 'without extra');
+      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'The name of the bookmark', text: 'without extra' });
       writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
       const ready = codeLens(page, '1/1 ready').first();
       await openFile(page, 'extra.yaml');
@@ -64,8 +63,7 @@ export const keptPast: readonly Step[] = [
   {
     name: 'a Markdown link in a name stays text in a notification',
     async act({ page }) {
-      await runCommand(page, 'Kubelab: Add Bookmark');
-      await answerInput(page, 'The name of the bookmark', '[stop](command:kubelab.stop)');
+      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'The name of the bookmark', text: '[stop](command:kubelab.stop)' });
       await continueFrom(page, '[stop]');
       const links = await page.locator('.notification-list-item-message a').filter({ hasText: 'stop' }).count();
       if (links > 0) throw new Error('the notification has a link');
@@ -75,11 +73,7 @@ export const keptPast: readonly Step[] = [
 
 /** Takes the newest bookmark with that name, and expects a replay. */
 async function continueFrom(page: Page, name: string): Promise<void> {
-  // A page that opens again after the reload can take the focus, which closes the list.
-  await retry(async (timeout) => {
-    await runCommand(page, 'Continue from a Bookmark');
-    await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: name }).first().click({ timeout });
-  });
+  await runCommand(page, 'Continue from a Bookmark', name);
   const message = page
     .locator('.notification-list-item-message')
     .filter({ hasText: `continues from “${name}` })

@@ -9,7 +9,6 @@ import {
   editorTab,
   expandRow,
   openFile,
-  pick,
   runCommand,
   treeRowNamed,
   treeRow,
@@ -55,8 +54,7 @@ export const runningDeployment: readonly Step[] = [
     name: 'a killed component is shown as down until it is restarted',
     async act(context) {
       const { page } = context;
-      await runCommand(page, 'Kill a Component');
-      await pick(page, 'kube-scheduler');
+      await runCommand(page, 'Kill a Component', 'kube-scheduler');
       // The row of the fault moves all other rows.
       await treeRow(page, 'kube-scheduler is killed').waitFor();
       await expandRow(page, 'Control plane');
@@ -66,8 +64,7 @@ export const runningDeployment: readonly Step[] = [
         (rows) => rows.some((row) => /kube-scheduler.*down/.test(row)),
       );
       await takeScreenshots(context, '11-killed');
-      await runCommand(page, 'Restart a Component');
-      await pick(page, 'kube-scheduler');
+      await runCommand(page, 'Restart a Component', 'kube-scheduler');
       await until(
         'the scheduler is back',
         () => treeRows(page),
@@ -92,9 +89,8 @@ export const runningDeployment: readonly Step[] = [
         () => codeLens(page, /\d+\.\d+\.\d+\.\d+/).count(),
         (count) => count > 0,
       );
-      await runCommand(page, 'Send a Packet to a Service');
       // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
-      await pick(page, 'LoadBalancer');
+      await runCommand(page, 'Send a Packet to a Service', 'LoadBalancer');
       const frame = await clusterPage(page);
       await frame.locator('kl-inspector').getByText('answered').first().waitFor();
       await takeScreenshots(context, '12-packet');

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { insideContainers } from './inside-containers.ts';
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { deploymentText } from '../manifests.ts';
-import { answerInput, codeLens, openFile, pick, retry, runCommand, until } from './workbench-actions.ts';
+import { answerQuestions, codeLens, openFile, runCommand, until } from './workbench-actions.ts';
 import type { Step, StepContext } from './step.ts';
 
 interface Screen {
@@ -86,8 +86,7 @@ export const screenSizes: readonly Step[] = [
       await codeLens(page, /\d+\.\d+\.\d+\.\d+/)
         .first()
         .waitFor();
-      await runCommand(page, 'Send a Packet to a Service');
-      await pick(page, 'web');
+      await runCommand(page, 'Send a Packet to a Service', 'web');
       await untilAnswer(page, /answered/);
       await takeScreens(context, 'packet');
       await frame.getByRole('button', { name: /Clear selection/ }).click();
@@ -130,14 +129,11 @@ export const screenSizes: readonly Step[] = [
     async act({ page }) {
       const frame = await clusterPage(page);
       // The window has just changed its size, so the pod may move away under the click.
-      await retry(
-        async (timeout) => {
-          await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right', timeout });
-          await frame.getByRole('menuitem', { name: 'Scale crash' }).click({ timeout });
-        },
-        { afterFailure: () => page.keyboard.press('Escape') },
-      );
-      await answerInput(page, 'How many pods', '0');
+      const scale = async (timeout: number): Promise<void> => {
+        await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right', timeout });
+        await frame.getByRole('menuitem', { name: 'Scale crash' }).click({ timeout });
+      };
+      await answerQuestions(page, scale, [{ prompt: 'How many pods', text: '0' }]);
       await readyPods(frame, 'crash', 0);
       await returnToLive(frame);
       await runCommand(page, 'Search Past Requests');

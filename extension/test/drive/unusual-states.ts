@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { clusterPage, pastBar, returnToLive } from './cluster-page.ts';
-import { codeLens, editorTab, expandRow, openFile, pick, runCommand, treeRows, until } from './workbench-actions.ts';
+import { codeLens, editorTab, expandRow, openFile, runCommand, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 export const unusualStates: readonly Step[] = [
@@ -10,8 +10,7 @@ export const unusualStates: readonly Step[] = [
     name: 'a node becomes NotReady after its kubelet is killed, and the tree shows that at the node and at its pod',
     async act(context) {
       const { page } = context;
-      await runCommand(page, 'Kill a Component');
-      await pick(page, 'kubelet/node-1');
+      await runCommand(page, 'Kill a Component', 'kubelet/node-1');
       // The node becomes NotReady 50 seconds after the last renewal of its lease.
       for (let tens = 1; tens <= 6; tens += 1) await runCommand(page, 'Skip 10 Seconds');
       await until(
@@ -24,8 +23,7 @@ export const unusualStates: readonly Step[] = [
         rows.some((row) => row.startsWith('node-1 NotReady')) && rows.some((row) => /^web-\S+ node NotReady, 1\/1 Running/.test(row));
       await until('node-1 and its pod are NotReady', () => treeRows(page), showsNotReady);
       await takeScreenshots(context, '20-failure');
-      await runCommand(page, 'Restart a Component');
-      await pick(page, 'kubelet/node-1');
+      await runCommand(page, 'Restart a Component', 'kubelet/node-1');
       await until(
         'three of three nodes',
         () => treeRows(page),

@@ -6,6 +6,8 @@ import type { Frame, Locator, Page } from 'playwright-core';
 const TIMEOUT_MS = 180_000;
 /** The timeout of the first attempt. Each further attempt has twice the timeout of the one before. */
 const FIRST_ATTEMPT_MS = 5_000;
+/** How long a command may take to show its list or input box. */
+const FIRST_ANSWER_MS = 20_000;
 
 /**
  * Repeats `act` with longer timeouts until it succeeds. It fails if the window is busy, or if another part of it takes the focus.
@@ -26,32 +28,39 @@ export async function retry(
   }
 }
 
+/** The text of a row to pick, a text that filters the list, or the text for the input box that shows `prompt`. */
+type Answer = string | { readonly search: string } | { readonly prompt: string; readonly text: string };
+
 /** Runs the command that the palette shows as `title`. Reopens the palette if the command is not registered yet. */
-export function runCommand(page: Page, title: string): Promise<void> {
+export function runCommand(page: Page, title: string, ...answers: readonly Answer[]): Promise<void> {
+  const open = async (timeout: number): Promise<void> => {
+    await page.keyboard.press('F1');
+    await page.locator('.quick-input-widget:visible input').first().fill(`>${title}`, { timeout });
+    await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first().click({ timeout });
+  };
+  return answerQuestions(page, open, answers);
+}
+
+/** A page that had the focus can take it back late, which closes the list or box and cancels the command. Then `open` runs again. */
+export function answerQuestions(page: Page, open: (timeout: number) => Promise<unknown>, answers: readonly Answer[]): Promise<void> {
   return retry(
     async (timeout) => {
-      await page.keyboard.press('F1');
-      await page.locator('.quick-input-widget:visible input').first().fill(`>${title}`, { timeout });
-      await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first().click({ timeout });
+      await open(timeout);
+      // A command that is only slow must not run twice.
+      for (const answer of answers) await give(page, answer, Math.max(timeout, FIRST_ANSWER_MS));
     },
     { afterFailure: () => page.keyboard.press('Escape') },
   );
 }
 
-/** Picks an entry of the open quick pick. */
-export async function pick(page: Page, text: string): Promise<void> {
-  const row = page.locator('.quick-input-list .monaco-list-row').filter({ hasText: text }).first();
-  await row.click();
-}
-
-/**
- * Answers the input box that shows `prompt`, and waits until it has closed. VS Code asks the extension to validate the text first, and
- * cancels the box if another one opens meanwhile.
- */
-export async function answerInput(page: Page, prompt: string | RegExp, text: string): Promise<void> {
-  const box = page.locator('.quick-input-widget:visible').filter({ hasText: prompt });
-  await box.locator('.quick-input-box input').fill(text);
-  await page.keyboard.press('Enter');
+async function give(page: Page, answer: Answer, timeout: number): Promise<void> {
+  const widget = page.locator('.quick-input-widget:visible');
+  if (typeof answer === 'string') return widget.locator('.monaco-list-row').filter({ hasText: answer }).first().click({ timeout });
+  if ('search' in answer) return widget.locator('.quick-input-box input').fill(answer.search, { timeout });
+  const box = widget.filter({ hasText: answer.prompt });
+  await box.locator('.quick-input-box input').fill(answer.text, { timeout });
+  await box.locator('.quick-input-box input').press('Enter', { timeout });
+  // VS Code asks the extension to validate the text first, and cancels the box if another one opens meanwhile.
   await box.waitFor({ state: 'hidden' });
 }
 
