@@ -12,6 +12,8 @@ export const debugging: readonly Step[] = [
   {
     name: 'a breakpoint on a line of a manifest pauses the cluster at the write of its field, without a launch.json',
     async act({ page, screenshots }) {
+      // VS Code can open the sources of a debugger only after the last phase of its start, which a busy computer reaches late.
+      await page.waitForFunction("performance.getEntriesByName('code/didCreateWorkbenchContributions/4').length > 0");
       await openFile(page, 'kept.yaml');
       await typeOver(page, 'replicas', 'replicas: 4');
       await page.keyboard.press('Control+s');
@@ -36,12 +38,7 @@ export const debugging: readonly Step[] = [
         if ((await variables.first().getAttribute('aria-expanded')) === 'false') await variables.first().click();
         await variables.filter({ hasText: /decided.*node-\d/ }).waitFor({ timeout });
       });
-      // After a reload, a busy VS Code registers its provider of debug sources late.
-      await retry(async (timeout) => {
-        const again = page.getByRole('button', { name: 'Try Again' });
-        if (await again.isVisible()) await again.click({ timeout });
-        await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor({ timeout });
-      });
+      await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor();
       await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
     },
   },
