@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
+import { clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -37,8 +37,11 @@ export const keptLesson: readonly Step[] = [
       await untilText(await lessonPage(page), 'Task 1 of');
       await runCommand(page, 'Stop Cluster');
       await runCommand(page, 'Kubelab: Start Cluster');
-      await openFile(page, 'kept.yaml');
-      await codeLens(page, '4/4 ready').first().waitFor();
+      // The page of the lesson shares its editor group with the file, and can come to the front late.
+      await retry(async (timeout) => {
+        await openFile(page, 'kept.yaml');
+        await codeLens(page, '4/4 ready').first().waitFor({ timeout });
+      });
     },
   },
 ];

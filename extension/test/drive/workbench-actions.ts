@@ -72,7 +72,7 @@ export function openFile(page: Page, name: string): Promise<void> {
       await page.locator('.quick-input-widget:visible input').first().fill(name, { timeout });
       const hasText = path.basename(name);
       await page.locator('.quick-input-list .monaco-list-row').filter({ hasText }).first().click({ timeout });
-      await editorTab(page, hasText).waitFor({ timeout });
+      await page.locator('.editor-group-container .tab.active').filter({ hasText }).first().waitFor({ timeout });
     },
     { afterFailure: () => page.keyboard.press('Escape') },
   );
