@@ -1,4 +1,4 @@
-// Tests the ConfigMap from which aggregated servers read whom to trust.
+// Tests the ConfigMap that tells aggregated servers which client certificates to trust.
 import { expect, it } from 'vitest';
 import type { ConfigMap } from '../../api/core/config-map/kind.ts';
 import type { ClusterOptions } from '../../index.ts';
