@@ -2,9 +2,8 @@
 import path from 'node:path';
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { root } from './lib/paths.mjs';
+import { packageProgram } from './lib/programs.mjs';
 import { createReport } from './lib/report.mjs';
-
-const bin = (name) => path.join(root, 'node_modules/.bin', name);
 
 /** Remembers what was checked, so that the next check only takes what changed. */
 const memory = (project) => [
@@ -17,10 +16,14 @@ const memory = (project) => [
 const projects = ['lab-cluster', 'lab-cluster/host', 'lab-cluster/serve', 'extension', 'extension/test', 'webview', '.ci'];
 
 const checks = [
-  ...projects.map((project) => ({ name: `types of ${project}`, command: bin('tsc'), args: ['-p', project, ...memory(project)] })),
-  { name: 'lint', command: bin('oxlint'), args: ['--deny-warnings', '--format=unix'] },
-  { name: 'format', command: bin('biome'), args: ['format', '.'] },
-  { name: 'unused code', command: bin('knip'), args: ['--no-progress'] },
+  ...projects.map((project) => ({
+    name: `types of ${project}`,
+    command: packageProgram('typescript', 'tsc'),
+    args: ['-p', project, ...memory(project)],
+  })),
+  { name: 'lint', command: packageProgram('oxlint'), args: ['--deny-warnings', '--format=unix'] },
+  { name: 'format', command: packageProgram('@biomejs/biome', 'biome'), args: ['format', '.'] },
+  { name: 'unused code', command: packageProgram('knip'), args: ['--no-progress'] },
 ];
 
 // Generated code is not committed. This is fast if it is up to date.

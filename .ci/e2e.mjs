@@ -56,7 +56,7 @@ if (process.argv.includes('--update-media'))
 report.end();
 
 async function runInExtensionHost() {
-  const command = await desktopCommand();
+  const command = desktopCommand();
   const executable = command ? desktopExecutable(command) : '';
   if (executable) {
     const { code } = await runInDesktop(executable);

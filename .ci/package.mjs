@@ -6,6 +6,7 @@ import { mustRun, run } from './lib/exec.mjs';
 import { checkInstallations } from './lib/installations.mjs';
 import { ensurePackages } from './lib/packages.mjs';
 import { root, vsixFile } from './lib/paths.mjs';
+import { packageProgram } from './lib/programs.mjs';
 import { createReport } from './lib/report.mjs';
 
 const flags = new Set(process.argv.slice(2));
@@ -14,7 +15,7 @@ if (!flags.has('--built')) {
   await ensurePackages((line) => console.log(line));
   await mustRun(process.execPath, ['.ci/build.mjs'], { show: true });
 }
-const vsce = path.join(root, 'node_modules/.bin/vsce');
+const vsce = packageProgram('@vscode/vsce', 'vsce');
 const made = await run(vsce, [
   'package',
   '--no-dependencies',
@@ -27,8 +28,6 @@ if (made.code !== 0) {
   console.error(made.output);
   process.exit(1);
 }
-const listed = await run('unzip', ['-l', vsixFile]);
-if (listed.code === 0) console.log(listed.output);
 console.log(`${path.relative(root, vsixFile)}: ${(statSync(vsixFile).size / 1024).toFixed(0)} KB`);
 if (flags.has('--check')) {
   const report = createReport();

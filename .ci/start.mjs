@@ -21,7 +21,7 @@ if (built.code !== 0) process.exit(built.code);
 if (process.argv.includes('--check')) {
   process.exit(await runUserSession());
 }
-const code = await desktopCommand();
+const code = desktopCommand();
 process.exit(code ? await openDesktop(code) : await openBrowser());
 
 /** Runs the automatic user session. Returns its exit code. */

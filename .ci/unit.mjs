@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundleTests, testFiles } from './lib/bundled-tests.mjs';
 import { mustRun, run } from './lib/exec.mjs';
-import { out, root } from './lib/paths.mjs';
+import { out } from './lib/paths.mjs';
+import { packageProgram } from './lib/programs.mjs';
 
 // Generated code is not committed. This is fast if it is up to date.
 await mustRun(process.execPath, ['.ci/generate.mjs']);
@@ -17,7 +18,7 @@ if (files.length === 0) throw new Error(`no test file contains ${paths.join(' or
 await bundleTests(files, path.join(out, 'unit'));
 
 const file = path.join(out, 'vitest.json');
-const vitest = path.join(root, 'node_modules/.bin/vitest');
+const vitest = packageProgram('vitest');
 const result = await run(vitest, ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags], {
   show: true,
   env: { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` },

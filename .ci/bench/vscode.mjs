@@ -10,6 +10,7 @@ import { installCodeServer } from '../lib/code-server-install.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { runInCodeServer } from '../lib/host-suite.mjs';
 import { root, vsixFile } from '../lib/paths.mjs';
+import { packageProgram } from '../lib/programs.mjs';
 import { withVscode } from '../lib/session.mjs';
 import { launchBrowser, openWorkbench } from '../lib/workbench.mjs';
 
@@ -77,7 +78,7 @@ async function packEmptyExtension() {
   await writeFile(path.join(folder, 'package.json'), JSON.stringify(manifest));
   await writeFile(path.join(folder, 'main.cjs'), 'exports.activate = () => {};\n');
   const file = path.join(folder, 'empty.vsix');
-  const vsce = path.join(root, 'node_modules/.bin/vsce');
+  const vsce = packageProgram('@vscode/vsce', 'vsce');
   await mustRun(vsce, ['package', '--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', file], { cwd: folder });
   return file;
 }

@@ -16,7 +16,7 @@ export function testFiles(words) {
       .filter((file) => file.endsWith('.test.ts') && !file.includes('node_modules'))
       .map((file) => path.posix.join(folder, file.replaceAll(path.sep, '/'))),
   );
-  const wanted = words.map((word) => path.posix.normalize(word));
+  const wanted = words.map((word) => path.posix.normalize(word.replaceAll(path.sep, '/')));
   return files.filter((file) => wanted.length === 0 || wanted.some((word) => file.includes(word))).sort();
 }
 

@@ -3,13 +3,17 @@ import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { hasProgram, run } from './exec.mjs';
+import { installWithApt } from './apt.mjs';
+import { findProgram } from './programs.mjs';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome', 'microsoft-edge'];
 
-const macApplications = [
+const applications = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
+  ...[process.env.ProgramFiles, process.env['ProgramFiles(x86)']].flatMap((folder) =>
+    folder ? [path.join(folder, 'Google/Chrome/Application/chrome.exe'), path.join(folder, 'Microsoft/Edge/Application/msedge.exe')] : [],
+  ),
 ];
 
 /** Finds an installed browser: CHROMIUM, then PATH, then Playwright's folder. Returns its path, or undefined. */
@@ -20,10 +24,10 @@ export async function findChromium() {
     throw new Error(`CHROMIUM names ${named}, which does not exist.`);
   }
   for (const name of names) {
-    const found = await run('sh', ['-c', `command -v ${name}`]);
-    if (found.code === 0) return found.output.trim();
+    const found = findProgram(name);
+    if (found) return found;
   }
-  for (const application of macApplications) if (existsSync(application)) return application;
+  for (const application of applications) if (existsSync(application)) return application;
   return findPlaywrightChromium();
 }
 
@@ -38,17 +42,8 @@ async function findPlaywrightChromium() {
 export async function ensureChromium(say) {
   const found = await findChromium();
   if (found) return found;
-  if (!(await hasProgram('apt-get'))) throw new Error('Chromium or Chrome was not found. Install it, or set CHROMIUM to its path.');
-  if (process.getuid?.() !== 0)
-    throw new Error('Chromium was not found. Run `sudo apt-get install chromium`, or set CHROMIUM to its path.');
-  say('installing Chromium with apt-get (about 300 MB) …');
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  // Another update may hold the lock on a new machine, and the network may fail temporarily.
-  const retryOptions = ['-qq', '-o', 'DPkg::Lock::Timeout=600', '-o', 'Acquire::Retries=3'];
-  await run('apt-get', ['update', ...retryOptions], { env });
-  const packages = ['chromium', 'fonts-dejavu-core', 'fonts-liberation'];
-  const installed = await run('apt-get', ['install', '-y', ...retryOptions, '--no-install-recommends', ...packages], { env });
+  const problem = await installWithApt(['chromium', 'fonts-dejavu-core', 'fonts-liberation'], say);
   const now = await findChromium();
-  if (!now) throw new Error(`Chromium could not be installed:\n${installed.output.slice(-2000)}`);
+  if (!now) throw new Error(`Chromium or Chrome was not found. Install it, or set CHROMIUM to its path. ${problem}`);
   return now;
 }

@@ -1,13 +1,15 @@
 // Finds a desktop VS Code, and checks whether there is a display.
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { run } from './exec.mjs';
+import { findProgram } from './programs.mjs';
+
+/** On macOS, VS Code adds `code` to the PATH only on request. */
+const MAC_COMMAND = '/Applications/Visual Studio Code.app/Contents/Resources/app/bin/code';
 
 /** Path of the `code` command, or '' without a desktop VS Code or a display. */
-export async function desktopCommand() {
+export function desktopCommand() {
   if (!hasDisplay()) return '';
-  const found = await run(process.platform === 'win32' ? 'where' : 'which', ['code']);
-  return found.code === 0 ? (found.output.trim().split(/\r?\n/)[0] ?? '') : '';
+  return findProgram('code') ?? (existsSync(MAC_COMMAND) ? MAC_COMMAND : '');
 }
 
 /** The program that the `code` command starts, for the test runner. Returns '' if it is not in a usual folder. */

@@ -1,6 +1,7 @@
 // Runs other programs, and returns or shows their output.
 import { spawn } from 'node:child_process';
 import { root } from './paths.mjs';
+import { launchOf } from './programs.mjs';
 
 /**
  * Runs a program to its end and returns its output. `show` also prints the output.
@@ -9,7 +10,8 @@ import { root } from './paths.mjs';
 export function run(command, args, { cwd = root, env = process.env, show = false } = {}) {
   const started = performance.now();
   return new Promise((resolve) => {
-    const child = spawn(command, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const { file, words, isVerbatim } = launchOf(command, args, env);
+    const child = spawn(file, words, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], windowsVerbatimArguments: isVerbatim });
     const chunks = [];
     const keep = (chunk, to) => {
       chunks.push(chunk);
@@ -27,7 +29,8 @@ export function run(command, args, { cwd = root, env = process.env, show = false
 export async function mustRun(command, args, { attempts = 1, ...options } = {}) {
   const result = await run(command, args, options);
   if (result.code !== 0 && attempts > 1) return mustRun(command, args, { attempts: attempts - 1, ...options });
-  if (result.code !== 0) throw new Error(`${command} ${args.join(' ')} ended with ${result.code}\n${result.output.slice(-4000)}`);
+  if (result.code !== 0)
+    throw new Error(`${command.script ?? command} ${args.join(' ')} ended with ${result.code}\n${result.output.slice(-4000)}`);
   return result;
 }
 
@@ -44,11 +47,6 @@ export function cleanEnv(extra = {}) {
     }
   }
   return { ...env, ...extra };
-}
-
-/** Whether this program is in the PATH. */
-export async function hasProgram(name) {
-  return (await run('sh', ['-c', `command -v ${name}`])).code === 0;
 }
 
 /** `2.4 s` or `380 ms`. */
