@@ -91,6 +91,13 @@ describe('files', () => {
     expect(showing.map(({ file }) => file)).toEqual(['extension/notifications.ts']);
   });
 
+  test('one file writes to the terminal of the command, so that no control sequence reaches it', () => {
+    const writing = product.filter(
+      ({ file, text }) => file.startsWith('lab-cluster/serve/') && /\bprocess\.std(out|err)\.write\b|\bconsole\./.test(codeOnly(text)),
+    );
+    expect(writing.map(({ file }) => file)).toEqual(['lab-cluster/serve/terminal-output.ts']);
+  });
+
   test('no file mentions a local path or a host that is not allowed', () => {
     // Common folders such as /tmp and /home may appear in files. In such a folder, only the path of the checkout itself is forbidden.
     const parent = path.dirname(root);

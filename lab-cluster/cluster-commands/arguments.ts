@@ -13,7 +13,8 @@ export interface WhyArguments extends ClusterArguments {
   readonly command: 'why';
   /** `pod/web`, or `pod/shop/web`. */
   readonly object: string;
-  readonly namespace: string;
+  /** Undefined: that of the context. */
+  readonly namespace: string | undefined;
 }
 
 export interface PacketArguments extends Omit<WhyArguments, 'command'> {
@@ -96,7 +97,7 @@ function whyArguments([object, ...others]: readonly string[], values: Values): W
   if (!object.includes('/') && !/^etcd(-\d+)?$/.test(object))
     return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
-  const namespace = values.get('--namespace') ?? values.get('-n') ?? 'default';
+  const namespace = values.get('--namespace') ?? values.get('-n');
   return { command: 'why', object, namespace, ...clusterArguments(values) };
 }
 

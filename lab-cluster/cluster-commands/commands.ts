@@ -8,12 +8,13 @@ import { packet } from './packet.ts';
 import type { Asking, Printed } from './questions.ts';
 import { why } from './why.ts';
 
-export function beginCommand(args: ClusterCommand): Asking<Printed> {
+/** `namespace` is that of the context. */
+export function beginCommand(args: ClusterCommand, namespace: string): Asking<Printed> {
   switch (args.command) {
     case 'why':
-      return why(args);
+      return why(args, args.namespace ?? namespace);
     case 'packet':
-      return packet(args);
+      return packet(args, args.namespace ?? namespace);
     case 'machine':
       return machine(args);
     case 'fault':

@@ -5,9 +5,9 @@ import { type Asking, call, type Printed } from './questions.ts';
 import { keyOf, mustExist, type Target, targetOf } from './targets.ts';
 
 /** The exit code is 0 if a server answered. */
-export function* packet(args: PacketArguments): Asking<Printed> {
-  const to = targetOf(args.object, args.namespace);
-  const from = args.from === undefined ? undefined : targetOf(args.from, args.namespace);
+export function* packet(args: PacketArguments, namespace: string): Asking<Printed> {
+  const to = targetOf(args.object, namespace);
+  const from = args.from === undefined ? undefined : targetOf(args.from, namespace);
   const order = { ...receiver(to), ...(from && sender(from)), ...(args.port === undefined ? {} : { port: args.port }) };
   yield* mustExist(to);
   if (from !== undefined) yield* mustExist(from);

@@ -1,6 +1,6 @@
 // The help texts of the commands that act on a running cluster.
 
-const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the first file of KUBECONFIG, or ~/.kube/config)
+const CLUSTER_FLAGS = `  --kubeconfig FILE  the kubeconfig of the cluster (default: the files of KUBECONFIG, or ~/.kube/config)
   --context NAME     context in the kubeconfig (default: the current one)`;
 
 const WHY_USAGE = `kubelab why KIND/NAME [--namespace NAME] [--kubeconfig FILE] [--context NAME]
@@ -10,7 +10,7 @@ this computer: start it with "kubelab serve". The command only reads. For manife
 
   KIND/NAME          for example pod/web, deploy/web, service/web, pvc/data, node/node-1, namespace/shop
                      etcd says whether its members have a quorum and a leader; etcd/etcd-1 shows one member and its log
-  --namespace NAME   namespace of the object, also -n (default: default). KIND/NAMESPACE/NAME works too
+  --namespace NAME   namespace of the object, also -n (default: that of the context). KIND/NAMESPACE/NAME works too
 ${CLUSTER_FLAGS}
 
 Exits with 0 if the object exists, otherwise with 1.`;
@@ -23,7 +23,7 @@ addresses and what assigned them.
   KIND/NAME          a Service or a pod, for example service/web or pod/shop/web-0
   --from SENDER      pod/NAME, pod/NAMESPACE/NAME, node/NAME or outside (default: outside)
   --port N           port of the Service or pod (default: its first one)
-  --namespace NAME   namespace of both ends, also -n (default: default)
+  --namespace NAME   namespace of both ends, also -n (default: that of the context)
 ${CLUSTER_FLAGS}
 
 Exits with 0 if a server answered, otherwise with 1.`;

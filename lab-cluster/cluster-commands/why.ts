@@ -4,10 +4,10 @@ import { type Asking, call, type Printed } from './questions.ts';
 import { customResourceOf, keyOf, mustExist, targetOf } from './targets.ts';
 import { whyLines } from './why-lines.ts';
 
-export function* why(args: WhyArguments): Asking<Printed> {
+export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   if (/^etcd([/-]|$)/.test(args.object)) return yield* whyEtcd(args.object.replace(/^etcd-/, 'etcd/etcd-'));
   const custom = yield* customResourceOf(args.object);
-  const target = targetOf(args.object, args.namespace, custom);
+  const target = targetOf(args.object, namespace, custom);
   const collection = custom === undefined ? target.resource.plural : `${custom.plural}.${custom.group}`;
   const answer = yield* call('why', { object: `${collection}/${keyOf(target)}` });
   if (answer === undefined) yield* mustExist(target);

@@ -66,6 +66,8 @@ test('explains objects and packets with kubelab', () => {
   expect(run('kubelab packet svc/web')).toMatch(/^0 .*answered/);
   expect(walks.at(-1)?.sent).toEqual({ service: 'default/web' });
   expect(run('kubelab why pod/wbe')).toBe('1 error: pods "wbe" not found. Did you mean web?\n');
+  const inContext = 'cp ~/.kube/config other; export KUBECONFIG=other; kubectl config set-context --current --namespace kube-system';
+  expect(run(`(${inContext}; kubelab why pod/web)`)).toContain('error: pods "web" not found');
   expect(run('kubelab machine node-1')).toMatch(/^1 error: name a node/);
 });
 

@@ -5,6 +5,7 @@ import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, t
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { OVERVIEW, USAGE } from './usage.ts';
 import { type SessionArguments, sessionArguments } from './session-arguments.ts';
+import { expandPath, expandPattern } from './user-paths.ts';
 
 export interface RunArguments {
   readonly command: 'run';
@@ -122,7 +123,7 @@ export function parseArguments(args: readonly string[]): Arguments {
   if (command === '--version' || command === 'version') return { command: 'version' };
   if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
   if (usageTopic === 'etcd') return { command: 'etcd', words: rest };
-  const parsed = parse(usageTopic, rest);
+  const parsed = parseOrExplain(usageTopic, rest);
   return typeof parsed === 'string' ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` } : parsed;
 }
 
@@ -130,11 +131,35 @@ function isTopic(word: string): word is keyof typeof USAGE {
   return Object.hasOwn(USAGE, word);
 }
 
-function parse(command: Exclude<keyof typeof USAGE, 'etcd'>, rest: readonly string[]): Parsed {
-  if (isClusterCommand(command)) return parseClusterCommand(command, rest);
+type Command = Exclude<keyof typeof USAGE, 'etcd'>;
+
+function parseOrExplain(command: Command, rest: readonly string[]): Parsed {
+  try {
+    return parse(command, rest);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
+/** A flag takes a path if the help text calls its value FILE or DIR. */
+function withPathsExpanded(command: Command, values: Values): Values {
+  const isPath = (flag: string): boolean => new RegExp(`${flag} (FILE|DIR)\\b`).test(USAGE[command]);
+  return new Map([...values].map(([flag, value]) => [flag, isPath(flag) ? expandPath(value) : value]));
+}
+
+/** Throws if a path cannot be expanded. */
+function parse(command: Command, rest: readonly string[]): Parsed {
+  if (isClusterCommand(command)) {
+    const parsed = parseClusterCommand(command, rest);
+    return typeof parsed === 'string' || parsed.kubeconfig === undefined
+      ? parsed
+      : { ...parsed, kubeconfig: expandPath(parsed.kubeconfig) };
+  }
   const line = readCommandLine(rest, VALUE_FLAGS[command]);
   if (typeof line === 'string') return line;
-  const { words: files, values } = line;
+  const takesPatterns = command === 'check' || command === 'run' || command === 'lesson';
+  const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
+  const values = withPathsExpanded(command, line.values);
   if (command === 'check') return checkArguments(files, values);
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);

@@ -14,6 +14,7 @@ import { type HttpIncoming, RequestHandler, respond } from './request-handler.ts
 import { asksForSession } from './streams/negotiate.ts';
 import { asksForProxiedUpgrade } from './streams/proxied-upgrade.ts';
 import { Upgrades } from './streams/upgrades.ts';
+import { terminalOutput } from './terminal-output.ts';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -79,7 +80,7 @@ export async function startHttpsServer(gateway: Gateway, options: HttpsOptions):
   let again: NodeJS.Timeout | undefined;
   const reopen = (): void => {
     listen(server, port).catch((error: Error) => {
-      process.stderr.write(`the API server is back, but cannot be reached: ${error.message}\n`);
+      terminalOutput.err(`the API server is back, but cannot be reached: ${error.message}`);
       if (open) again = setTimeout(reopen, TRY_AGAIN_MS).unref();
     });
   };

@@ -2,80 +2,67 @@
 import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import path from 'node:path';
-import { parse } from 'yaml';
-import { errorCode } from './error-code.ts';
+import { isMap, type JsonMap } from '../kubectl/values.ts';
+import { currentContextOf, type KubeconfigFile, readKubeconfigs } from './kubeconfig-files.ts';
 
 export interface ClusterClient {
   readonly server: string;
+  /** The namespace of the context. */
+  readonly namespace: string;
   /** With a body, the request is a POST of its JSON. */
   send(url: string, body?: object): Promise<{ readonly code: number; readonly text: string }>;
   close(): void;
 }
 
-type Entry = Readonly<Record<string, unknown>>;
+interface Entry {
+  readonly fields: JsonMap;
+  /** Relative paths in the fields start in the folder of their file. */
+  readonly folder: string;
+}
 
 const THIS_COMPUTER: ReadonlySet<string> = new Set(['127.0.0.1', 'localhost', '[::1]']);
 const TIMEOUT_MS = 10_000;
 
-/** Throws an error with a clear message if the file has no usable cluster. */
-export function openKubeconfig(file: string, wanted?: string): ClusterClient {
-  const config = readConfig(file);
-  const context = wanted ?? textOf(config['current-context']);
-  if (context === '') throw new Error(`${file} has no current context. Name one with --context, or start a cluster with "kubelab serve"`);
-  const { cluster: clusterName, user: userName } = entryIn(config, 'context', context, file);
-  const cluster = entryIn(config, 'cluster', textOf(clusterName), file);
-  const user = entryIn(config, 'user', textOf(userName), file);
-  const server = textOf(cluster['server']);
+/** Throws an error with a clear message if the merged files have no usable cluster. */
+export function openKubeconfig(paths: readonly string[], wanted?: string): ClusterClient {
+  const files = readKubeconfigs(paths);
+  if (files.length === 0) {
+    const problem = paths.length === 0 ? 'KUBECONFIG names no file' : `the kubeconfig ${paths.join(path.delimiter)} does not exist`;
+    throw new Error(`${problem}. "kubelab serve" starts a cluster and prints its kubeconfig`);
+  }
+  const context = wanted ?? currentContextOf(files);
+  if (context === undefined)
+    throw new Error(`${namesOf(files)} has no current context. Name one with --context, or start a cluster with "kubelab serve"`);
+  const { fields } = entryIn(files, 'context', context);
+  const cluster = entryIn(files, 'cluster', textOf(fields['cluster']));
+  const user = entryIn(files, 'user', textOf(fields['user']));
+  const server = textOf(cluster.fields['server']);
   if (!isOnThisComputer(server)) {
     throw new Error(
       `the context ${context} leads to ${server || 'no server'}. This command explains only clusters on this computer, from "kubelab serve"`,
     );
   }
-  const folder = path.dirname(path.resolve(file));
-  const [ca, cert, key] = [
-    fileIn(cluster, 'certificate-authority', folder),
-    fileIn(user, 'client-certificate', folder),
-    fileIn(user, 'client-key', folder),
-  ];
+  const [ca, cert, key] = [fileIn(cluster, 'certificate-authority'), fileIn(user, 'client-certificate'), fileIn(user, 'client-key')];
   const agent = new https.Agent({ keepAlive: true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) });
-  const token = textOf(user['token']);
+  const token = textOf(user.fields['token']);
   const headers = token === '' ? {} : { authorization: `Bearer ${token}` };
-  return { server, send: (url, body) => send(`${server}${url}`, body, { agent, headers }), close: () => agent.destroy() };
+  const namespace = textOf(fields['namespace']) || 'default';
+  return { server, namespace, send: (url, body) => send(`${server}${url}`, body, { agent, headers }), close: () => agent.destroy() };
 }
 
-function readConfig(file: string): Entry {
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch (error) {
-    const isMissing = errorCode(error) === 'ENOENT';
-    throw new Error(
-      isMissing
-        ? `the kubeconfig ${file} does not exist. "kubelab serve" starts a cluster and prints its kubeconfig`
-        : `the kubeconfig ${file} cannot be read: ${String(error)}`,
-    );
+/** Finds an entry of the lists `contexts`, `clusters` and `users`, in the first file that has it. */
+function entryIn(files: readonly KubeconfigFile[], kind: 'context' | 'cluster' | 'user', name: string): Entry {
+  for (const { file, config } of files) {
+    const list = config[`${kind}s`];
+    const found: unknown = Array.isArray(list) ? list.find((each: unknown) => isMap(each) && each['name'] === name) : undefined;
+    const fields = isMap(found) ? found[kind] : undefined;
+    if (isMap(fields)) return { fields, folder: path.dirname(path.resolve(file)) };
   }
-  let config: unknown;
-  try {
-    config = parse(text);
-  } catch (error) {
-    throw new Error(`${file} is not valid YAML: ${error instanceof Error ? error.message.split('\n')[0] : ''}`);
-  }
-  if (!isEntry(config)) throw new Error(`${file} is not a kubeconfig`);
-  return config;
+  throw new Error(`${namesOf(files)} has no ${kind} with the name "${name}"`);
 }
 
-/** Finds an entry of the lists `contexts`, `clusters` and `users`. */
-function entryIn(config: Entry, kind: 'context' | 'cluster' | 'user', name: string, file: string): Entry {
-  const list: unknown = config[`${kind}s`];
-  const found: unknown = Array.isArray(list) ? list.find((each: unknown) => isEntry(each) && each['name'] === name) : undefined;
-  const entry = isEntry(found) ? found[kind] : undefined;
-  if (!isEntry(entry)) throw new Error(`${file} has no ${kind} with the name "${name}"`);
-  return entry;
-}
-
-function isEntry(value: unknown): value is Entry {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+function namesOf(files: readonly KubeconfigFile[]): string {
+  return files.map(({ file }) => file).join(path.delimiter);
 }
 
 function textOf(value: unknown): string {
@@ -87,10 +74,10 @@ function isOnThisComputer(server: string): boolean {
 }
 
 /** The contents are in the field `NAME-data`, or in the file that the field `NAME` names. */
-function fileIn(entry: Entry, name: string, folder: string): Buffer | undefined {
-  const data = textOf(entry[`${name}-data`]);
+function fileIn({ fields, folder }: Entry, name: string): Buffer | undefined {
+  const data = textOf(fields[`${name}-data`]);
   if (data !== '') return Buffer.from(data, 'base64');
-  const file = textOf(entry[name]);
+  const file = textOf(fields[name]);
   return file === '' ? undefined : readFileSync(path.resolve(folder, file));
 }
 

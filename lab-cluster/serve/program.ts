@@ -4,16 +4,13 @@ import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
 import { runSnapshotCommand } from './etcd/snapshot-command.ts';
 import { grade } from './grade.ts';
+import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
 import { run } from './run.ts';
 import { serve } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 import { runSessionCommand } from './session-commands.ts';
-
-const output = {
-  out: (line: string) => void process.stdout.write(`${line}\n`),
-  err: (line: string) => void process.stderr.write(`${line}\n`),
-};
+import { terminalOutput as output } from './terminal-output.ts';
 
 async function main(): Promise<number> {
   const args = parseArguments(process.argv.slice(2));
@@ -47,8 +44,11 @@ async function main(): Promise<number> {
       return checkLessons(args, output);
     case 'grade':
       return grade(args, output);
-    case 'serve':
-      return serve(args, output);
+    case 'serve': {
+      const mismatch = args.kubeconfig === undefined ? undefined : kubectlMismatch(args.kubeconfig);
+      if (mismatch !== undefined) output.err(`${mismatch.severity}: ${mismatch.message}`);
+      return mismatch?.severity === 'error' ? 1 : serve(args, output);
+    }
   }
 }
 
@@ -60,6 +60,12 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 // If a warning cannot be printed, the server must still end properly.
 process.stderr.on('error', () => {});
+
+// Node would print the error itself, with any control sequence that its message quotes.
+process.on('uncaughtException', (error: unknown) => {
+  output.err(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+  process.exit(1);
+});
 
 void main().then((code) => {
   process.exitCode = code;

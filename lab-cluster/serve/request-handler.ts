@@ -13,6 +13,7 @@ import { LIMITS } from './limits.ts';
 import { Stalls } from './stalls.ts';
 import { TOO_MANY } from './too-many-requests.ts';
 import { WatchWriter } from './watch-writer.ts';
+import { terminalOutput } from './terminal-output.ts';
 
 export type HttpIncoming = IncomingMessage | Http2ServerRequest;
 
@@ -102,7 +103,7 @@ export function respond(incoming: HttpIncoming, response: HttpResponse, result: 
     sendAnswer(response, result, { head: incoming.method === 'HEAD', acceptEncoding: acceptedEncoding(incoming) });
   } catch (error) {
     // The cluster calls this function. An error in writing the response must not reach it.
-    process.stderr.write(`a response could not be written: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+    terminalOutput.err(`a response could not be written: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     abort(response);
   }
 }

@@ -1,8 +1,8 @@
 // Tests `kubelab why` against a served cluster, and its messages for bad input.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { ServedLab } from '../testing/served-lab.ts';
 import { parseArguments } from './arguments.ts';
 import { runOnServedCluster } from './served-cluster.ts';
@@ -27,6 +27,7 @@ beforeAll(async () => {
 }, 60_000);
 
 afterAll(async () => {
+  vi.unstubAllEnvs();
   await lab.stop();
   rmSync(folder, { recursive: true, force: true });
 });
@@ -37,9 +38,10 @@ interface Ended {
   readonly err: string;
 }
 
-/** Every call names a kubeconfig, so that no test reads the user's own. */
-async function kubelabWhy(words: readonly string[], kubeconfig = lab.kubeconfig): Promise<Ended> {
-  const args = parseArguments(['why', ...words, '--kubeconfig', kubeconfig]);
+/** Every call names a kubeconfig, so that no test reads the user's own. A list goes into KUBECONFIG. */
+async function kubelabWhy(words: readonly string[], kubeconfig: string | readonly string[] = lab.kubeconfig): Promise<Ended> {
+  if (typeof kubeconfig !== 'string') vi.stubEnv('KUBECONFIG', kubeconfig.join(path.delimiter));
+  const args = parseArguments(['why', ...words, ...(typeof kubeconfig === 'string' ? ['--kubeconfig', kubeconfig] : [])]);
   if (args.command !== 'why') return { code: 1, out: '', err: args.command === 'wrong' ? args.problem : '' };
   const out: string[] = [];
   const err: string[] = [];
@@ -63,6 +65,21 @@ describe('kubelab why', () => {
     expect(out).toContain('container app ended with exit code 3; its last words were “no database”.');
     expect(out).toContain('→ Read all that it printed: kubectl logs crash -c app --previous');
     expect((await kubelabWhy(['node/node-1'])).out).toContain('Node node-1 has no known problem.');
+  });
+
+  test('looks in the namespace of the context, unless the command names another', async () => {
+    const file = kubeconfigWith(readFileSync(lab.kubeconfig, 'utf8').replace('  context:\n', '  context:\n    namespace: kube-system\n'));
+    expect(await kubelabWhy(['serviceaccount/coredns'], file)).toMatchObject({ code: 0 });
+    expect(await kubelabWhy(['pod/crash'], file)).toMatchObject({ code: 1 });
+    expect(await kubelabWhy(['pod/crash', '-n', 'default'], file)).toMatchObject({ code: 0 });
+  });
+
+  test('merges the files of KUBECONFIG, and skips empty and missing entries', async () => {
+    expect(await kubelabWhy(['pod/crash'], ['', path.join(folder, 'none'), lab.kubeconfig])).toMatchObject({ code: 0 });
+    const context = '{name: mine, context: {cluster: kubelab, user: kubelab-admin, namespace: kube-system}}';
+    const first = kubeconfigWith(`current-context: mine\ncontexts: [${context}]`);
+    expect(await kubelabWhy(['serviceaccount/coredns'], [first, lab.kubeconfig])).toMatchObject({ code: 0 });
+    expect(await kubelabWhy(['serviceaccount/coredns'], [lab.kubeconfig, first])).toMatchObject({ code: 1 });
   });
 
   test('rejects words that name no object, and suggests a similar name', async () => {

@@ -1,11 +1,20 @@
 // The program `kubelab` of the simulated shell: the commands that act on a running cluster.
-import { FAULT_WORDS, isClusterCommand, MACHINE_ACTIONS, parseClusterCommand } from '../../cluster-commands/arguments.ts';
+import {
+  type ClusterCommand,
+  FAULT_WORDS,
+  isClusterCommand,
+  MACHINE_ACTIONS,
+  parseClusterCommand,
+} from '../../cluster-commands/arguments.ts';
 import { beginCommand } from '../../cluster-commands/commands.ts';
+import { printable } from '../../cluster-commands/printable.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { withFault } from '../../faults/short-form.ts';
 import { answerFaults } from '../../faults/requests.ts';
 import { faultKinds } from '../../faults/registry.ts';
+import { loadKubeconfig } from '../../kubectl/config/kubeconfig.ts';
+import { stringAt } from '../../kubectl/values.ts';
 import { changeableMachines, checkMachineName, setComponent } from '../../lab/components.ts';
 import { componentsOf } from '../../lab/faults.ts';
 import { changeControlPlane } from '../../lab/control-plane-changes.ts';
@@ -49,16 +58,23 @@ export function createKubelab(link: ComputerLink): Tool {
       const parsed = parseClusterCommand(name, rest);
       if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
       try {
-        const command = beginCommand(parsed);
+        const command = beginCommand(parsed, contextNamespace(process, parsed));
         let step = command.next();
         while (step.done !== true) step = command.next(yield* answer(link, step.value));
-        yield* process.print(toBytes(step.value.lines.map((line) => `${line}\n`).join('')));
+        yield* process.print(toBytes(step.value.lines.map((line) => `${printable(line)}\n`).join('')));
         return step.value.exitCode;
       } catch (error) {
         return yield* fail(process, error instanceof Error ? error.message : String(error));
       }
     },
   });
+}
+
+/** Only `why` and `packet` read the kubeconfig, so the other commands also work while it is damaged. */
+function contextNamespace(process: Process, args: ClusterCommand): string {
+  if (!('namespace' in args) || args.namespace !== undefined) return 'default';
+  const { contexts, currentContext } = loadKubeconfig(process, args.kubeconfig ?? '');
+  return stringAt(contexts.get(args.context ?? currentContext), 'namespace') || 'default';
 }
 
 /** What can follow these words. */
@@ -119,6 +135,6 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
 }
 
 function* fail(process: Process, problem: string): Task<number> {
-  yield* process.complain(toBytes(`error: ${problem}\n`));
+  yield* process.complain(toBytes(`error: ${printable(problem)}\n`));
   return 1;
 }

@@ -9,6 +9,7 @@ import { holdDirectory } from '../directory-lock.ts';
 import type { Output } from '../run.ts';
 import type { StateHead } from '../state-format.ts';
 import { StateLog } from '../state-log.ts';
+import { expandPath } from '../user-paths.ts';
 
 const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
 /** The longest string has 512 MB. */
@@ -21,13 +22,13 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
       throw new Error(`etcd takes "snapshot status FILE" or "snapshot restore FILE --data-dir DIR"\nSee 'kubelab etcd --help' for usage.`);
     const { CommandLine, statusText, restoredContent, savedDataOf } = loadEtcdApi();
     const line = new CommandLine(words, FLAGS[action]);
-    const [file, ...more] = line.all;
+    const [file, ...more] = line.all.map((word) => expandPath(word));
     if (file === undefined || more.length > 0) throw new Error(`snapshot ${action} requires exactly one argument`);
     if (statSync(file).size > MAX_FILE_BYTES) throw new Error(`${file} is larger than 500 MB`);
     const bytes = readFileSync(file, 'latin1');
     if (action === 'status') output.out(statusText(bytes, line).trimEnd());
     else {
-      const dir = line.text('data-dir') ?? '';
+      const dir = expandPath(line.text('data-dir') ?? '');
       if (dir === '') throw new Error('snapshot restore needs --data-dir, a new or empty directory');
       const etcd = savedDataOf(restoredContent(bytes, line), {
         rng: { uuid: randomUUID },
