@@ -53,6 +53,8 @@ export type ReadDocument =
       readonly value: unknown;
       /** Duplicate keys, in goyaml's words. kubectl uses the last one. */
       readonly duplicates: readonly string[];
+      /** The line at which ignored text may follow the document. */
+      readonly restLine?: number;
     }
   | {
       readonly ok: false;
@@ -84,7 +86,7 @@ export function isTemplate(text: string, { problem, line }: { readonly problem: 
 
 /** Removes template actions that fill a whole line, and replaces the others by a word. */
 function withoutActions(text: string): string {
-  return text.replace(/^[ \t]*\{[{%][^\n]*[%}]\}[ \t]*(?=\r?$)/gm, '').replace(/\{[{%].*?[%}]\}/gs, 'x');
+  return text.replace(/^[ \t]*\{[{%][^\n]*[%}]\}[ \t]*(?=\r?$)/gm, '').replace(/\{[{%](?:(?!\{[{%]).){0,10000}?[%}]\}/gs, 'x');
 }
 
 /** Caches a result for each document text of a file, as long as the file contains that text. */

@@ -14,6 +14,8 @@ const SEPARATOR = /^---[ \t\r\f\v]*(?:#[^\n]*)?(?:\n|$)/gm;
  * apimachinery/pkg/util/yaml/decoder.go.
  */
 export function splitDocuments(text: string): readonly Segment[] {
+  const stream = splitJsonStream(text);
+  if (stream !== undefined) return stream;
   const segments: Segment[] = [];
   let start = 0;
   const push = (end: number): void => {
@@ -28,9 +30,26 @@ export function splitDocuments(text: string): readonly Segment[] {
   return segments;
 }
 
+/** kubectl also reads JSON objects that follow each other, as jq prints them. Undefined if the text is not such a stream. */
+function splitJsonStream(text: string): readonly Segment[] | undefined {
+  if (!/^\s*\{\s*"/.test(text)) return undefined;
+  const starts: number[] = [];
+  let depth = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const sign = text.charAt(at);
+    if (isInString && sign === '\\') at++;
+    else if (depth === 0 && !'{ \t\r\n'.includes(sign)) return undefined;
+    else if (sign === '"') isInString = !isInString;
+    else if (!isInString && sign === '{' && depth++ === 0) starts.push(at);
+    else if (!isInString && sign === '}') depth--;
+  }
+  return starts.length < 2 ? undefined : starts.map((start, index) => ({ start, text: text.slice(start, starts[index + 1]) }));
+}
+
 /** True for text with only comments and white space. A line with a tab does not count, because YAML does not allow it. */
 function isBlank(text: string): boolean {
-  return /^(?:[ ]*(?:#[^\n]*)?(?:\r?\n|$))*$/.test(text);
+  return !/(?:^|\n)[ ]*(?:[^ #\r\n]|\r(?!\n))/.test(text);
 }
 
 /** Longer texts are not checked while the user types. They can still be applied. */

@@ -30,6 +30,14 @@ export function findingProblems(
   });
 }
 
+/** Problems at the start of the document, whose messages name the field. */
+export function unplacedProblems(findings: readonly ManifestProblem[]): readonly Problem[] {
+  return findings.map((finding) => {
+    const message = messageOf(finding, finding.reason === 'UnknownField' && finding.path[0] !== 'items');
+    return { start: 0, end: 1, severity: severityOf(finding), code: finding.field, message, fixes: [] };
+  });
+}
+
 /** `cpu:3` as the only field of a map is valid YAML: a text. So the API server reports a wrong type. */
 function missingSpace(text: string, value: Range | undefined, { field, message }: ManifestProblem): Problem | undefined {
   if (value === undefined || !/cannot unmarshal string|must be of type object: "string"/.test(message)) return undefined;

@@ -17,6 +17,22 @@ export function isManifest(value: JsonMap): boolean {
   return hasMetadata && couldBeServed(apiVersion);
 }
 
+/** True if the author probably meant a manifest, even if its type is too wrong for `isManifest`. */
+export function resemblesManifest(value: JsonMap): boolean {
+  const keys = new Set(Object.keys(value).map((key) => key.trim().toLowerCase()));
+  return ['apiversion', 'kind', 'metadata'].filter((key) => keys.has(key)).length >= 2 && !isForOtherTool(value);
+}
+
+const TOOL_VERSIONS = /^(?:[\w.-]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io|k3d\.io|skaffold)\/|^builtin$/;
+
+/** True for the settings of a known tool: kubectl, kustomize, kubeadm, kind, k3d, Skaffold, Helm or docker-compose. */
+export function isForOtherTool(value: JsonMap): boolean {
+  const apiVersion = stringAt(value, 'apiVersion');
+  const kind = stringAt(value, 'kind');
+  if (kind === undefined && apiVersion === undefined) return isMap(value['services']) || Array.isArray(value['resources']);
+  return kind === 'Config' || kind === 'Kustomization' || TOOL_VERSIONS.test(apiVersion ?? '');
+}
+
 /** Like `isManifest`, for text that cannot be parsed. Uses only the fields in the first column. */
 export function looksLikeManifest(text: string): boolean {
   const field = (name: string): string | undefined => new RegExp(`^${name}:[ \\t]*["']?([\\w./-]+)`, 'm').exec(text)?.[1];

@@ -1,11 +1,44 @@
 // Reads manifest files from disk, in the encodings that kubectl accepts, and determines their role from the files around them.
-import { readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { type FileRole, roleOf } from './file-role.ts';
 
-/** `-` is standard input. */
+/** Public install manifests have up to 4 MB. */
+const MOST_FILE_BYTES = 32_000_000;
+
+/** `-` is standard input. Throws if the file is too large, without reading all of it. */
 export function readText(file: string): string {
-  return decodeText(readFileSync(file === '-' ? 0 : file));
+  const descriptor = file === '-' ? 0 : openSync(file, 'r');
+  try {
+    const facts = fstatSync(descriptor);
+    const bytes = !facts.isFile() ? readStream(descriptor) : facts.size > MOST_FILE_BYTES ? undefined : readFileSync(descriptor);
+    if (bytes === undefined)
+      throw new Error(`it is larger than the limit of ${MOST_FILE_BYTES / 1_000_000} MB. Split it into several files`);
+    return decodeText(bytes);
+  } finally {
+    if (file !== '-') closeSync(descriptor);
+  }
+}
+
+/** Reads a pipe or device, whose size is not known. Undefined if it is too large. */
+function readStream(descriptor: number): Uint8Array | undefined {
+  const bytes = Buffer.allocUnsafe(MOST_FILE_BYTES + 1);
+  for (let length = 0; length < bytes.length; ) {
+    const count = readPart(descriptor, bytes.subarray(length));
+    if (count === 0) return bytes.subarray(0, length);
+    length += count;
+  }
+  return undefined;
+}
+
+function readPart(descriptor: number, into: Uint8Array): number {
+  try {
+    return readSync(descriptor, into);
+  } catch (error) {
+    // Windows reports the end of a pipe as an error.
+    if ((error as NodeJS.ErrnoException).code === 'EOF') return 0;
+    throw error;
+  }
 }
 
 /** UTF-8, or UTF-16 if there is a byte order mark, as in files from PowerShell. */

@@ -4,7 +4,7 @@ import type { CatalogFor, TypeName } from '../api/custom/catalog-for.ts';
 import type { Kind } from '../api/kind.ts';
 import { Definitions, FileDefinitions } from './definitions.ts';
 import type { FileRole } from './file-role.ts';
-import type { CheckObject, Problem, Reading } from './manifest-types.ts';
+import type { CheckObject, Problem, Purpose, Reading } from './manifest-types.ts';
 import { type ManifestReading, readManifest } from './read-manifest.ts';
 import { movedProblem } from './reading-change.ts';
 import { DocumentCache } from '../kubectl/yaml-documents.ts';
@@ -35,10 +35,12 @@ interface Part extends Segment {
 export class ManifestReader {
   readonly #check: CheckObject;
   readonly #definitions: Definitions;
+  readonly #purpose: Purpose;
   readonly #files = new Map<string, KnownFile>();
 
   /** `definitions` are those outside the file that is read. */
-  constructor(check: CheckObject, definitions = new Definitions()) {
+  constructor(check: CheckObject, definitions = new Definitions(), purpose: Purpose = 'editor') {
+    this.#purpose = purpose;
     this.#check = check;
     this.#definitions = definitions;
   }
@@ -49,7 +51,7 @@ export class ManifestReader {
    */
   *read(file: string, text: string, role: FileRole = 'manifest'): Generator<void, Reading> {
     if (isBinary(text)) return notice(text, 'This file does not look like text, so it is not checked.');
-    if (text.length > maxCheckedCharacters) return tooLarge(text);
+    if (this.#purpose === 'editor' && text.length > maxCheckedCharacters) return tooLarge(text);
     const parts = splitDocuments(text).flatMap(splitAtMissingSeparators);
     const documents = finished(this.#fileOf(file, role).documents.resolve(parts.map((part) => part.text)));
     const catalogFor = this.catalogFor(file, text);
@@ -95,11 +97,12 @@ export class ManifestReader {
 
   #readDocument(known: KnownDocument, text: string, role: FileRole, catalogFor: CatalogFor): ManifestReading {
     const used = new Map<string, KnownDocument['used'][number]>();
-    const { outline, problems } = readManifest(text, this.#check, role, (type) => {
+    const recording: CatalogFor = (type) => {
       const catalog = catalogFor(type);
       if (type !== undefined) used.set(`${type.apiVersion} ${type.kind}`, [type, catalog.customKinds]);
       return catalog;
-    });
+    };
+    const { outline, problems } = readManifest(text, this.#check, role, recording, this.#purpose);
     known.used = [...used.values()];
     const customTypes = known.used.map(([type]) => type);
     return (known.reading = { outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline, problems });
@@ -171,7 +174,7 @@ function collect(parts: readonly Part[], readings: readonly ManifestReading[]): 
       isReadable: outline.isReadable && !shared,
     });
     if (part.lacksSeparator && !outline.isTemplate) problems.push(missingSeparator(part.start));
-    problems.push(...reading.problems.map((problem) => movedProblem(problem, part.start)));
+    for (const problem of reading.problems) problems.push(movedProblem(problem, part.start));
   });
   return { documents, problems };
 }

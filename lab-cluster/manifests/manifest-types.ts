@@ -60,3 +60,6 @@ export interface SyntaxAdvice {
   readonly range?: Range;
   readonly fixes: readonly Fix[];
 }
+
+/** The editor skips what is slow to read or may belong to another tool. `kubelab check` reads all that may be a manifest. */
+export type Purpose = 'editor' | 'command';

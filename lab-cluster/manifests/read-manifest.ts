@@ -3,15 +3,15 @@ import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
 import { simplificationOf } from '../index.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import { isTemplate, isTooDense, parseYaml, readDocument, type YamlDocument } from '../kubectl/yaml-documents.ts';
-import { offsetOfLine } from '../kubectl/yaml-text.ts';
+import { offsetOfLine, startOfLine } from '../kubectl/yaml-text.ts';
 import { duplicateProblems } from './duplicate-keys.ts';
 import type { FileRole } from './file-role.ts';
-import { findingProblems } from './finding-problems.ts';
-import { isManifest, looksLikeManifest } from './is-manifest.ts';
-import type { CheckObject, ManifestOutline, Problem } from './manifest-types.ts';
+import { findingProblems, unplacedProblems } from './finding-problems.ts';
+import { isManifest, looksLikeManifest, resemblesManifest } from './is-manifest.ts';
+import type { CheckObject, ManifestOutline, Problem, Purpose } from './manifest-types.ts';
 import { findingsInPatch, withoutDirectives } from './patch-findings.ts';
 import { looseValueProblems, structureAdvice } from './structure-advice.ts';
-import { characterProblem, syntaxProblem } from './syntax-advice.ts';
+import { characterProblem, copiedSpacesProblem, syntaxProblem } from './syntax-advice.ts';
 import { typeProblems } from './type-problems.ts';
 
 export interface ManifestReading {
@@ -30,31 +30,53 @@ export function readManifest(
   check: CheckObject,
   role: FileRole = 'manifest',
   catalogFor: CatalogFor = onlyBuiltIn,
+  purpose: Purpose = 'editor',
 ): ManifestReading {
   if (role === 'configuration' || !TYPED.test(text)) return notAManifest;
-  if (isTooDense(text)) return { outline: undefined, problems: [tooDense(text)] };
+  const isDense = isTooDense(text);
+  if (isDense && purpose === 'editor') return { outline: undefined, problems: [tooDense(text)] };
   const read = readDocument(text);
   if (!read.ok) {
     if (!looksLikeManifest(text)) return notAManifest;
     const outline = outlineOf(text, valuesByLine(text));
     if (isTemplate(text, read) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
-    return { outline, problems: brokenProblems(text, read, outline.kind) };
+    return {
+      outline,
+      problems: isDense ? [characterProblem(text, read) ?? syntaxProblem(text, read)] : brokenProblems(text, read, outline.kind),
+    };
   }
-  if (!isMap(read.value) || !isManifest(read.value)) return notAManifest;
+  if (!isMap(read.value) || !(isManifest(read.value) || (purpose === 'command' && resemblesManifest(read.value)))) return notAManifest;
   const outline = { ...outlineOf(text, read.value), isReadable: true };
   if (isRendered(text, role)) return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const document = lazy(() => parseYaml(text));
-  const rules = { check, catalogFor };
+  const rules = { check, catalogFor, isDense };
   const found = role === 'patch' ? patchProblems(text, document, read.value, rules) : contentProblems(text, document, read.value, rules);
   // The file has a placeholder where the server requires a name or a number, so another tool must process it first.
   if (found === 'template') return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
-  const duplicates = read.duplicates.length === 0 ? [] : duplicateProblems(text, document());
-  return { outline, problems: sortedByPosition([...duplicates, ...found]) };
+  const duplicates = read.duplicates.length === 0 ? [] : isDense ? [duplicateKeys(read.duplicates)] : duplicateProblems(text, document());
+  const spaces = found.some(({ severity }) => severity === 'error') ? (copiedSpacesProblem(text) ?? []) : [];
+  const rest = read.restLine === undefined || purpose === 'editor' ? [] : ignoredRest(text, read.restLine);
+  return { outline, problems: sortedByPosition([spaces, duplicates, found, rest].flat()) };
+}
+
+function duplicateKeys(duplicates: readonly string[]): Problem {
+  const message = `Only the last of equal keys counts. In this document, ${duplicates[0]?.trim()}.`;
+  return { start: 0, end: 1, severity: 'warning', code: 'yaml', message, fixes: [] };
+}
+
+/** kubectl silently drops what follows the end of an object, for example after a line `...`. */
+function ignoredRest(text: string, line: number): readonly Problem[] {
+  const from = startOfLine(text, line);
+  const offset = text.slice(from).search(/^(?!\.\.\.[ \t]*(?:#|$))[ \t]*[^\s#]/m);
+  const message = 'The object has ended, so this text is not checked and not applied. Check its indentation, or put a line `---` above it.';
+  return offset < 0 ? [] : [{ start: from + offset, end: from + offset + 1, severity: 'error', code: 'yaml', message, fixes: [] }];
 }
 
 interface Rules {
   readonly check: CheckObject;
   readonly catalogFor: CatalogFor;
+  /** The syntax tree of a dense document would take too long, so its problems get no position. */
+  readonly isDense: boolean;
 }
 
 /** The syntax tree is built only if there are problems to underline. */
@@ -77,7 +99,7 @@ function tooDense(text: string): Problem {
 
 /** Finds the values for an outline in text that cannot be parsed. */
 function valuesByLine(text: string): JsonMap {
-  const [, below = ''] = /^metadata:[ \t]*(?:#.*)?\r?\n((?:[ ][^\n]*(?:\n|$))*)/m.exec(text) ?? [];
+  const [, below = ''] = /^metadata:[ \t]*(?:#.*)?\r?\n((?:[ ][^\n]*(?:\n|$)){0,1000})/m.exec(text) ?? [];
   return {
     apiVersion: /^apiVersion:[ \t]*["']?([\w./-]+)/m.exec(text)?.[1],
     kind: /^kind:[ \t]*["']?(\w+)/m.exec(text)?.[1],
@@ -115,10 +137,10 @@ function brokenProblems(text: string, failure: Parameters<typeof syntaxProblem>[
   return sortedByPosition([...advice, ...withoutExplained(text, [syntaxProblem(text, failure)], advice)]);
 }
 
-function patchProblems(text: string, document: LazyDocument, value: JsonMap, { check, catalogFor }: Rules): readonly Problem[] {
+function patchProblems(text: string, document: LazyDocument, value: JsonMap, { check, catalogFor, isDense }: Rules): readonly Problem[] {
   const patch = withoutDirectives(value);
   const findings = findingsInPatch(check(patch, catalogFor), patch);
-  return findings.length === 0 ? [] : findingProblems(text, document(), findings, catalogFor);
+  return isDense || findings.length === 0 ? unplacedProblems(findings) : findingProblems(text, document(), findings, catalogFor);
 }
 
 /** Checks that apiVersion and kind exist, then applies the rules of the API server. */
@@ -126,15 +148,16 @@ function contentProblems(
   text: string,
   document: LazyDocument,
   value: JsonMap,
-  { check, catalogFor }: Rules,
+  { check, catalogFor, isDense }: Rules,
 ): readonly Problem[] | 'template' {
   const kind = stringAt(value, 'kind') ?? '';
-  if (kind === '' || stringAt(value, 'apiVersion') === undefined) return typeProblems(text, document(), value);
+  if (!isDense && (stringAt(value, 'kind') === undefined || stringAt(value, 'apiVersion') === undefined))
+    return typeProblems(text, document(), value);
   const isList = kind.endsWith('List') && Array.isArray(value['items']);
   // `DeploymentList` and similar kinds are checked like `List`: item by item.
   const all = check(isList ? { ...value, kind: 'List' } : value, catalogFor);
   if (all.some((finding) => finding.severity === 'error' && hasPlaceholder(value, finding.path))) return 'template';
-  if (all.length === 0) return [];
+  if (isDense || all.length === 0) return unplacedProblems(all);
   // There is no advice for unknown kinds.
   if (isList || all.every(({ reason }) => reason === 'NoMatch')) return findingProblems(text, document(), all, catalogFor);
   const advice = structureAdvice(text, document(), kind);

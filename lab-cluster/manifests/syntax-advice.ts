@@ -28,6 +28,12 @@ export function characterProblem(text: string, failure: Failure): Problem | unde
   return advice && problemOf(text, start, failure, advice);
 }
 
+/** With non-breaking spaces a document may still be valid YAML, but with other keys than it seems to have. */
+export function copiedSpacesProblem(text: string): Problem | undefined {
+  const advice = copiedSpacesAdvice(text);
+  return advice?.range && { ...advice.range, severity: 'error', code: 'yaml', message: advice.message, fixes: advice.fixes };
+}
+
 export function syntaxProblem(text: string, failure: Failure): Problem {
   const start = startOfLine(text, failure.line ?? 0);
   const words = validValuesOf(failure);
@@ -56,7 +62,7 @@ function lineAt(text: string, start: number): string {
 }
 
 /** Text copied from web pages may contain non-breaking spaces as indentation. */
-const COPIED_SPACES = /(?<=^[ ]*|:[ ]*)\u00a0[ \u00a0]*/m;
+const COPIED_SPACES = /\u00a0(?<=(?:^|:)[ ]*\u00a0)[ \u00a0]*/m;
 
 function copiedSpacesAdvice(text: string): SyntaxAdvice | undefined {
   const found = COPIED_SPACES.exec(text);

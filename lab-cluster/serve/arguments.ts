@@ -59,6 +59,8 @@ export interface CheckArguments {
   readonly command: 'check';
   readonly files: readonly string[];
   readonly format: 'text' | 'json';
+  /** How to report files of other tools, and custom resources without a definition. */
+  readonly unchecked: 'note' | 'error';
 }
 
 export type Arguments =
@@ -82,7 +84,7 @@ interface Wrong {
 
 const VALUE_FLAGS = {
   run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--etcd-members', '--preset', '--runtime', '--images', '--trace']),
-  check: new Set(['--format']),
+  check: new Set(['--format', '--unchecked']),
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
   replay: new Set<string>(),
@@ -215,7 +217,9 @@ function checkArguments(files: readonly string[], values: Values): Parsed {
   const format = values.get('--format') ?? 'text';
   if (files.length === 0) return 'name at least one file or folder';
   if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
-  return { command: 'check', files, format };
+  const unchecked = values.get('--unchecked') ?? 'note';
+  if (unchecked !== 'note' && unchecked !== 'error') return `--unchecked takes note or error, not "${unchecked}"`;
+  return { command: 'check', files, format, unchecked };
 }
 
 function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {

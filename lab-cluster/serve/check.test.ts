@@ -1,8 +1,8 @@
 // Tests the output and the exit code of `kubelab check`.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { definitionManifest } from '../testing/definitions.ts';
 import { parseArguments } from './arguments.ts';
 import { check, type Finding } from './check.ts';
@@ -46,7 +46,7 @@ test('prints position, severity, message and quick fix of each finding, and fail
 test('checks folders recursively, reads UTF-16 files, and recognises patches by their kustomization.yaml', () => {
   const { code, out } = run(folder, '--format', 'json');
   expect(code).toBe(1);
-  const findings = JSON.parse(out) as Finding[];
+  const findings = (JSON.parse(out) as Finding[]).filter(({ severity }) => severity === 'error');
   expect(findings.map(({ file, line, column }) => `${path.relative(folder, file)}:${line}:${column}`)).toEqual([
     'windows.yaml:5:1',
     'wrong.yml:5:1',
@@ -73,4 +73,75 @@ test('fails for a missing path, and still checks the others', () => {
 test('reports errors in its own arguments', () => {
   expect(parseArguments(['check'])).toMatchObject({ command: 'wrong', problem: 'name at least one file or folder' });
   expect(parseArguments(['check', 'a', '--format', 'xml'])).toMatchObject({ problem: '--format takes text or json, not "xml"' });
+});
+
+describe('input that is not checked', () => {
+  const good = misspelt.replace('dta', 'data');
+  const json = (field: string): string => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, [field]: {} });
+  const compose = 'services:\n  web:\n    image: nginx\n';
+  const template = good.replace('name: a', 'name: {{ .Release.Name }}');
+
+  function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
+    const made = mkdtempSync(path.join(folder, 'node_modules', 'case-'));
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(path.dirname(path.join(made, name)), { recursive: true });
+      writeFileSync(path.join(made, name), content);
+    }
+    return made;
+  }
+
+  test.each<readonly [string, string | Uint8Array, string]>([
+    ['a file of more than 2 MB', `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`, ':3512:1: error: unknown field "dta"'],
+    ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '"dta"'],
+    ['UTF-16 without a byte order mark', Buffer.from(good, 'utf16le'), 'is not text in UTF-8'],
+    ['a template', template, 'Render it first'],
+    ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'Render it first'],
+    ['a document without a type after a manifest', `${good}---\nspec:\n  replicas: 2\n`, ':8:1: error: This is not a Kubernetes object'],
+    ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'no matches for kind "Pood"'],
+    ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'no matches for kind'],
+    ['an array of objects', `[${json('dta')}]`, 'This is not a Kubernetes object'],
+    ['broken JSON', json('data').slice(0, -1), 'cannot be read'],
+    ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: unknown field "dta"'],
+    ['an object after the line ...', `${good}...\n${json('dta')}\n`, ':8:1: error: The object has ended'],
+    ['a List in a List', `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`, '"dta"'],
+  ])('%s fails, by its name and in a folder', (_, content, expected) => {
+    const made = folderWith({ 'good.yaml': good, 'case.yaml': content });
+    for (const named of [path.join(made, 'case.yaml'), made])
+      expect(run(named)).toMatchObject({ code: 1, out: expect.stringContaining(expected) });
+  });
+
+  test('a file beyond the limit is refused', () => {
+    const file = path.join(folderWith({ 'large.yaml': good }), 'large.yaml');
+    truncateSync(file, 32_000_001);
+    expect(run(file)).toMatchObject({ code: 1, err: expect.stringContaining('larger than the limit of 32 MB') });
+  });
+
+  test('it fails if a folder, or all files together, have no object', () => {
+    const made = folderWith({ 'empty.yaml': '', 'compose.yaml': compose, 'list.yaml': 'apiVersion: v1\nkind: List\nitems: []\n' });
+    const files = ['empty.yaml', 'compose.yaml', 'list.yaml'].map((name) => [path.join(made, name)]);
+    for (const words of [...files, [made], [folderWith({}), path.join(folder, 'good.yaml')]])
+      expect(run(...words)).toMatchObject({ code: 1, err: expect.stringContaining('has no Kubernetes object to check') });
+  });
+
+  test('files of other tools get a note, which --unchecked error makes an error', () => {
+    const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: a\n', 'chart/templates/a.yaml': template };
+    const made = folderWith({ ...chart, 'good.yaml': good, 'compose.yaml': compose, 'ci.yaml': 'jobs: {}\n', 'package.json': '{}' });
+    const { code, out } = run(made);
+    expect([code, out.match(/information: .* not checked/g)?.length]).toEqual([0, 4]);
+    expect(run(made, '--unchecked', 'error').code).toBe(1);
+    const withGood = (name: string): number => run(path.join(made, name), path.join(made, 'good.yaml')).code;
+    expect(['compose.yaml', 'ci.yaml', 'chart/templates/a.yaml'].map(withGood)).toEqual([0, 1, 1]);
+  });
+
+  test('JSON files in a folder are checked', () => {
+    expect(run(folderWith({ 'good.yaml': good, 'a.json': json('dta') })).out).toContain('unknown field "dta"');
+  });
+
+  test.skipIf(process.platform === 'win32')('links in a folder are followed, and a broken one fails', () => {
+    const made = folderWith({ 'good.yaml': good });
+    symlinkSync(made, path.join(made, 'loop'));
+    symlinkSync(path.join(made, 'none'), path.join(made, 'broken.yaml'));
+    symlinkSync(path.join(folder, 'wrong.yml'), path.join(made, 'link.yaml'));
+    expect(run(made)).toEqual({ code: 1, out: expect.stringContaining('link.yaml:5:1'), err: expect.stringContaining('broken.yaml') });
+  });
 });

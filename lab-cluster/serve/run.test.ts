@@ -42,6 +42,19 @@ async function kubelab(text: string, ...flags: readonly string[]): Promise<Ended
 }
 
 describe('kubelab run', () => {
+  test.each([
+    ['a tab', configMap('a').replace('  name', '\tname'), 'error parsing', ':4:1: error: YAML does not allow tabs'],
+    ['a code fence', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`, 'error parsing', ':1:1: error: This line belongs to Markdown'],
+    ['a no-break space', configMap('a').replace('  name', '\u00a0\u00a0name'), 'name', ':4:1: error: These are non-breaking spaces'],
+  ])("adds a plain message to kubectl's for %s", async (_, text, first, plain) => {
+    const { code, err } = await kubelab(text);
+    expect([code, err.split('\n')[0], err.split('\n').at(-1)]).toEqual([1, expect.stringContaining(first), expect.stringContaining(plain)]);
+  });
+
+  test('refuses a file beyond the limit before it reads it', async () => {
+    expect(await kubelab('a: b\n'.repeat(6_500_000))).toEqual({ code: 1, out: [], err: expect.stringContaining('limit of 32 MB') });
+  });
+
   test('prints the same history for the same seed, and another one for another seed', async () => {
     const [first, again, other] = [
       await kubelab(deployment),

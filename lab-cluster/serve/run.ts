@@ -16,6 +16,7 @@ import { applyManifests } from '../kubectl/apply.ts';
 import { type ReadObjects, readObjects } from '../kubectl/read-objects.ts';
 import { RestMapper } from '../kubectl/resources.ts';
 import type { RunArguments } from './arguments.ts';
+import { syntaxLines } from './check.ts';
 import { ClusterApi } from './cluster-api.ts';
 import { type Until, parseCondition } from './condition.ts';
 import { errorCode } from './error-code.ts';
@@ -47,7 +48,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const manifests = readManifests(args.files, output);
   if (manifests === undefined) return 1;
   if (manifests.every(({ objects }) => objects.length === 0)) {
-    for (const { errors } of manifests) for (const line of errors) output.err(line);
+    for (const { source, text, errors } of manifests) for (const line of [...errors, ...syntaxLines(source, text)]) output.err(line);
     if (manifests.every(({ errors }) => errors.length === 0)) output.err('error: no objects passed to apply');
     return 1;
   }
@@ -104,6 +105,7 @@ function ownImages({ images }: RunArguments, output: Output): readonly ImageDefi
 
 interface ManifestFile extends ReadObjects {
   readonly source: string;
+  readonly text: string;
 }
 
 function readManifests(files: readonly string[], output: Output): ManifestFile[] | undefined {
@@ -117,7 +119,7 @@ function readManifests(files: readonly string[], output: Output): ManifestFile[]
       output.err(`error: the path "${source}" ${isMissing ? 'does not exist' : `cannot be read: ${textOf(error)}`}`);
       return undefined;
     }
-    read.push({ source, ...readObjects(text, source === '-' ? 'STDIN' : source) });
+    read.push({ source, text, ...readObjects(text, source === '-' ? 'STDIN' : source) });
   }
   return read;
 }
@@ -133,16 +135,18 @@ async function applyAll(cluster: Cluster, files: readonly ManifestFile[], output
   const mapper = new RestMapper(api);
   const stored: KubeObject[] = [];
   let ok = true;
-  for (const { source, objects, errors } of files) {
+  for (const { source, text, objects, errors } of files) {
     output.out(`$ kubectl apply -f ${source}`);
-    ok &&= errors.length === 0;
     for (const line of errors) output.err(line);
-    if (objects.length === 0 && errors.length > 0) continue;
-    for (const outcome of await applyManifests(api, mapper, objects, { source, namespace: 'default' })) {
-      ok &&= outcome.ok;
+    const isUnreadable = objects.length === 0 && errors.length > 0;
+    const outcomes = isUnreadable ? [] : await applyManifests(api, mapper, objects, { source, namespace: 'default' });
+    for (const outcome of outcomes) {
       if (outcome.after !== undefined) stored.push(outcome.after);
       for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
     }
+    if (errors.length === 0 && outcomes.every((outcome) => outcome.ok)) continue;
+    ok = false;
+    for (const line of syntaxLines(source, text)) output.err(line);
   }
   return { ok, objects: stored };
 }

@@ -26,7 +26,7 @@ const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed
   [--runtime NAME] [--etcd-members N] [--images DIR] [--trace FILE]
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
-FILE is a YAML or JSON file, or - for standard input.
+FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for standard input.
 
   --until CONDITION  run until the condition holds; fail if it does not within 10 simulated minutes:
                        deployment/web:ready            all pods of the workload are updated and ready
@@ -100,19 +100,21 @@ Another release starts the file's stored state instead, and says so.
 
 Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
 
-const CHECK_USAGE = `kubelab check FILE… [--format text|json]
+const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked note|error]
 
 Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. Nothing is started.
 
-  FILE               a file, - for standard input, or a folder: all .yaml and .yml files in it and below, at most 10,000
-                     (node_modules and .git are left out)
+  FILE               a file of at most 32 MB, - for standard input, a pattern such as *.yaml, or a folder: all .yaml, .yml and
+                     .json files in it and below, at most 10,000 (node_modules and .git are left out)
   --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
                      json: a list of {file, line, column, severity, message, fixes}
+  --unchecked HOW    note (default) or error: how to report files of other tools (Helm charts in a folder, kubeconfigs,
+                     docker-compose, …), and custom resources whose definition is in none of the files
 
-Files that are not for a cluster (Helm charts, kubeconfigs, docker-compose, …) have no findings. In a patch that a
-kustomization.yaml names, only the given fields are checked.
+In a patch that a kustomization.yaml names, only the given fields are checked.
 
-Exits 0 without errors, 1 with errors or when a file cannot be read. Warnings do not count as errors.`;
+Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
+with 0. Warnings do not count as errors.`;
 
 const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE]
 

@@ -2,7 +2,8 @@
 // API server as a dry run. Prints errors that the server does not confirm, rejections that the editor misses, and totals.
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { manifestFiles, readingOf } from '../serve/check.ts';
+import { readingOf } from '../serve/check.ts';
+import { manifestFiles } from '../serve/manifest-folder.ts';
 import { readText, roleOfFile } from '../manifests/manifest-file.node.ts';
 import type { ManifestOutline, Problem } from '../manifests/manifest-types.ts';
 import { DryRuns, type Verdict } from './dry-runs.ts';

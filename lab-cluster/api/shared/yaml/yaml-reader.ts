@@ -12,6 +12,8 @@ export type ReadYaml =
       readonly value: unknown;
       /** The duplicate keys with their lines, in the words of a strict decoder. */
       readonly duplicates: readonly string[];
+      /** The line of the first token after the document, from 0, if there is one. */
+      readonly restLine?: number;
     }
   | {
       readonly ok: false;
@@ -64,9 +66,11 @@ class YamlReader {
         value = this.#node(true, false);
     }
     // Upstream also scans the first token after the document, which can contain an error, and ignores all other documents.
-    this.#scanner.peek();
+    const { type, line } = this.#scanner.peek();
     const { problem, duplicates } = this.#values;
-    return problem === undefined ? { ok: true, value, duplicates } : { ok: false, problem };
+    return problem === undefined
+      ? { ok: true, value, duplicates, ...(type !== 'stream-end' && { restLine: line }) }
+      : { ok: false, problem };
   }
 
   #readDirectives(): void {

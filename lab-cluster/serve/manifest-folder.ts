@@ -1,0 +1,30 @@
+// Lists the files of a folder that may have manifests.
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import path from 'node:path';
+
+/** A folder with more is probably not a folder of manifests. */
+const MOST_FILES = 10_000;
+
+const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
+
+/** Returns the file itself. For a folder, returns its YAML and JSON files and those of its subfolders, in order. Follows links. */
+export function manifestFiles(named: string): readonly string[] {
+  if (named === '-' || !statSync(named).isDirectory()) return [named];
+  const files: string[] = [];
+  const visited = new Set<string>();
+  const collect = (folder: string): void => {
+    const real = realpathSync(folder);
+    if (visited.has(real)) return;
+    visited.add(real);
+    for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
+      const inside = path.join(folder, entry.name);
+      // A broken link counts as a file, so that reading it fails.
+      const facts = entry.isSymbolicLink() ? (existsSync(inside) ? statSync(inside) : undefined) : entry;
+      if (facts?.isDirectory() === true && !SKIPPED_FOLDERS.has(entry.name)) collect(inside);
+      else if (facts?.isFile() !== false && /\.(?:ya?ml|json)$/i.test(entry.name)) files.push(inside);
+      if (files.length > MOST_FILES) throw new Error(`it has more than ${MOST_FILES} YAML and JSON files`);
+    }
+  };
+  collect(named);
+  return files;
+}
