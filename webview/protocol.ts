@@ -121,11 +121,8 @@ export type ToView =
   | { readonly type: 'showLive' }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
-  /**
-   * The extension asks the view to show a request, an object or a packet, after a command or a click in the editor.
-   * `others` are further requests of the same file. The view replays the one with the most components.
-   */
-  | { readonly type: 'showEpisode'; readonly episode: Episode; readonly others?: readonly Episode[] }
+  /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */
+  | { readonly type: 'showEpisode'; readonly episode: Episode }
   | { readonly type: 'select'; readonly object: string; readonly explanation: Explanation }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }

@@ -3,6 +3,7 @@
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { applyManifests, deleteManifests, flattenLists, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
+import { apiForFile } from '../../lab-cluster/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { stringAt, valueAt } from '../../lab-cluster/kubectl/values.ts';
@@ -24,8 +25,7 @@ export interface ManifestText {
 export async function applyText(app: App, manifest: ManifestText): Promise<void> {
   const sent = await send(app, manifest, 'apply');
   if (sent === undefined) return;
-  const changes = sent.outcomes.filter(({ change }) => change === 'created' || change === 'configured').length;
-  if (changes > 0) await showRequest(app, changes);
+  if (sent.outcomes.some(({ change }) => change === 'created' || change === 'configured')) await showRequest(app);
   showOutcomes(app, sent.outcomes, sent);
 }
 
@@ -73,7 +73,8 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
   app.log('', `$ kubectl ${verb} -f ${source}`);
   try {
     const act = verb === 'apply' ? applyManifests : deleteManifests;
-    const outcomes = [...(await act(app.api, app.mapper, objects, { source, namespace: app.namespace })), ...unread];
+    const api = apiForFile(app.api, { id: Date.now(), objects: flattenLists(objects).length, name: source });
+    const outcomes = [...(await act(api, app.mapper, objects, { source, namespace: app.namespace })), ...unread];
     app.log(...outcomes.flatMap((outcome) => outcome.lines));
     app.sentManifests.fire({ verb, text, source, uri: document?.uri, isAccepted: outcomes.every(({ ok }) => ok) });
     if (verb === 'apply' && document !== undefined) {
@@ -112,11 +113,11 @@ function unreadable(line: string): Outcome {
   return { ok: false, lines: [line], change: 'failed' };
 }
 
-async function showRequest(app: App, changes: number): Promise<void> {
+async function showRequest(app: App): Promise<void> {
   const wanted = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
   // While the user steps through the cluster, a replay of the request would show another instant than the debugger.
   if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached) return;
-  await app.clusterView.showNewestEpisode(changes);
+  await app.clusterView.showNewestEpisode();
 }
 
 export function showOutcomes(app: App, outcomes: readonly Outcome[], { underlinedIn }: Shown = {}): void {

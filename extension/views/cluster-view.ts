@@ -64,8 +64,6 @@ const objectCommands: ReadonlySet<string> = new Set<ObjectCommand>([
   'fillMachine',
 ]);
 
-/** A file may cause many requests. At most this many of them are compared. */
-const maxEpisodes = 8;
 /** How many spans of an episode are sent to the page. The page requests more if it needs them. */
 const maxSpans = 500;
 
@@ -170,12 +168,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showStep', span });
   }
 
-  /** Replays the newest request. With `count`, the page chooses among the newest requests the one that caused work in most components. */
-  async showNewestEpisode(count = 1): Promise<void> {
-    const newest = await this.#lab.call('episodes', { limit: Math.min(count, maxEpisodes) });
-    const episodes = await Promise.all(newest.map(({ root }) => this.#lab.call('episode', { root, limit: maxSpans })));
-    const [episode, ...others] = episodes;
-    if (episode !== undefined) this.#deliver({ type: 'showEpisode', episode, others });
+  /** Replays the newest request. */
+  async showNewestEpisode(): Promise<void> {
+    const [newest] = await this.#lab.call('episodes', { limit: 1 });
+    if (newest === undefined) return;
+    this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }) });
   }
 
   /** Call this when manifests of the document were applied. */

@@ -1,5 +1,6 @@
 // The Kubernetes API as the extension uses it: requests and watches. The simulated cluster implements it.
 import type { Status } from '../api/shared/errors/status.ts';
+import { type FileMark, withFileMark } from '../api/shared/requests/file-mark.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../api/shared/requests/request.ts';
 
 /** `frames` is called in watch order. `closed` is called once when the watch ends, except after `cancel`. */
@@ -16,6 +17,14 @@ export interface KubeApi {
   request(request: ApiRequest): Promise<ApiResponse>;
   /** Watches a collection. The existing objects come first, in at least one call of `frames`, even if there are none. */
   watch(path: string, listener: WatchListener): WatchSession;
+}
+
+/** The cluster view shows all writes that are sent through the result as one request. */
+export function apiForFile(api: KubeApi, file: FileMark): KubeApi {
+  return {
+    request: (request) => api.request(request.method === 'GET' || file.objects < 2 ? request : withFileMark(request, file)),
+    watch: (path, listener) => api.watch(path, listener),
+  };
 }
 
 /** True when the response is an error Status. */

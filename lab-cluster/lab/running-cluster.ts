@@ -1,6 +1,7 @@
 // Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the history.
 import { createAuthority } from '../x509/authority.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
+import { splitFileMark } from '../api/shared/requests/file-mark.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import type { Action, BootStep, Cluster, ClusterParts, Input, InputLimit, LoggedInput, Output } from './cluster-types.ts';
 import { type StoredChange, StoreObserver } from './observe-store.ts';
@@ -10,6 +11,7 @@ import type { Server } from '../apiserver/server-state.ts';
 import { storeOf } from '../etcd/data.ts';
 import type { PacketLog } from './cluster-network.ts';
 import type { ComputerCalls } from './computer-calls.ts';
+import { EpisodeList } from './episode-list.ts';
 import { EtcdCalls } from './etcd-calls.ts';
 import { FaultBoard } from '../faults/board.ts';
 import { Switches } from './faults.ts';
@@ -21,7 +23,6 @@ import { explain } from './observe-why.ts';
 import { type KubectlProcess, actionOf, describeRequest, objectOf } from './kubectl-process.ts';
 import { PictureMaker, type WatchedControllers } from './collect-picture.ts';
 import { invariant } from '../sim/invariant.ts';
-import { NewestEntries } from './newest-entries.ts';
 import type { SessionHandlers } from './session-handlers.ts';
 import { Sessions } from './sessions.ts';
 import { describeVisit, objectOfVisit, withService } from './visits.ts';
@@ -29,6 +30,7 @@ import { type Extent, type SavedState, saveState } from './saved-state.ts';
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../sim/sim.ts';
 import { collectEpisode, episodeAround, episodeTitle } from '../view/episode.ts';
+import { collectFileEpisode, fileTitle } from '../view/file-episode.ts';
 import type { ClusterPicture, Episode, Explanation, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import { spanRow, storedRow } from '../view/span-row.ts';
 import { type Why, whyOf } from '../view/why/why.ts';
@@ -55,8 +57,6 @@ export interface Assembly {
   readonly packets: PacketLog;
 }
 
-/** No view shows more episodes, and the trace has dropped most of the older ones. */
-const MOST_EPISODES = 5_000;
 /** A client needs more events than this to learn of a revision and have it compacted. */
 const EVENTS_BETWEEN_ARCHIVING = 4;
 
@@ -79,7 +79,7 @@ export class RunningCluster implements Cluster {
   readonly #auditListeners = new Set<AuditListener>();
   readonly #waiting = new Map<Input, string>();
   /** Spans of the inputs that begin an episode, oldest first. Requests that only read begin none. */
-  #roots = new NewestEntries<SpanId>(MOST_EPISODES);
+  #roots = new EpisodeList();
   readonly #streams = new Map<number, Stream>();
   readonly #sessions: Sessions;
   readonly #etcdCalls: EtcdCalls;
@@ -304,15 +304,16 @@ export class RunningCluster implements Cluster {
   }
 
   forgetEpisodes(): void {
-    this.#roots = new NewestEntries(MOST_EPISODES);
+    this.#roots = new EpisodeList();
   }
 
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[] {
     const newest: { root: SpanId; title: string; startUs: Micros }[] = [];
-    for (const root of this.#roots.newestFirst()) {
+    for (const { root, file } of this.#roots.newestFirst()) {
       const record = this.#kernel.trace.get(root);
       if (record === undefined || newest.length >= limit) break;
-      newest.push({ root: record.id, title: episodeTitle(spanRow(record), this.#store.catalog), startUs: record.startUs });
+      const title = file === undefined ? episodeTitle(spanRow(record), this.#store.catalog) : fileTitle(spanRow(record), file);
+      newest.push({ root, title, startUs: record.startUs });
     }
     return newest;
   }
@@ -322,6 +323,8 @@ export class RunningCluster implements Cluster {
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
     const step = spanRow(record);
     const later = this.#rows(record.startUs, this.nowUs, step.background);
+    const file = this.#roots.fileAt(root);
+    if (file !== undefined) return collectFileEpisode(file, step, later, limit, this.#store.catalog);
     if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);
     return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit, this.#store.catalog);
   }
@@ -345,10 +348,10 @@ export class RunningCluster implements Cluster {
   }
 
   #request(input: Input & { type: 'api' }, answer: (output: Output) => void): void {
-    const { request } = input;
+    const { request, file } = splitFileMark(input.request);
     this.#waiting.set(input, describeRequest(request));
     this.#kernel.input(actionOf(request), objectOf(request), (ctx) => {
-      if (request.method !== 'GET') this.#roots.push(ctx.span);
+      if (request.method !== 'GET') this.#roots.push(ctx.span, file);
       const answered = (response: ApiResponse, fault: NetFault | undefined): void => {
         this.#waiting.delete(input);
         answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span: ctx.span });

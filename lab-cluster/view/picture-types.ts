@@ -215,7 +215,7 @@ export interface ActivityRow {
   readonly bins: readonly number[];
 }
 
-/** All steps that one input caused. The user follows one episode at a time. */
+/** All steps that one input or one file caused. The user follows one episode at a time. */
 export interface Episode {
   readonly root: SpanId;
   /** What was done, for example `apply deployments/default/web`. */
@@ -224,6 +224,8 @@ export interface Episode {
   readonly spans: readonly SpanRow[];
   /** True if steps are missing, because the trace has dropped them or there are more than the caller's limit. */
   readonly truncated: boolean;
+  /** Only for a file with several writes: the input and the title of each write whose steps are in `spans`. */
+  readonly writes?: readonly { readonly root: SpanId; readonly title: string }[];
 }
 
 /** The result of one scheduler plugin for one node. */

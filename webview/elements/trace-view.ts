@@ -113,7 +113,7 @@ export class TraceView extends ViewElement {
 
   #title(x0: number) {
     const { trace } = this;
-    const words = trace === undefined ? 'No change yet' : `${trace.title}${trace.truncated ? ' (in part)' : ''}`;
+    const words = trace === undefined ? 'No change yet' : `${trace.title}${trace.truncated ? ' (not all steps)' : ''}`;
     const lines = titleLines(words, namesRoom(x0), this.font).map((line) => html`<span>${line}</span>`);
     const style = `width:${x0 - 12}px;height:${traceHead + axisHeight}px`;
     return html`<div class="title" title=${words} .style=${style}>${lines}</div>`;

@@ -66,6 +66,7 @@ export function buildTrace(episode: Episode): TraceModel {
     bars,
     arrows: arrowsOf(steps, builder),
     truncated: episode.truncated,
+    ...(episode.writes && { writes: episode.writes }),
     spanCount: episode.spans.length,
     open: spans.some((span) => span.endUs < 0),
   };
@@ -124,7 +125,9 @@ function place(builder: Builder, span: SpanRow): void {
     case 'serve':
     case 'commit': {
       const first = span.kind === 'serve' ? !builder.sawServe : !builder.sawCommit;
-      if (first && !isEvent(span)) {
+      // Each rejected object of a file needs the step that says why.
+      const isRejection = span.kind === 'serve' && span.code >= 400 && cause?.component === 'kubectl';
+      if ((first || isRejection) && !isEvent(span)) {
         builder.sawServe ||= span.kind === 'serve';
         builder.sawCommit ||= span.kind === 'commit';
         begin(builder, span, 'request', cause);

@@ -76,7 +76,10 @@ export function lastRefusal({ trace, lab }: Pick<ViewData, 'trace' | 'lab'>): Re
   if (trace === undefined || trace.root !== lab?.newest) {
     return undefined;
   }
-  const asked = trace.steps.findLast((step) => step.trigger === 'start');
+  const sent = trace.steps.filter((step) => step.trigger === 'start');
+  // A file has a request for each object. A later request for the same object is a retry.
+  const newest = [...new Map(sent.map((step) => [step.requests.at(-1)?.object, step])).values()];
+  const asked = trace.writes === undefined ? sent.at(-1) : newest.find(({ failed }) => failed);
   const request = asked?.requests.at(-1);
   if (asked === undefined || request === undefined || request.endUs < 0 || request.code < 400) {
     return undefined;
@@ -84,7 +87,7 @@ export function lastRefusal({ trace, lab }: Pick<ViewData, 'trace' | 'lab'>): Re
   const refusing = trace.steps.find((step) => step.spans.some((span) => span.kind === 'serve' && span.cause === request.id));
   const words = refusing?.spans[0]?.decided || request.saw;
   return {
-    title: trace.title,
+    title: trace.writes?.find(({ root }) => root === request.cause)?.title ?? trace.title,
     by: refusing === undefined ? '' : placeOf(refusing.spans[0]?.component ?? '').title,
     why: words.replace(/^(Refused|the server refused \(\d+\)): /, ''),
     code: request.code,

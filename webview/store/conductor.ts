@@ -6,7 +6,7 @@ import type { Selection } from '../subjects/registry.ts';
 import type { FaultWish, ObjectCommand, ToView } from '../protocol.ts';
 import { CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
-import { episodeAbout, mostEventful, spanLimit, stepOfRoot } from './episodes.ts';
+import { episodeAbout, spanLimit, stepOfRoot } from './episodes.ts';
 import { createExplainer } from './explainer.ts';
 import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
@@ -71,7 +71,7 @@ export class Conductor implements UserActions {
         this.#store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
         return this.#poller.wake();
       case 'showEpisode':
-        return this.#follow(mostEventful([message.episode, ...(message.others ?? [])]) ?? message.episode, true);
+        return this.#follow(message.episode, true);
       case 'select':
         this.#store.dispatch({ do: 'select', selection: { kind: 'object', object: message.object } });
         return this.#explainer.give(message.explanation);

@@ -1,20 +1,12 @@
 // Chooses the request that the view shows, and the step of it.
 import type { Episode, SpanId } from '../../lab-cluster/index.ts';
-import { buildTrace } from './build-trace.ts';
 import type { HostLink } from './host-link.ts';
-import { mainSteps } from './request-steps.ts';
 import type { TraceModel } from './trace-model.ts';
 
 /** A request with more spans is cut short, because users cannot follow so many steps and they take time in the extension host. */
 export const spanLimit = 600;
 /** How many of the newest requests are searched for the selected object. */
 const episodesSearched = 20;
-
-/** The request with the most steps that matter. Among equals it is the newest, which is the first. */
-export function mostEventful(episodes: readonly Episode[]): Episode | undefined {
-  const lengths = episodes.map((episode) => mainSteps(buildTrace(episode)).length);
-  return episodes[lengths.indexOf(Math.max(...lengths))];
-}
 
 /** The newest request that touched the object. */
 export async function episodeAbout(host: HostLink, object: string): Promise<Episode | undefined> {

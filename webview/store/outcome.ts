@@ -49,7 +49,13 @@ function outcomeOf(picture: Picture, trace: TraceModel): Answer | undefined {
     const text = 'The API server would accept this. It was a dry run, so nothing changed.';
     return { ...plainAnswer, icon: 'check', text, place: 'Now' };
   }
-  const object = trace.steps[0]?.spans[0]?.object ?? '';
+  const objects = trace.steps.filter(({ trigger }) => trigger === 'start').map(({ spans }) => spans[0]?.object);
+  const workloads = picture.loops.map(loopObject).filter((workload) => objects.includes(workload));
+  // No single workload is the result of a file with several.
+  if (trace.writes !== undefined && (workloads.length > 1 || trace.truncated)) {
+    return undefined;
+  }
+  const object = (trace.writes && workloads[0]) ?? trace.steps[0]?.spans[0]?.object ?? '';
   const outcome = workloadOutcome(picture, trace, object) ?? serviceOutcome(picture, object) ?? replacementOutcome(picture, trace, object);
   if (outcome !== undefined) {
     return outcome;

@@ -4,22 +4,12 @@ import type { Cluster, PacketWalk } from '../../lab-cluster/index.ts';
 import { packetAction } from '../../lab-cluster/lab/packet-action.ts';
 import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
-import { labState } from '../dev/scene.ts';
+import { viewOf } from '../dev/cluster-state.ts';
 import { reduce } from './reduce.ts';
 import { shownSteps } from './numbered-steps.ts';
 import { answerOf, hasFacts } from './subject.ts';
-import { initialState, type ViewState } from './view-state.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
-
-/** The state of the view for this cluster, with its newest request. */
-function viewOf(cluster: Cluster): ViewState {
-  const lab = labState({ timeUs: cluster.nowUs, revision: cluster.revision, newest: cluster.newestEpisode, idle: cluster.idle });
-  const episode = cluster.episode(cluster.newestEpisode, 2000);
-  const withLab = reduce(initialState, { do: 'lab', state: lab });
-  const withPicture = reduce(withLab, { do: 'picture', delta: { ...cluster.picture(), reset: true }, cursor: { at: 'live' } });
-  return reduce(withPicture, { do: 'episode', episode });
-}
 
 function apply(cluster: Cluster, body: unknown): void {
   cluster.apply({ type: 'api', request: { method: 'POST', path: deployments, body } });

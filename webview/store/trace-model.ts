@@ -1,5 +1,5 @@
 // The data of the trace as it is drawn: lanes, bars, numbered steps and arrows. build-trace.ts creates it.
-import type { Micros, SpanId, SpanRow } from '../../lab-cluster/index.ts';
+import type { Episode, Micros, SpanId, SpanRow } from '../../lab-cluster/index.ts';
 
 export interface Lane {
   readonly key: string;
@@ -73,6 +73,7 @@ export interface TraceModel {
   readonly bars: readonly Bar[];
   readonly arrows: readonly Arrow[];
   readonly truncated: boolean;
+  readonly writes?: Episode['writes'];
   readonly spanCount: number;
   /** True while one of the spans has not ended. */
   readonly open: boolean;

@@ -1,0 +1,69 @@
+// Tests in a real simulated cluster that the view shows the writes from one file as one request.
+import { beforeAll, describe, expect, it } from 'vitest';
+import { withFileMark } from '../../lab-cluster/api/shared/requests/file-mark.ts';
+import type { Cluster } from '../../lab-cluster/index.ts';
+import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
+import { viewOf } from '../dev/cluster-state.ts';
+import { shownSteps } from './numbered-steps.ts';
+import { stepText } from './step-text.ts';
+import { answerOf } from './subject.ts';
+
+type Write = readonly [path: string, body: unknown];
+
+const deployment = (name: string, replicas = 1): Write => [
+  '/apis/apps/v1/namespaces/default/deployments',
+  deploymentManifest(name, replicas),
+];
+const service = (name: string): Write => ['/api/v1/namespaces/default/services', serviceManifest(name)];
+const configMap = (name: string): Write => ['/api/v1/namespaces/default/configmaps', { metadata: { name } }];
+const names = (prefix: string, count: number): readonly string[] => Array.from({ length: count }, (_, index) => `${prefix}-${index}`);
+
+describe('a file with several objects', () => {
+  let cluster: Cluster;
+  let files = 0;
+  beforeAll(() => {
+    cluster = bootedCluster();
+  });
+
+  function applyFile(name: string, writes: readonly Write[], objects = writes.length): void {
+    const file = { id: ++files, objects, name };
+    for (const [path, body] of writes) {
+      let isAnswered = false;
+      const request = withFileMark({ method: 'POST', path, query: { fieldManager: 'kubectl-client-side-apply' }, body }, file);
+      cluster.apply({ type: 'api', request }, () => (isAnswered = true));
+      while (!isAnswered) cluster.step();
+    }
+    cluster.runToIdle(60_000_000);
+  }
+
+  it('names its only workload as the result, also if a Service comes first', () => {
+    applyFile('web.yaml', [service('web'), deployment('web', 3)]);
+    expect(answerOf(viewOf(cluster)).text).toMatch(/^\*\*web\*\* is ready\. All 3 pods run/);
+  });
+
+  it('is one request, whose replay leads to a container even if the file causes more steps than the view takes', () => {
+    applyFile('shop.yaml', [
+      ...names('settings', 11).map(configMap),
+      ...names('shop', 12).flatMap((name) => [service(name), deployment(name)]),
+    ]);
+    expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['apply shop.yaml, 35 objects', 'apply web.yaml, 2 objects']);
+    const view = viewOf(cluster, 500);
+    expect(view.trace).toMatchObject({ title: 'apply shop.yaml, 35 objects', truncated: true });
+    expect(view.trace?.spanCount).toBeLessThanOrEqual(500);
+    const steps = shownSteps(view).map(stepText);
+    expect(steps[0]).toBe('**You** applied Deployment shop-0, one of 35 objects in shop.yaml.');
+    expect(steps.at(-1)).toMatch(/kubelet.* started/i);
+    expect(answerOf(view).text).toMatch(/^All \*\*13 workloads\*\* are ready/);
+  });
+
+  it('shows which object was rejected, although later ones were accepted', () => {
+    applyFile('mixed.yaml', [configMap('good'), configMap('Bad'), ...names('late', 6).map((name) => deployment(name))]);
+    expect(answerOf(viewOf(cluster, 300)).text).toMatch(/^\*\*API server\*\* refused \*\*ConfigMap Bad\*\*: .*RFC 1123/);
+  });
+
+  it('is a new request each time, and is named by its object if only one has changed', () => {
+    applyFile('mixed.yaml', [configMap('bad')], 8);
+    expect(cluster.episodes(2).map(({ title }) => title)).toEqual(['apply ConfigMap bad', 'apply mixed.yaml, 8 objects']);
+  });
+});
