@@ -1,4 +1,5 @@
-// CodeLenses above every manifest: Apply, Diff, Delete, and the present state of the object in the cluster.
+// CodeLenses above every manifest: Apply, Diff, Delete, and the present state of the object in the cluster. A file with several
+// manifests begins with one that applies them all.
 import { vscode } from '../vscode.ts';
 import type { KubeObject, Why } from '../../lab-cluster/index.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
@@ -14,6 +15,7 @@ import { throttle } from '../lab/throttle.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
 import { type Manifests, yamlFiles } from './manifests.ts';
+import { LensRequests } from './lens-requests.ts';
 import { differenceText } from './kind-difference.ts';
 
 /** VS Code requests CodeLenses 250 ms after the last change event, or later if it is busy. More frequent events would delay them forever. */
@@ -80,7 +82,14 @@ class LensProvider implements vscode.CodeLensProvider {
   readonly #addresses: ServiceAddresses;
   readonly #defaultNamespace: () => string;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #refresh = throttle(refreshMs, () => this.#changed.fire());
+  readonly #requests = new LensRequests(
+    () =>
+      vscode.window.visibleTextEditors
+        .filter(({ document }) => vscode.languages.match(yamlFiles, document) > 0)
+        .map(({ document }) => document.uri.toString()),
+    () => this.#changed.fire(),
+  );
+  readonly #refresh = throttle(refreshMs, () => this.#requests.announce());
   readonly #answers = new WhyAnswers((object) => this.#lab.call('why', { object }));
   readonly #askAgain = throttle(whyMs, () => this.#answers.refresh());
   readonly #subscriptions: vscode.Disposable[];
@@ -99,15 +108,15 @@ class LensProvider implements vscode.CodeLensProvider {
     this.#defaultNamespace = defaultNamespace;
     this.#phase = phaseOf(lab);
     this.#subscriptions = [
-      manifests.onDidRead(() => this.#changed.fire()),
+      manifests.onDidRead(() => this.#requests.announce()),
       manifests.onDidClose(() => this.#forgetClosed()),
       vscode.Disposable.from(store.onChange((changes) => this.#note(changes))),
-      vscode.Disposable.from(store.onListed((plural) => this.#held.has(plural) && this.#changed.fire())),
+      vscode.Disposable.from(store.onListed((plural) => this.#held.has(plural) && this.#requests.announce())),
       vscode.Disposable.from(store.onResources(() => this.#refresh())),
       vscode.Disposable.from(lab.onState(() => this.#notePhase())),
       vscode.Disposable.from(addresses.onChange(() => this.#refresh())),
       vscode.Disposable.from(this.#answers.onChange(() => this.#refresh())),
-      vscode.Disposable.from(picture.onShowsPast(() => this.#changed.fire())),
+      vscode.Disposable.from(picture.onShowsPast(() => this.#requests.announce())),
     ];
   }
 
@@ -119,7 +128,9 @@ class LensProvider implements vscode.CodeLensProvider {
     const isLarge = outlines.length > maxStates;
     const withState = !isLarge && this.#phase !== 'none';
     const uri = document.uri.toString();
-    return outlines.flatMap((outline) => {
+    this.#requests.noteRequest(uri);
+    const isOneOfSeveral = outlines.length > 1;
+    const lenses = outlines.flatMap((outline) => {
       const position = document.positionAt(outline.start);
       const range = new vscode.Range(position, position);
       // The note and the address have a separate line, because behind the other CodeLenses they would often be outside the window.
@@ -140,14 +151,17 @@ class LensProvider implements vscode.CodeLensProvider {
                   ? this.#openPage(ref)
                   : slot === 'why'
                     ? whyCommand(ref, answer)
-                    : commandOf(slot, outline, uri),
+                    : commandOf(slot, outline, { uri, isOneOfSeveral }),
             ),
         );
     });
+    const hasFileLens = isOneOfSeveral && !outlines.some(({ isTemplate }) => isTemplate);
+    return hasFileLens ? [fileLens(document, outlines), ...lenses] : lenses;
   }
 
   dispose(): void {
     this.#refresh.dispose();
+    this.#requests.dispose();
     this.#askAgain.dispose();
     for (const held of this.#held.values()) held.dispose();
     vscode.Disposable.from(...this.#subscriptions, this.#changed).dispose();
@@ -213,7 +227,7 @@ class LensProvider implements vscode.CodeLensProvider {
     if (phase === this.#phase) return;
     this.#phase = phase;
     this.#answers.clear();
-    this.#changed.fire();
+    this.#requests.announce();
   }
 
   #note(changes: readonly Change[]): void {
@@ -282,9 +296,24 @@ function whyCommand(ref: ObjectRef | undefined, answer: Why | undefined): vscode
   return { title: `$(question) Why? ${short}`, command: 'kubelab.why', arguments: [ref], tooltip: `${text}\n${next}` };
 }
 
-function commandOf(slot: Exclude<Slot, 'state' | 'why' | 'open'>, outline: ManifestOutline, uri: string): vscode.Command {
+/** It is on the first line, so that a long comment at the top does not hide it. */
+function fileLens(document: vscode.TextDocument, outlines: readonly ManifestOutline[]): vscode.CodeLens {
+  const objects = outlines.reduce((sum, { items }) => sum + Math.max(1, items), 0);
+  return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
+    title: `$(run-all) Apply all ${objects} objects`,
+    command: 'kubelab.applyFile',
+    arguments: [document.uri],
+    tooltip: 'Send the whole file to the API server (kubectl apply -f)',
+  });
+}
+
+function commandOf(
+  slot: Exclude<Slot, 'state' | 'why' | 'open'>,
+  outline: ManifestOutline,
+  { uri, isOneOfSeveral }: { readonly uri: string; readonly isOneOfSeveral: boolean },
+): vscode.Command {
   const target: LensTarget = { uri, start: outline.start };
-  const what = outline.items > 0 ? ` ${countOf(outline.items, 'object')}` : '';
+  const what = outline.items > 0 ? ` ${countOf(outline.items, 'object')}` : isOneOfSeveral ? ' this one' : '';
   switch (slot) {
     case 'apply':
       return {

@@ -73,7 +73,7 @@ export const badInput: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'a file with 500 manifests has a CodeLens above each, and no problems',
+    name: 'a file with 500 manifests has a CodeLens for all and one above each, and no problems',
     async run() {
       const document = await openText(Array.from({ length: 500 }, (_, index) => configMap(index)).join('---\n'));
       await until(
@@ -81,6 +81,7 @@ export const badInput: readonly SuiteTest[] = [
         () => applyLenses(document),
         (count) => count === 500,
       );
+      assert.equal((await lensesOf(document))[0], 'Apply all 500 objects');
       assert.deepEqual(problemsOf(document), []);
     },
   },
@@ -102,5 +103,5 @@ export const badInput: readonly SuiteTest[] = [
 ];
 
 async function applyLenses(document: vscode.TextDocument): Promise<number> {
-  return (await lensesOf(document)).filter((lens) => lens === 'Apply').length;
+  return (await lensesOf(document)).filter((lens) => lens === 'Apply this one').length;
 }

@@ -1,0 +1,44 @@
+// Announces changed CodeLenses until VS Code has requested them. VS Code requests them some time after an announcement, and drops that
+// request if the editor loses the focus meanwhile. Without another announcement, the old state would stay on the screen.
+
+/** Longer than VS Code's usual delay, because each announcement restarts that delay. */
+const firstRepeatMs = 2000;
+/** Each pause is twice the one before. VS Code never requests CodeLenses if the user has switched them off, so there is a limit. */
+const maxRepeats = 5;
+
+export class LensRequests {
+  readonly #visible: () => readonly string[];
+  readonly #fire: () => void;
+  /** The visible documents whose CodeLenses were not requested since the last change. */
+  #stale = new Set<string>();
+  #timer: NodeJS.Timeout | undefined;
+
+  /** `visible` returns the URIs of the visible documents that can have CodeLenses. `fire` tells VS Code of a change. */
+  constructor(visible: () => readonly string[], fire: () => void) {
+    this.#visible = visible;
+    this.#fire = fire;
+  }
+
+  announce(): void {
+    this.#stale = new Set(this.#visible());
+    this.#announce(0);
+  }
+
+  noteRequest(uri: string): void {
+    this.#stale.delete(uri);
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timer);
+  }
+
+  #announce(repeats: number): void {
+    clearTimeout(this.#timer);
+    this.#fire();
+    if (repeats === maxRepeats) return;
+    const repeat = (): void => {
+      if (this.#visible().some((uri) => this.#stale.has(uri))) this.#announce(repeats + 1);
+    };
+    this.#timer = setTimeout(repeat, firstRepeatMs * 2 ** repeats);
+  }
+}
