@@ -1,4 +1,4 @@
-// Opens a sample manifest: the file in the workspace if there is one, otherwise a copy that the user can edit.
+// Opens a sample manifest: its file in the workspace if there is one, otherwise a copy that the user can edit.
 import { vscode } from '../vscode.ts';
 import { defineCommand } from './command.ts';
 
@@ -6,15 +6,18 @@ export const openSample = defineCommand({
   id: 'kubelab.openSample',
   title: 'Open a Sample Manifest',
   async run(app, argument) {
-    const name = typeof argument === 'string' ? argument : 'deployment.yaml';
-    const [inWorkspace] = await vscode.workspace.findFiles(name, undefined, 1);
+    const name = typeof argument === 'string' ? argument : 'first-app.yaml';
+    const content = await textOf(vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', name));
+    const [namesake] = await vscode.workspace.findFiles(name, undefined, 1);
+    // The user's own file may have the same name.
     const document =
-      inWorkspace === undefined ? await copyOf(app.extension.extensionUri, name) : await vscode.workspace.openTextDocument(inWorkspace);
+      namesake !== undefined && (await textOf(namesake)) === content
+        ? await vscode.workspace.openTextDocument(namesake)
+        : await vscode.workspace.openTextDocument({ language: 'yaml', content });
     await vscode.window.showTextDocument(document, { viewColumn: await app.columns.forFiles(), preview: false });
   },
 });
 
-async function copyOf(extensionUri: vscode.Uri, name: string): Promise<vscode.TextDocument> {
-  const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, 'walkthroughs', 'samples', name));
-  return vscode.workspace.openTextDocument({ language: 'yaml', content: new TextDecoder().decode(bytes) });
+async function textOf(file: vscode.Uri): Promise<string> {
+  return new TextDecoder().decode(await vscode.workspace.fs.readFile(file));
 }

@@ -30,6 +30,7 @@ import { openClusterView } from './open-cluster-view.ts';
 import { openLesson } from './open-lesson.ts';
 import { openLessonText } from './open-lesson-text.ts';
 import { openSample } from './open-sample.ts';
+import { openSampleWithTypo } from './open-sample-with-typo.ts';
 import { openService } from './open-service.ts';
 import { openShell } from './open-shell.ts';
 import { openKubelabTerminal } from './open-kubelab-terminal.ts';
@@ -158,6 +159,7 @@ export const commands: readonly Command[] = [
   unserve,
   showCoverage,
   openSample,
+  openSampleWithTypo,
   installGatewayApi,
   openLesson,
   openLessonText,

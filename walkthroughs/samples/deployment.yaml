@@ -1,4 +1,4 @@
-# Three web servers. One field is misspelt: the editor underlines it and offers a fix.
+# Three web servers. One field is misspelt on purpose: the editor underlines it and offers a fix.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

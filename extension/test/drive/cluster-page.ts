@@ -1,6 +1,6 @@
 // Reads and operates the cluster view: its frame, its pods, and the lanes and steps of its trace.
 import type { Frame, Locator, Page } from 'playwright-core';
-import { retry, until, untilUnchanged, webview } from './workbench-actions.ts';
+import { retry, until, webview } from './workbench-actions.ts';
 
 export function clusterPage(page: Page): Promise<Frame> {
   return webview(page, 'kl-cluster-view');
@@ -75,9 +75,9 @@ export async function goToStepOf(page: Page, frame: Frame, title: RegExp): Promi
   await frame.locator('kl-trace .trace').focus();
   /** For example `Step 3 of 5`. */
   const position = async (): Promise<string> => (await frame.locator('kl-inspector .navigation .number').allInnerTexts()).join('');
-  // A key stops the replay, after a short delay.
+  // A key stops the replay.
   await page.keyboard.press('ArrowUp');
-  await untilUnchanged(page, position);
+  await frame.getByRole('button', { name: 'Pause replay' }).waitFor({ state: 'hidden' });
   for (let step = 0; step < 60; step += 1) {
     if ((await frame.locator('kl-inspector .answer b').getByText(title).count()) > 0) return;
     const before = await position();

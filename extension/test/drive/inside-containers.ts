@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
+import { untilDrawn } from './drawn.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { codeLens, editorTab, openFile, openSideBar, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
@@ -14,7 +15,7 @@ const usual = { width: 1400, height: 900 };
 async function takeAll(context: StepContext, name: string, prepare?: () => Promise<unknown>): Promise<void> {
   await takeScreenshots(context, name, prepare);
   await context.page.setViewportSize(small);
-  await context.page.waitForTimeout(500);
+  await untilDrawn(context.page);
   await prepare?.();
   await context.page.screenshot({ path: path.join(context.screenshots, `${name}-1280x720.png`) });
   await context.page.setViewportSize(usual);

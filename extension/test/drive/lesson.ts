@@ -4,6 +4,7 @@ import path from 'node:path';
 import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { parse } from 'yaml';
+import { untilDrawn } from './drawn.ts';
 import type { StepContext } from './step.ts';
 import { openSideBar, retry, treeRow, until, webview } from './workbench-actions.ts';
 
@@ -88,8 +89,7 @@ export function untilTabs(page: Page, expected: readonly string[]): Promise<unkn
 /** Fails if axe finds a fault on the lesson page, or if the page scrolls sideways. Then takes a screenshot of the window. */
 export async function inspect({ page, screenshots }: StepContext, name: string): Promise<void> {
   const frame = await lessonPage(page);
-  // Webviews are laid out after the workbench.
-  await page.waitForTimeout(500);
+  await untilDrawn(page);
   await page.screenshot({ path: path.join(screenshots, `lesson-${name}.png`) });
   await frame.evaluate(axe.source);
   const { violations } = await frame.evaluate<axe.AxeResults>("axe.run({ preload: false, rules: { 'target-size': { enabled: true } } })");

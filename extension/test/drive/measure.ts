@@ -11,7 +11,7 @@ export async function activationTimes(page: Page, names: readonly string[]): Pro
   await openFile(page, 'deployment.yaml');
   // VS Code renders only the visible rows of the list.
   await page.setViewportSize({ width: 1400, height: 4000 });
-  await page.waitForTimeout(3_000);
+  await codeLens(page, 'Apply').first().waitFor();
   await runCommand(page, 'Developer: Show Running Extensions');
   const rows = page.locator('.runtime-extensions-editor .monaco-list-row');
   const read = async (): Promise<readonly number[]> => {

@@ -5,10 +5,8 @@ import {
   chooseInMenu,
   clickLens,
   closeTab,
-  codeLens,
   editorTab,
   expandRow,
-  openFile,
   runCommand,
   treeRowNamed,
   treeRow,
@@ -76,19 +74,6 @@ export const runningDeployment: readonly Step[] = [
     name: 'the cluster view shows how a packet to a Service reaches a pod, and the answer',
     async act(context) {
       const { page } = context;
-      // Focus the column of the manifests, so that the file opens there and not in the column of the cluster view.
-      await editorTab(page, 'deployment.yaml').click();
-      await openFile(page, 'service.yaml');
-      await clickLens(page, 'Apply', (timeout) =>
-        codeLens(page, /LoadBalancer|\d+\.\d+\.\d+\.\d+/)
-          .first()
-          .waitFor({ timeout }),
-      );
-      await until(
-        'an address',
-        () => codeLens(page, /\d+\.\d+\.\d+\.\d+/).count(),
-        (count) => count > 0,
-      );
       // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
       await runCommand(page, 'Send a Packet to a Service', 'LoadBalancer');
       const frame = await clusterPage(page);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
+import { untilDrawn } from './drawn.ts';
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import { applyNew, untilAnswer } from './screens.ts';
@@ -32,8 +33,7 @@ async function takeMatrix(context: StepContext, state: string): Promise<void> {
     for (const { name, width, height } of sizes) {
       await page.setViewportSize({ width, height });
       await page.mouse.move(300, 5);
-      // Webviews are laid out after the workbench.
-      await page.waitForTimeout(700);
+      await untilDrawn(page);
       const shot = await page.screenshot({ path: path.join(folder, `${state}-${name}-${theme}.png`) });
       shots.set(name, [...(shots.get(name) ?? []), shot]);
     }

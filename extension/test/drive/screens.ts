@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
+import { untilDrawn } from './drawn.ts';
 import { insideContainers } from './inside-containers.ts';
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { deploymentText } from '../manifests.ts';
@@ -33,7 +34,7 @@ async function takeScreens(context: StepContext, state: string): Promise<void> {
     await page.setViewportSize({ width, height });
     if (terminal) await setPanel(page, 'visible');
     await page.mouse.move(300, 5);
-    await page.waitForTimeout(500);
+    await untilDrawn(page);
     await page.screenshot({ path: path.join(context.screenshots, `${state}-${name}.png`) });
     const frame = await clusterPage(page);
     if (!(await frame.locator('kl-inspector .answer p').first().isVisible())) hiddenAt.push(name);

@@ -1,6 +1,7 @@
 // The type of an end-to-end step and of its arguments, and screenshots in three themes.
 import path from 'node:path';
 import type { Page } from 'playwright-core';
+import { untilDrawn } from './drawn.ts';
 import { retry, runCommand } from './workbench-actions.ts';
 
 export interface StepContext {
@@ -56,6 +57,5 @@ export async function changeTheme({ page }: StepContext, theme: keyof typeof the
   await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   // Move the mouse to a place without a hover.
   await page.mouse.move(720, 890);
-  // Webviews get the theme after the workbench, and need some time to paint.
-  await page.waitForTimeout(300);
+  await untilDrawn(page);
 }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { ask, configMaps } from '../suite/served.ts';
-import { retry, runCommand, statusItem } from './workbench-actions.ts';
+import { retry, runCommand, statusItem, until } from './workbench-actions.ts';
 import type { Step, StepContext } from './step.ts';
 
 export const twoWindows: readonly Step[] = [
@@ -72,8 +72,7 @@ async function kubeconfigInTerminal({ folder }: StepContext, page: Page, name: s
   await retry(async (timeout) => {
     await page.locator('.terminal.xterm').first().click();
     await page.keyboard.type(`printf '%s\\n' "$KUBECONFIG" > ${output}\n`);
-    for (const end = Date.now() + timeout; !read().endsWith('\n'); await page.waitForTimeout(100))
-      if (Date.now() > end) throw new Error(`the terminal did not write to ${output}`);
+    await until(`a line in ${output}`, read, (text) => text.endsWith('\n'), timeout);
   });
   return read().trim();
 }

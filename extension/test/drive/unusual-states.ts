@@ -1,8 +1,9 @@
-// Steps with less common states: a lost node, a Deployment with 250 pods, and a cluster that starts again after a reset.
+// Steps with less common states: a lost node, a Deployment with 250 pods, a reset of the cluster, and a file with 35 objects.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { deploymentText } from '../manifests.ts';
 import { clusterPage, pastBar, returnToLive } from './cluster-page.ts';
-import { codeLens, editorTab, expandRow, openFile, runCommand, treeRows, until } from './workbench-actions.ts';
+import { clickLens, codeLens, editorTab, expandRow, openFile, runCommand, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 export const unusualStates: readonly Step[] = [
@@ -75,7 +76,34 @@ export const unusualStates: readonly Step[] = [
       await takeScreenshots(context, '22-reset');
     },
   },
+  {
+    name: 'the first CodeLens of a file with 35 objects applies them all as one request, and the others apply one each',
+    async act(context) {
+      const { page } = context;
+      const frame = await clusterPage(page);
+      writeFileSync(path.join(context.folder, 'shop.yaml'), shop());
+      await openFile(page, 'shop.yaml');
+      await clickLens(page, 'Apply this one', (timeout) => frame.getByText('apply ConfigMap settings-0').first().waitFor({ timeout }));
+      await clickLens(page, 'Apply all 35 objects', (timeout) =>
+        frame.getByText('one of 35 objects in shop.yaml').first().waitFor({ timeout }),
+      );
+      await page.screenshot({ path: path.join(context.screenshots, '23-file-replay-dark.png') });
+      await returnToLive(frame);
+      await frame.locator('kl-inspector').getByText('All 12 workloads are ready').waitFor();
+      await frame.getByText('apply shop.yaml, 35 objects').first().waitFor();
+      await takeScreenshots(context, '24-file');
+    },
+  },
 ];
+
+/** 11 ConfigMaps, and 12 Deployments with a Service each. */
+function shop(): string {
+  const head = (kind: string, name: string): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
+  const service = (name: string): string => `${head('Service', name)}spec:\n  selector: { app: ${name} }\n  ports: [{ port: 80 }]\n`;
+  const settings = Array.from({ length: 11 }, (_, index) => head('ConfigMap', `settings-${index}`));
+  const parts = Array.from({ length: 12 }, (_, index) => [deploymentText(`shop-${index}`, 1), service(`shop-${index}`)]);
+  return [...settings, ...parts.flat()].join('---\n');
+}
 
 function manifest(replicas: number): string {
   return `apiVersion: apps/v1

@@ -1,6 +1,6 @@
 // Lists the steps of a user's session, from the first manifest to a reset of the cluster. They take screenshots of each state.
 import { runningDeployment } from './running-deployment.ts';
-import { firstApply } from './first-apply.ts';
+import { firstApply, sampleWithTypo } from './first-apply.ts';
 import { unusualStates } from './unusual-states.ts';
 import { viewsAfterApply } from './views-after-apply.ts';
 import { consoleErrors } from './console-errors.ts';
@@ -11,6 +11,7 @@ import { twoWindows } from './two-windows.ts';
 export const userSession: readonly Step[] = [
   ...firstApply,
   ...viewsAfterApply,
+  ...sampleWithTypo,
   ...runningDeployment,
   ...apiServer,
   ...twoWindows,

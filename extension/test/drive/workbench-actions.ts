@@ -88,8 +88,8 @@ export function codeLens(page: Page, text: string | RegExp): Locator {
 }
 
 /**
- * Clicks a CodeLens, and repeats the click if `effect` times out. CodeLenses move while extensions start, so this first waits until the
- * position is stable. After a change of tabs, VS Code first shows cached CodeLenses without commands, so this also waits for the link.
+ * Clicks a CodeLens, and repeats the click if `effect` times out. After a change of tabs, VS Code first shows cached CodeLenses without
+ * commands, so this waits for the link.
  */
 export async function clickLens(page: Page, text: string, effect: (timeout: number) => Promise<unknown>): Promise<void> {
   const lens = page.locator('.codelens-decoration > a').filter({ hasText: text }).first();
@@ -98,26 +98,11 @@ export async function clickLens(page: Page, text: string, effect: (timeout: numb
   const firstMs = 45_000;
   await retry(
     async (timeout) => {
-      await untilStable(page, lens);
       await lens.click();
       await effect(timeout);
     },
     { firstMs },
   );
-}
-
-function untilStable(page: Page, locator: Locator): Promise<void> {
-  return untilUnchanged(page, async () => JSON.stringify(await locator.boundingBox()));
-}
-
-/** Waits until `read` returns the same text twice, with 250 ms in between. */
-export async function untilUnchanged(page: Page, read: () => Promise<string>): Promise<void> {
-  for (let before = await read(); ; ) {
-    await page.waitForTimeout(250);
-    const now = await read();
-    if (now === before) return;
-    before = now;
-  }
 }
 
 /** Places the caret before the first occurrence of `text` that the editor shows, by clicking it. */
@@ -211,10 +196,10 @@ export async function chooseInMenu(page: Page, row: Locator, entry: string): Pro
   await retry(
     async (timeout) => {
       await row.click({ button: 'right' });
-      await item.waitFor({ timeout });
-      // VS Code ignores clicks on a menu that has just opened, because they could belong to the click that opened it.
-      await page.waitForTimeout(300);
-      await item.click({ timeout });
+      // VS Code ignores clicks on a menu that has just opened, but not keys.
+      await item.hover({ timeout });
+      await item.and(page.locator('.focused')).waitFor({ timeout });
+      await page.keyboard.press('Enter');
       await item.waitFor({ state: 'hidden', timeout });
     },
     { afterFailure: () => page.keyboard.press('Escape') },
@@ -223,33 +208,35 @@ export async function chooseInMenu(page: Page, row: Locator, entry: string): Pro
 
 /** The inner frame of the webview that contains `selector`. VS Code wraps every webview in two frames. */
 export async function webview(page: Page, selector: string): Promise<Frame> {
-  const deadline = Date.now() + TIMEOUT_MS;
-  while (Date.now() < deadline) {
-    for (const frame of page.frames()) {
-      if (frame.name() !== 'active-frame' && !frame.url().includes('fake.html')) continue;
+  const find = async (): Promise<Frame | undefined> => {
+    for (const frame of webviews(page)) {
       const count = await frame
         .locator(selector)
         .count()
         .catch(() => 0);
       if (count > 0) return frame;
     }
-    await page.waitForTimeout(100);
-  }
-  throw new Error(
-    `no webview contains ${selector}; frames: ${page
-      .frames()
-      .map((frame) => frame.url())
-      .join(' ')}`,
-  );
+    return undefined;
+  };
+  return (await until(`a webview with ${selector}`, find, (frame) => frame !== undefined)) as Frame;
+}
+
+export function webviews(page: Page): readonly Frame[] {
+  return page.frames().filter((frame) => frame.name() === 'active-frame' || frame.url().includes('fake.html'));
 }
 
 /** Waits until `isExpected` accepts the value that `read` returns. After a timeout, the error names `what` and shows the last value. */
-export async function until<T>(what: string, read: () => Promise<T>, isExpected: (value: T) => boolean): Promise<T> {
-  const deadline = Date.now() + TIMEOUT_MS;
+export async function until<T>(
+  what: string,
+  read: () => T | Promise<T>,
+  isExpected: (value: T) => boolean,
+  timeoutMs = TIMEOUT_MS,
+): Promise<T> {
+  const deadline = Date.now() + timeoutMs;
   for (;;) {
     const value = await read();
     if (isExpected(value)) return value;
-    if (Date.now() > deadline) throw new Error(`${what}: not within ${TIMEOUT_MS} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
+    if (Date.now() > deadline) throw new Error(`${what}: not within ${timeoutMs} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

@@ -1,0 +1,9 @@
+// Opens the second sample, whose misspelt field shows how the editor reports and fixes an error.
+import { defineCommand } from './command.ts';
+import { openSample } from './open-sample.ts';
+
+export const openSampleWithTypo = defineCommand({
+  id: 'kubelab.openSampleWithTypo',
+  title: 'Open a Sample with a Typo',
+  run: (app) => openSample.run(app, 'deployment.yaml'),
+});
