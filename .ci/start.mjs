@@ -11,7 +11,7 @@ import { dist, root, samples, vsixFile } from './lib/paths.mjs';
 import { copySamples } from './lib/workspace.mjs';
 
 const say = (line) => console.log(line);
-const sample = 'deployment.yaml';
+const sample = 'first-app.yaml';
 
 await ensurePackages(say);
 say('building …');
