@@ -14,7 +14,7 @@ const category = 'Kubelab';
 const untrustedWorkspaces = {
   supported: 'limited',
   description:
-    'Manifests are checked and the simulated cluster works. The terminal for your own kubectl, forwarded ports, webhooks on this computer and the settings that serve the cluster need a trusted folder.',
+    'Manifests are checked and the simulated cluster works. Changes of files from the terminal, the terminal for your own kubectl, forwarded ports, webhooks on this computer and the settings that serve the cluster need a trusted folder.',
   restrictedConfigurations: restrictedSettings,
 } as const;
 

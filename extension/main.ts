@@ -67,7 +67,8 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
   const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
   const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
-  const terminals = new Terminals({ extension, lab, columns, ensureCluster: () => starter.ensure() });
+  const ensureCluster = (): Promise<boolean> => starter.ensure();
+  const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const app: App = {
     extension,
     lab,
@@ -93,7 +94,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
-    ensureCluster: () => starter.ensure(),
+    ensureCluster,
     confirm,
     get namespace() {
       return readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');

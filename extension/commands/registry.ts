@@ -68,6 +68,7 @@ import { runBack } from './run-back.ts';
 import { step } from './step.ts';
 import { stop } from './stop.ts';
 import { stopRecording } from './stop-recording.ts';
+import { undoFileChanges } from './undo-file-changes.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
 import { switchMachine } from './switch-machine.ts';
 import { undoRollout } from './undo-rollout.ts';
@@ -154,6 +155,7 @@ export const commands: readonly Command[] = [
   forwardPort,
   showForwards,
   openKubelabTerminal,
+  undoFileChanges,
   openTerminal,
   serve,
   unserve,

@@ -7,7 +7,8 @@ import type { CourseEntry } from '../../webview/lesson/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
-import { isInside, readFolder } from './folder-files.ts';
+import { readFolder } from './folder-files.ts';
+import { isInside } from './folder-paths.ts';
 import type { LessonWorker } from './lesson-worker.ts';
 import { problemOffset } from './problem-place.ts';
 

@@ -2,6 +2,9 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
+import { DiskFolder } from '../terminal/disk-folder.ts';
+import { PathCheck } from '../terminal/real-folder.ts';
+import { isInside } from './folder-paths.ts';
 
 const maxFiles = 1000;
 const maxFileBytes = 4_000_000;
@@ -25,23 +28,27 @@ export async function readFolder(folder: string): Promise<LessonFolder> {
   return Object.fromEntries(files);
 }
 
-/** The files below `folder` that a command line names. A folder after `-f` stands for the manifests in it, as for kubectl. */
+/** The files below `folder` that a command line names. A folder after `-f` stands for the manifests in it, as for kubectl. Follows no link. */
 export async function filesOfLine(folder: string, line: string): Promise<LessonFolder> {
   const words = (line.match(/'[^']*'|"[^"]*"|[^\s=|;<>]+/g) ?? []).map((word) => word.replace(/^['"]|['"]$/g, ''));
   const files = new Map<string, string>();
+  const disk = new DiskFolder(folder);
+  const check = new PathCheck(disk);
   for (const [index, word] of words.entries()) {
     const isManifests = ['-f', '--filename'].includes(words[index - 1] ?? '');
     const inside = isManifests ? await readdir(path.join(folder, word)).catch(() => []) : [];
     for (const name of [word, ...inside.filter((each) => /\.(?:ya?ml|json)$/.test(each)).map((each) => `${word}/${each}`)]) {
       const file = path.join(folder, name);
-      const text = isInside(folder, file) ? await readFile(file, 'utf8').catch(() => undefined) : undefined;
-      if (text !== undefined) files.set(path.posix.normalize(name), text);
+      if (!isInside(folder, file)) continue;
+      const relative = path.relative(folder, file).replaceAll(path.sep, '/');
+      const facts = await disk.facts(relative);
+      if (facts?.type !== 'file' || facts.sizeBytes > maxFileBytes) continue;
+      const text = await check
+        .allow(relative)
+        .then(() => readFile(file, 'utf8'))
+        .catch(() => undefined);
+      if (text !== undefined) files.set(relative, text);
     }
   }
   return Object.fromEntries(files);
-}
-
-export function isInside(folder: string, file: string): boolean {
-  const relative = path.relative(folder, file);
-  return relative !== '' && relative.split(path.sep)[0] !== '..' && !path.isAbsolute(relative);
 }

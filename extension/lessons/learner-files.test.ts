@@ -1,5 +1,5 @@
 // Tests that a lesson never destroys what the learner has written.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -35,4 +35,15 @@ test('what a solution wrote needs no copy, also in a later window', async () => 
 
 test('writes nothing outside the folder', async () => {
   await expect(new LearnerFiles(storage, 'workspace/a').write({ '../b': 'x' })).rejects.toThrow("../b is not inside the lesson's folder");
+});
+
+test('a solution plants no file that Git or VS Code would run', async () => {
+  const files = new LearnerFiles(storage, 'workspace/planting');
+  await files.replace({ '.vscode/tasks.json': '{}', '.git/config': '', 'a/.GIT./config': '', HEAD: 'ref: refs/heads/main', '.env': 'A=1' });
+  expect(readdirSync(files.folder)).toEqual(['.env']);
+  expect(() => files.pathOf('.vscode/tasks.json')).toThrow('Kubelab does not change .vscode');
+});
+
+test.each(['workspace/..', '../../..', 'workspace/C:\\a', 'workspace/nul', ''])('the lesson "%s" gets a folder in the storage', (id) => {
+  expect(path.relative(storage, new LearnerFiles(storage, id).folder)).toMatch(/^course[/\\]\w{8}[/\\](?!nul)[\w-]+$/);
 });

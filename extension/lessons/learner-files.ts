@@ -4,7 +4,11 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
-import { isInside, readFolder } from './folder-files.ts';
+import { DiskFolder } from '../terminal/disk-folder.ts';
+import { contentProblem, nameProblem, portableName } from '../terminal/file-names.ts';
+import { PathCheck } from '../terminal/real-folder.ts';
+import { readFolder } from './folder-files.ts';
+import { isInside, lessonsFolder } from './folder-paths.ts';
 
 export class LearnerFiles {
   readonly folder: string;
@@ -15,8 +19,8 @@ export class LearnerFiles {
 
   /** `storage`: a folder of the extension. `id`: that of the lesson. */
   constructor(storage: string, id: string) {
-    const name = path.posix.basename(id).replace(/[^\w-]/g, '_');
-    const home = path.join(storage, 'course', createHash('sha256').update(id).digest('hex').slice(0, 8));
+    const name = portableName(path.posix.basename(id).replace(/[^\w-]/g, '_'));
+    const home = path.join(lessonsFolder(storage), createHash('sha256').update(id).digest('hex').slice(0, 8));
     this.folder = path.join(home, name);
     this.#copies = path.join(home, `${name}.earlier`);
     this.#writtenFile = path.join(home, `${name}.json`);
@@ -25,6 +29,8 @@ export class LearnerFiles {
   pathOf(name: string): string {
     const file = path.join(this.folder, name);
     if (!isInside(this.folder, file)) throw new Error(`${name} is not inside the lesson's folder`);
+    const problem = name.split('/').flatMap((each) => (each === '.' ? [] : (nameProblem(each, process.platform) ?? [])))[0];
+    if (problem !== undefined) throw new Error(`The lesson cannot use ${name}: ${problem}.`);
     return file;
   }
 
@@ -54,8 +60,16 @@ export class LearnerFiles {
     const written = await this.#written();
     const copies = this.#freeCopyFolder();
     const copied: string[] = [];
+    const check = new PathCheck(new DiskFolder(this.folder));
     for (const [name, text] of changes) {
-      const file = this.pathOf(name);
+      const file = path.join(this.folder, name);
+      if (!isInside(this.folder, file)) throw new Error(`${name} is not inside the lesson's folder`);
+      // A solution may write any file in the simulation. As in the terminal, some of them must not become real.
+      const isAllowed = await check.allow(name).then(
+        () => contentProblem(name, text ?? '') === undefined,
+        () => false,
+      );
+      if (!isAllowed) continue;
       const own = present.get(name);
       if (own !== undefined && own !== text && own !== written.get(name)) {
         await save(path.join(copies, name), own);

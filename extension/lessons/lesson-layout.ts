@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import { standardPx } from '../views/column-widths.ts';
 import { type EditorLayout, isClusterView, isLessonPage, isTerminal } from '../views/editor-columns.ts';
-import { isInside } from './folder-files.ts';
+import { isInside } from './folder-paths.ts';
 import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
 

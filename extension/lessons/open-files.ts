@@ -1,7 +1,7 @@
 // Keeps the open editors of a folder and its files on disk the same.
 import { readFile } from 'node:fs/promises';
 import { vscode } from '../vscode.ts';
-import { isInside } from './folder-files.ts';
+import { isInside } from './folder-paths.ts';
 
 export async function saveFiles(folder: string): Promise<void> {
   await Promise.all(documentsIn(folder).flatMap((document) => (document.isDirty ? [document.save()] : [])));

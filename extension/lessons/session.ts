@@ -5,7 +5,7 @@ import type { LessonAction, LessonRecord, RunningPage } from '../../webview/less
 import { textOf } from '../lab/errors.ts';
 import type { CatalogEntry } from './catalog.ts';
 import { DrillRun, type SavedDrill } from './drill-run.ts';
-import { isInside } from './folder-files.ts';
+import { isInside } from './folder-paths.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import type { LessonLayout } from './lesson-layout.ts';
 import { reloadFiles, saveFiles } from './open-files.ts';

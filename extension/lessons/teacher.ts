@@ -4,8 +4,10 @@ import { vscode } from '../vscode.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
+import { portableName } from '../terminal/file-names.ts';
 import { type Catalog, type CatalogEntry, lessonFile } from './catalog.ts';
-import { filesOfLine, isInside, readFolder } from './folder-files.ts';
+import { filesOfLine, readFolder } from './folder-files.ts';
+import { isInside } from './folder-paths.ts';
 import { lessonTemplate } from './lesson-template.ts';
 import { LessonWorker } from './lesson-worker.ts';
 import { saveFiles } from './open-files.ts';
@@ -157,7 +159,7 @@ export class Teacher implements vscode.Disposable {
 
   /** Writes into a new folder, so that no file is replaced. */
   async #write(root: vscode.Uri, title: string, files: LessonFolder): Promise<void> {
-    const name = (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60);
+    const name = portableName((title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60));
     let folder = vscode.Uri.joinPath(root, name);
     for (let number = 2; existsSync(folder.fsPath); number += 1) folder = vscode.Uri.joinPath(root, `${name}-${number}`);
     for (const [file, text] of Object.entries(files)) {

@@ -1,6 +1,7 @@
 // Opens a file for `vi`, `code` and `kubectl edit` in the terminal, and waits until the user has closed its tab.
 import { randomUUID } from 'node:crypto';
 import { vscode } from '../vscode.ts';
+import { portableName } from './file-names.ts';
 
 /** A tab that moves to another column is closed, and then opened again. */
 const MOVE_MS = 200;
@@ -34,7 +35,7 @@ export async function editCopy(
 ): Promise<string> {
   const { fs } = vscode.workspace;
   const folder = vscode.Uri.joinPath(vscode.Uri.file(storage.fsPath), 'edited', randomUUID());
-  const uri = vscode.Uri.joinPath(folder, name.replace(/[^\p{L}\d._-]|^\.+$/gu, '_'));
+  const uri = vscode.Uri.joinPath(folder, portableName(name));
   await fs.writeFile(uri, Buffer.from(content, 'latin1'));
   try {
     await editFile(uri, viewColumn);

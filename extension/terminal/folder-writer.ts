@@ -1,116 +1,168 @@
 // Makes the changes of the simulated shell in a real folder. It writes nothing outside the folder, and loses none of the user's files.
-import { posix } from 'node:path';
-import { vscode } from '../vscode.ts';
 import type { FileChange } from '../../lab-cluster/index.ts';
 import { textOf } from '../lab/errors.ts';
-import { contentOf, FALLBACK_TRASH, isLeftOut, statOf, unsavedDocument } from './folder-reader.ts';
+import { contentProblem, FALLBACK_TRASH, folded } from './file-names.ts';
+import { freePath, PathCheck, type RealFacts, type RealFolder } from './real-folder.ts';
+import { firstProblems } from './sentences.ts';
 
 const MOST_BYTES = 20 * 1024 * 1024;
 const MOST_CHANGES = 5000;
-const MOST_PROBLEMS = 5;
 
 export interface Written {
+  /** What has happened in the real folder, in order. `mode` is the one before. */
+  readonly done: readonly FileChange[];
   /** The paths whose state the real folder now decides. The others exist only in the terminal. */
   readonly settled: readonly string[];
   readonly problems: readonly string[];
 }
 
-export async function writeChanges(root: vscode.Uri, changes: readonly FileChange[]): Promise<Written> {
-  const settled: string[] = [];
-  const problems = new Set<string>();
-  if (changes.length > MOST_CHANGES) problems.add(`Only the first ${MOST_CHANGES} of ${changes.length} changed files reach the workspace.`);
-  for (const change of changes.slice(0, MOST_CHANGES)) {
+export function writeChanges(folder: RealFolder, changes: readonly FileChange[]): Promise<Written> {
+  return new FolderWriter(folder).write(changes);
+}
+
+/** For each file that the shell has moved, its new path by its old one. A move is a content that leaves one path and appears at another. */
+export function movesOf(changes: readonly FileChange[]): ReadonlyMap<string, string> {
+  const targets = new Map<string, string[]>();
+  for (const { path, entry } of changes.toReversed()) {
+    if (typeof entry === 'string' && targets.get(entry)?.push(path) === undefined) targets.set(entry, [path]);
+  }
+  return new Map(
+    changes.flatMap(({ path, before }) => {
+      const target = typeof before === 'string' ? targets.get(before)?.pop() : undefined;
+      return target === undefined ? [] : [[path, target] as const];
+    }),
+  );
+}
+
+/** Undefined for a file that is too large to compare, and for everything that is neither a file nor a folder. */
+export async function entryAt(folder: RealFolder, path: string, facts: RealFacts | undefined): Promise<string | boolean | undefined> {
+  if (facts === undefined || facts.type === 'folder') return facts !== undefined;
+  return facts.type === 'file' && facts.sizeBytes <= MOST_BYTES ? folder.read(path) : undefined;
+}
+
+class FolderWriter {
+  readonly #folder: RealFolder;
+  readonly #check: PathCheck;
+  readonly #done: FileChange[] = [];
+  readonly #settled: string[] = [];
+  readonly #problems: string[] = [];
+  /** Whether each write so far has brought its content to the real folder. */
+  readonly #hasArrived = new Map<string, boolean>();
+
+  constructor(folder: RealFolder) {
+    this.#folder = folder;
+    this.#check = new PathCheck(folder);
+  }
+
+  /** Writes come before removals, so that a moved file is always somewhere. Only a write that needs the name of a removed file waits. */
+  async write(changes: readonly FileChange[]): Promise<Written> {
+    if (changes.length > MOST_CHANGES) {
+      const problem = `The command has changed ${changes.length} files and folders, and the limit is ${MOST_CHANGES}. No real file has changed.`;
+      return { done: [], settled: changes.map(({ path }) => path), problems: [problem] };
+    }
+    const moves = movesOf(changes);
+    const removals = changes.filter(({ entry }) => entry === false);
+    const writes = changes.filter(({ entry }) => entry !== false);
+    const freed = new Set(removals.map(({ path }) => folded(path)));
+    const waits = ({ path }: FileChange): boolean => pathsDownTo(folded(path)).some((each) => freed.has(each));
+    for (const change of writes) if (!waits(change)) await this.#try(change, () => this.#write(change));
+    for (const change of removals) await this.#try(change, () => this.#remove(change, moves.get(change.path)));
+    for (const change of writes) if (waits(change)) await this.#try(change, () => this.#write(change));
+    return { done: this.#done, settled: this.#settled, problems: firstProblems(this.#problems) };
+  }
+
+  /** `act` returns a sentence if the result differs from what the shell did. */
+  async #try({ path, entry }: FileChange, act: () => Promise<string | undefined>): Promise<void> {
     try {
-      const problem = await writeChange(root, change);
-      if (problem !== undefined) problems.add(problem);
-      if (typeof change.entry !== 'string' || problem !== undefined) settled.push(change.path);
+      if (entry !== false) this.#hasArrived.set(path, false);
+      await this.#check.allow(path);
+      const problem = await act();
+      if (entry !== false) this.#hasArrived.set(path, true);
+      if (problem !== undefined) this.#problems.push(problem);
+      if (typeof entry !== 'string' || problem !== undefined) this.#settled.push(path);
     } catch (error) {
-      problems.add(`${change.path} has changed only in this terminal: ${textOf(error)}`);
+      this.#problems.push(`${path} has changed only in this terminal: ${textOf(error)}.`);
     }
   }
-  const rest = problems.size - MOST_PROBLEMS;
-  return { settled, problems: [...[...problems].slice(0, MOST_PROBLEMS), ...(rest > 0 ? [`${rest} more files have problems.`] : [])] };
-}
 
-/** Throws an error if the path could lead out of the folder. */
-export async function uriInside(root: vscode.Uri, path: string): Promise<vscode.Uri> {
-  let uri = root;
-  for (const name of path.split('/')) {
-    if (/^[. ]*$|[\0-\x1f\\]/.test(name)) throw new Error('the workspace cannot have this name');
-    if (isLeftOut(name)) throw new Error(`the terminal does not change ${name}`);
-    uri = vscode.Uri.joinPath(uri, name);
-    const type = (await statOf(uri))?.type ?? 0;
-    if ((type & vscode.FileType.SymbolicLink) !== 0) throw new Error(`${name} is a symbolic link in the workspace`);
-  }
-  return uri;
-}
-
-/** Returns a sentence if the result differs from what the shell did. */
-async function writeChange(root: vscode.Uri, { path, before, entry }: FileChange): Promise<string | undefined> {
-  const { fs } = vscode.workspace;
-  const uri = await uriInside(root, path);
-  if (entry === true) {
-    await fs.createDirectory(uri);
-    return undefined;
-  }
-  const stat = await statOf(uri);
-  if (entry === false && stat === undefined) return undefined;
-  if (entry === false && stat?.type === vscode.FileType.Directory) {
-    if ((await fs.readDirectory(uri)).length > 0) return `${path} stays, because it has files that this terminal has not removed.`;
-    await fs.delete(uri);
-    return undefined;
-  }
-  const present = stat?.type === vscode.FileType.File && stat.size <= MOST_BYTES ? await contentOf(uri) : undefined;
-  if (entry === false) {
-    if (present !== before) return `${path} stays, because it has also changed outside this terminal.`;
-    return unsavedDocument(uri) === undefined ? moveToTrash(root, path) : `${path} stays, because it has unsaved changes.`;
-  }
-  if (entry.length > MOST_BYTES) throw new Error(`it has more than ${MOST_BYTES / 1024 / 1024} MB`);
-  if (present === entry) return undefined;
-  if (stat === undefined || present === before) {
-    await write(uri, Buffer.from(entry, 'latin1'));
-    return undefined;
-  }
-  const copy = await freePath(root, path, '.from-terminal');
-  await fs.writeFile(vscode.Uri.joinPath(root, copy), Buffer.from(entry, 'latin1'));
-  return `${path} stays, because it has also changed outside this terminal. The terminal's version is in ${copy}.`;
-}
-
-/** The shell has seen the unsaved text. Its result replaces that text, as an edit that the user can undo. */
-async function write(uri: vscode.Uri, bytes: Buffer): Promise<void> {
-  const document = unsavedDocument(uri);
-  if (document === undefined) return vscode.workspace.fs.writeFile(uri, bytes);
-  const edit = new vscode.WorkspaceEdit();
-  edit.replace(uri, new vscode.Range(0, 0, document.lineCount, 0), bytes.toString('utf8'));
-  if (!(await vscode.workspace.applyEdit(edit))) throw new Error('the editor rejected the change');
-  await document.save();
-}
-
-/** Remote workspaces have no trash. */
-async function moveToTrash(root: vscode.Uri, path: string): Promise<string | undefined> {
-  const { fs } = vscode.workspace;
-  const uri = vscode.Uri.joinPath(root, path);
-  try {
-    if (vscode.env.remoteName === undefined) {
-      await fs.delete(uri, { useTrash: true });
+  async #write({ path, before, entry, mode }: FileChange): Promise<string | undefined> {
+    const folder = this.#folder;
+    const facts = await folder.facts(path);
+    if (typeof entry !== 'string') {
+      if (facts?.type !== 'folder') await this.#create(path, true, mode);
       return undefined;
     }
-  } catch {
-    // This computer or file system has none either.
+    const problem = entry.length > MOST_BYTES ? `it has more than ${MOST_BYTES / 1024 / 1024} MB` : contentProblem(path, entry);
+    if (problem !== undefined) throw new Error(problem);
+    const present = await entryAt(folder, path, facts);
+    if (present === entry) return undefined;
+    if (present === false) await this.#create(path, entry, mode);
+    else if (present === before) {
+      // A write that fails may have emptied the file.
+      this.#note({ path, before, entry }, facts);
+      await folder.write(path, entry, mode);
+    } else {
+      const copy = await freePath(folder, path, '.from-terminal');
+      await this.#create(copy, entry, mode);
+      return `${path} stays, because it has also changed outside this terminal. The terminal's version is in ${copy}.`;
+    }
+    return undefined;
   }
-  const trash = vscode.Uri.joinPath(root, FALLBACK_TRASH);
-  const type = (await statOf(trash))?.type;
-  if (type !== undefined && type !== vscode.FileType.Directory) throw new Error(`${FALLBACK_TRASH} is not a folder`);
-  await fs.createDirectory(trash);
-  await fs.rename(uri, vscode.Uri.joinPath(trash, await freePath(trash, posix.basename(path), '')));
-  return `This workspace has no trash, so removed files go to its folder ${FALLBACK_TRASH}.`;
+
+  async #remove({ path, before }: FileChange, target: string | undefined): Promise<string | undefined> {
+    const folder = this.#folder;
+    const facts = await folder.facts(path);
+    const present = await entryAt(folder, path, facts);
+    if (present === false) return undefined;
+    if (present !== before) return `${path} stays, because it has also changed outside this terminal.`;
+    if (present === true && (await folder.list(path)).length > 0)
+      return `${path} stays, because it has files that this terminal has not removed.`;
+    if (folder.isUnsaved(path)) return `${path} stays, because it has unsaved changes.`;
+    const hasArrived = target === undefined ? undefined : this.#hasArrived.get(target);
+    if (hasArrived === false) return `${path} stays, because ${target} is not a real file.`;
+    if (present === true || hasArrived === true) await folder.remove(path);
+    else if (!(await folder.moveToTrash(path))) {
+      await this.#copyToFallbackTrash(path, present, facts?.mode);
+      await folder.remove(path);
+    }
+    this.#note({ path, before, entry: false }, facts);
+    return undefined;
+  }
+
+  /** The file keeps its folders there. A name that is taken gets a number. */
+  async #copyToFallbackTrash(path: string, content: string, mode: number | undefined): Promise<void> {
+    const folder = this.#folder;
+    const type = (await folder.facts(FALLBACK_TRASH))?.type ?? 'folder';
+    if (type !== 'folder') throw new Error(`${FALLBACK_TRASH} is not a folder`);
+    let copy = FALLBACK_TRASH;
+    const names = path.split('/');
+    for (const [at, name] of names.entries()) {
+      copy += `/${name}`;
+      if (at === names.length - 1 || (await folder.facts(copy))?.type !== 'folder') copy = await freePath(folder, copy, '');
+    }
+    await this.#create(copy, content, mode);
+    const notice = `This folder has no trash, so removed files go to ${FALLBACK_TRASH} in it.`;
+    if (!this.#problems.includes(notice)) this.#problems.push(notice);
+  }
+
+  /** Also creates the folders above, so that an undo knows them. */
+  async #create(path: string, entry: string | true, mode: number | undefined): Promise<void> {
+    const folder = this.#folder;
+    for (const above of pathsDownTo(path).slice(0, -1)) {
+      if ((await folder.facts(above)) !== undefined) continue;
+      await folder.makeFolder(above);
+      this.#note({ path: above, before: false, entry: true });
+    }
+    await (entry === true ? folder.makeFolder(path, mode) : folder.write(path, entry, mode));
+    this.#note({ path, before: false, entry });
+  }
+
+  #note(change: FileChange, before?: RealFacts): void {
+    this.#done.push({ ...change, ...(before?.mode !== undefined && { mode: before.mode }) });
+  }
 }
 
-/** `web.yaml` becomes `web.MARK.yaml`, with a number if that exists. */
-async function freePath(root: vscode.Uri, path: string, mark: string): Promise<string> {
-  const extension = posix.extname(path);
-  for (let number = 1; ; number++) {
-    const free = `${path.slice(0, path.length - extension.length)}${mark}${number === 1 ? '' : `-${number}`}${extension}`;
-    if ((await statOf(vscode.Uri.joinPath(root, free))) === undefined) return free;
-  }
+/** `a/b/c` gives `a`, `a/b` and `a/b/c`. */
+function pathsDownTo(path: string): readonly string[] {
+  return [...path.matchAll(/\/|$/g)].map(({ index }) => path.slice(0, index));
 }

@@ -1,15 +1,17 @@
 // The terminals with the shell of the simulated computer: opens them, keeps their history, and answers what they ask of the editor.
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import { vscode } from '../vscode.ts';
 import type { TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Lab } from '../lab/lab.ts';
+import { isInside, lessonsFolder } from '../lessons/folder-paths.ts';
+import type { Question } from '../notifications.ts';
 import type { EditorColumns } from '../views/editor-columns.ts';
 import { terminalProfile } from '../views/registry.ts';
 import { editCopy, editFile } from './edit-file.ts';
-import { FolderReader } from './folder-reader.ts';
-import { uriInside, writeChanges } from './folder-writer.ts';
+import { EditorFolder } from './editor-folder.ts';
+import { RealFiles } from './real-files.ts';
 import { ignoreFailure, ShellTerminal } from './shell-terminal.ts';
 
 export interface TerminalPlace {
@@ -32,22 +34,27 @@ export interface TerminalServices {
   readonly lab: Lab;
   readonly columns: Pick<EditorColumns, 'forFiles'>;
   readonly ensureCluster: () => Promise<boolean>;
+  readonly confirm: (question: Question) => Promise<boolean>;
 }
 
 interface OpenTerminal {
   readonly pty: ShellTerminal;
   readonly folder: vscode.Uri | undefined;
+  /** The key of its history. */
+  readonly history: string;
   /** Undefined if VS Code has created it from the profile. */
   created?: vscode.Terminal;
 }
 
 const HISTORY = 'terminalHistory';
+/** A lesson must not read what the user has typed elsewhere, or leave its commands there. */
+const LESSON_HISTORY = 'lessonTerminalHistory';
 const MOST_HISTORY = 500;
 
 export class Terminals implements vscode.Disposable {
   readonly #services: TerminalServices;
   readonly #open = new Map<number, OpenTerminal>();
-  readonly #folders = new Map<string, { readonly root: vscode.Uri; readonly reader: FolderReader }>();
+  readonly #files: RealFiles;
   readonly #lines = new Emitter<FinishedLine>();
   readonly #subscriptions: vscode.Disposable;
   #next = 1;
@@ -58,14 +65,23 @@ export class Terminals implements vscode.Disposable {
   readonly onLine = this.#lines.event;
 
   constructor(services: TerminalServices) {
-    const { lab } = services;
+    const { lab, extension, confirm } = services;
     this.#services = services;
+    this.#files = new RealFiles({
+      undoStorage: join((extension.storageUri ?? extension.globalStorageUri).fsPath, 'terminal-undo'),
+      open: (key) => new EditorFolder(vscode.Uri.parse(key)),
+      nameOf: (key) => nameOf(vscode.Uri.parse(key)),
+      isLesson: (key) => this.#isLesson(vscode.Uri.parse(key)),
+      isTrusted: () => vscode.workspace.isTrusted,
+      confirm,
+    });
     this.#subscriptions = vscode.Disposable.from(
       lab.onTerminal(({ terminal, change }) => this.#take(terminal, change)),
       lab.onNewCluster(() => this.#open.forEach(({ pty }) => pty.regainShell())),
       lab.onState((state) => {
         if (state !== null) return;
         this.#workers++;
+        this.#files.forgetWorker();
         this.#open.forEach(({ pty }) => pty.loseShell());
       }),
       vscode.window.registerTerminalProfileProvider(terminalProfile.id, {
@@ -88,6 +104,11 @@ export class Terminals implements vscode.Disposable {
   run(script: string, place: TerminalPlace = {}): void {
     const folder = place.folder ?? [...this.#open.values()].at(-1)?.folder;
     this.#show({ preserveFocus: true, ...place, folder }).pty.run(script);
+  }
+
+  /** Undoes what the last command of any terminal did to real files. */
+  undoFiles(): ReturnType<RealFiles['undo']> {
+    return this.#files.undo();
   }
 
   /** Closes the terminals of the folder, or all. */
@@ -114,23 +135,23 @@ export class Terminals implements vscode.Disposable {
   #add(folder: vscode.Uri | undefined): OpenTerminal {
     const { lab, ensureCluster } = this.#services;
     const number = this.#next++;
-    const key = String(folder);
-    if (folder !== undefined && !this.#folders.has(key)) this.#folders.set(key, { root: folder, reader: new FolderReader(folder) });
+    const isLesson = this.#isLesson(folder);
+    const history = isLesson ? LESSON_HISTORY : HISTORY;
     const pty = new ShellTerminal({
       number,
       lab,
       ensureCluster,
-      folder: folder && { key, name: posix.basename(folder.path) },
-      history: () => this.#history,
+      folder: folder && { key: String(folder), name: nameOf(folder), isLesson },
+      history: () => this.#history(history),
       onClose: () => void this.#open.delete(number),
     });
-    const open = { pty, folder };
+    const open = { pty, folder, history };
     this.#open.set(number, open);
     return open;
   }
 
-  get #history(): readonly string[] {
-    const saved = this.#services.extension.workspaceState.get(HISTORY);
+  #history(key: string): readonly string[] {
+    const saved = this.#services.extension.workspaceState.get(key);
     return Array.isArray(saved) ? saved.filter((line) => typeof line === 'string') : [];
   }
 
@@ -139,35 +160,41 @@ export class Terminals implements vscode.Disposable {
     if (change.type === 'question') return void this.#reply(change.number, change.question, open);
     if (change.type !== 'line') return open?.pty.show(change);
     const { line, exitCode } = change;
-    const lines = [...this.#history, ...line.split('\n')].filter((each, at, all) => each.trim() !== '' && each !== all[at - 1]);
-    void this.#services.extension.workspaceState.update(HISTORY, lines.slice(-MOST_HISTORY));
-    this.#lines.fire({ line, exitCode, folder: open?.folder });
+    if (open === undefined) return;
+    const lines = [...this.#history(open.history), ...line.split('\n')].filter(
+      (each, at, all) => each.trim() !== '' && each !== all[at - 1],
+    );
+    void this.#services.extension.workspaceState.update(open.history, lines.slice(-MOST_HISTORY));
+    this.#lines.fire({ line, exitCode, folder: open.folder });
   }
 
   async #reply(number: number, question: TerminalQuestion, open: OpenTerminal | undefined): Promise<void> {
     const worker = this.#workers;
-    const answer = await this.#answer(question).catch((error: unknown) => ({ problems: [textOf(error)] }));
+    const answer = await this.#answer(question, open).catch((error: unknown) => ({ problems: [textOf(error)] }));
     if (worker !== this.#workers) return;
-    if (question.type !== 'sync' && open !== undefined) terminalOf(open)?.show();
+    if (question.type.startsWith('edit') && open !== undefined) terminalOf(open)?.show();
     ignoreFailure(this.#services.lab.call('answerTerminal', { question: number, ...answer }));
   }
 
-  async #answer(question: TerminalQuestion): Promise<TerminalAnswer> {
+  async #answer(question: TerminalQuestion, open: OpenTerminal | undefined): Promise<TerminalAnswer> {
     const { extension, columns } = this.#services;
-    if (question.type === 'editCopy') return { content: await editCopy(extension.globalStorageUri, question, await columns.forFiles()) };
-    const folder = this.#folders.get(question.folder);
-    if (folder === undefined) return {};
-    const { root, reader } = folder;
-    if (question.type === 'editFile') {
-      await editFile(await uriInside(root, question.path), await columns.forFiles());
+    if (question.type === 'sync') return this.#files.sync(question);
+    if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
+    if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path, question.content))) {
+      await editFile(vscode.Uri.joinPath(vscode.Uri.parse(question.folder), question.path), await columns.forFiles());
       return {};
     }
-    if (question.wantsAll) reader.forget();
-    const written = await writeChanges(root, question.changes);
-    for (const path of written.settled) reader.forget(path);
-    const { updates, problems } = await reader.read();
-    return { updates, problems: [...written.problems, ...problems] };
+    const name = question.type === 'editFile' ? posix.basename(question.path) : question.name;
+    return { content: await editCopy(extension.globalStorageUri, { name, content: question.content }, await columns.forFiles()) };
   }
+
+  #isLesson(folder: vscode.Uri | undefined): boolean {
+    return folder?.scheme === 'file' && isInside(lessonsFolder(this.#services.extension.globalStorageUri.fsPath), folder.fsPath);
+  }
+}
+
+function nameOf(folder: vscode.Uri): string {
+  return posix.basename(folder.path);
 }
 
 function defaultFolder(): vscode.Uri | undefined {

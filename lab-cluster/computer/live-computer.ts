@@ -8,13 +8,15 @@ import { Computer, ENVIRONMENT, HOME } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { LiveTerminal } from './live-terminal.ts';
 import { createEditor } from './programs/editor.ts';
-import { SharedFolder } from './shared-folder.ts';
+import { type RealModes, SharedFolder } from './shared-folder.ts';
 import type { FolderName, TerminalAnswer, TerminalChange, TerminalOptions } from './terminal-messages.ts';
 
 export interface LiveHost {
   readonly link: ComputerLink;
   readonly post: (terminal: number, change: TerminalChange) => void;
   readonly onPrinted: (text: string) => void;
+  /** Returns a number that no other question or command of any computer has. */
+  readonly nextNumber: () => number;
 }
 
 /** What the computer needs before it can continue. */
@@ -41,7 +43,7 @@ export class LiveComputer {
   /** Processes that have used up their turn. */
   readonly #computing = new Set<() => void>();
   readonly #questions = new Map<number, (answer: TerminalAnswer) => void>();
-  #nextQuestion = 1;
+  readonly #realModes: RealModes = new Map();
   #followed: { readonly cluster: Cluster; readonly nowUs: Micros } | undefined;
 
   constructor(host: LiveHost) {
@@ -51,7 +53,6 @@ export class LiveComputer {
       return { cancel: () => void this.#computing.delete(act) };
     };
     this.#computer = new Computer(host.link, { tools: [createEditor(() => this.#folders.values())], afterCpu });
-    this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
   }
 
   /** False when all terminals are closed, and the editor has all changes of files. */
@@ -64,8 +65,8 @@ export class LiveComputer {
   }
 
   open(number: number, options: TerminalOptions): void {
-    if (this.#terminals.has(number)) throw new Error(`terminal ${number} is open already`);
     const { system } = this.#computer;
+    if (this.#computer.readText(`${HOME}/.bashrc`) === undefined) this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
     const post = (change: TerminalChange): void => this.#host.post(number, change);
     const terminal = new LiveTerminal(
       {
@@ -73,9 +74,11 @@ export class LiveComputer {
         post,
         folders: () => this.#folders.values(),
         onPrinted: this.#host.onPrinted,
+        nextCommandNumber: this.#host.nextNumber,
         ask: (question, done) => {
-          this.#questions.set(this.#nextQuestion, done);
-          post({ type: 'question', number: this.#nextQuestion++, question });
+          const asked = this.#host.nextNumber();
+          this.#questions.set(asked, done);
+          post({ type: 'question', number: asked, question });
         },
       },
       options,
@@ -180,7 +183,7 @@ export class LiveComputer {
     const wanted = `${HOME}/${toBytes(name.replace(/[/\0]/g, '').replace(/^\.+/, '')) || 'workspace'}`;
     let path = wanted;
     for (let number = 2; files.linkFacts(path).ok; number++) path = `${wanted}-${number}`;
-    const folder = new SharedFolder(files, key, path);
+    const folder = new SharedFolder(files, key, path, this.#realModes);
     this.#folders.set(key, folder);
     return folder;
   }

@@ -1,19 +1,21 @@
 // One terminal of the user's computer, as the editor shows it. It collects the output, and keeps the shared folders up to date around
 // each command.
 import type { Task } from '../sim/sim.ts';
-import { Signal } from '../sim/task.ts';
+import { Promised, Signal } from '../sim/task.ts';
 import { toBytes, toText } from '../unix/bytes.ts';
 import type { Attempt, Bytes, ShellHelper } from '../unix/open-file.ts';
+import type { Process } from '../unix/program.ts';
 import type { ContainerSystem } from '../unix/system/container-system.ts';
 import { Terminal } from '../unix/system/terminal.ts';
 import type { Ask, SharedFolder } from './shared-folder.ts';
-import type { TerminalChange, TerminalOptions } from './terminal-messages.ts';
+import type { ShellCommand, TerminalAnswer, TerminalChange, TerminalOptions, TerminalQuestion } from './terminal-messages.ts';
 
 export interface TerminalOwner {
   readonly system: ContainerSystem;
   readonly folders: () => Iterable<SharedFolder>;
   readonly post: (change: TerminalChange) => void;
   readonly ask: Ask;
+  readonly nextCommandNumber: () => number;
   /** Gets what commands print, without prompts and typed text. */
   readonly onPrinted: (text: string) => void;
 }
@@ -42,6 +44,8 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #script: Bytes[] = [];
   #hasScriptBegun = false;
   #hasSaidPaused = false;
+  /** Undefined between two commands. */
+  #command: ShellCommand | undefined;
 
   constructor(owner: TerminalOwner, { columns, rows, history }: TerminalOptions) {
     const screen = { unsent: '', last: '\n' };
@@ -127,24 +131,41 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   }
 
   *beforeCompletion(): Task<void> {
-    for (const folder of this.#owner.folders()) this.#problems.push(...(yield* folder.sync(this.ask, 'always')));
+    yield* this.#exchange('always');
   }
 
-  *beforeCommand(): Task<void> {
+  *beforeCommand(text: Bytes): Task<void> {
     this.#promptPid = undefined;
     this.#hasSaidPaused = false;
+    this.#command = undefined;
     yield* this.syncFiles('always');
+    this.#command = { number: this.#owner.nextCommandNumber(), line: toText(text).trim() };
   }
 
   *afterCommand(text: Bytes, exitCode: number): Task<void> {
     yield* this.syncFiles('ifChanged');
+    this.#command = undefined;
+    for (const path of [...this.#owner.folders()].flatMap((folder) => folder.scriptsWithCrlf(toText(text))))
+      this.note(`${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`);
     this.flush();
     this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode });
   }
 
   *syncFiles(when: 'always' | 'ifChanged'): Task<void> {
-    for (const folder of this.#owner.folders()) this.#problems.push(...(yield* folder.sync(this.ask, when)));
+    yield* this.#exchange(when);
     for (const problem of this.#problems.splice(0)) this.note(problem);
+  }
+
+  *#exchange(when: 'always' | 'ifChanged'): Task<void> {
+    const command = this.#command ?? { number: this.#owner.nextCommandNumber(), line: '' };
+    for (const folder of this.#owner.folders()) this.#problems.push(...(yield* folder.sync(this.ask, when, command)));
+  }
+
+  /** Asks the editor, and waits for its answer. */
+  *askEditor(question: TerminalQuestion): Task<TerminalAnswer> {
+    const answered = new Promised<TerminalAnswer>();
+    this.ask(question, (answer) => answered.settle(answer));
+    return yield* answered.wait();
   }
 
   /** Output without a final line break, such as that of `-o jsonpath`, keeps a line of its own. `clear` leaves an empty line. */
@@ -159,4 +180,9 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     super.type(`${this.#hasScriptBegun ? '' : ERASE_LINE}${line}\r`);
     this.#hasScriptBegun = true;
   }
+}
+
+/** Undefined for a process without a terminal of the editor. */
+export function terminalOf({ descriptors }: Process): LiveTerminal | undefined {
+  return [2, 1, 0].map((number) => descriptors.get(number)).find((file) => file instanceof LiveTerminal);
 }

@@ -8,6 +8,8 @@ export interface FileUpdate {
   /** Relative to the shared folder, with slashes. */
   readonly path: string;
   readonly entry: Entry;
+  /** The permission bits on the real computer, if it has such bits. In a change: those of the real file that the shell has moved here. */
+  readonly mode?: number;
 }
 
 export interface FileChange extends FileUpdate {
@@ -20,6 +22,16 @@ export interface FolderName {
   /** Terminals with the same key share the files. */
   readonly key: string;
   readonly name: string;
+  /** The folder of a lesson. Its terminals get a computer of their own, so that its scripts reach no other real folder. */
+  readonly isLesson?: boolean;
+}
+
+/** What has made a change. */
+export interface ShellCommand {
+  /** Unique in its worker. */
+  readonly number: number;
+  /** Empty for a change that a background job has made between two commands. */
+  readonly line: string;
 }
 
 export interface TerminalOptions {
@@ -33,16 +45,26 @@ export interface TerminalOptions {
 /** The editor answers each question once. */
 export type TerminalQuestion =
   /** Make these changes, and answer with those of the editor. `wantsAll`: with every file. */
-  | { readonly type: 'sync'; readonly folder: string; readonly changes: readonly FileChange[]; readonly wantsAll: boolean }
-  /** Open a file of a shared folder, and answer when its tab is closed. */
-  | { readonly type: 'editFile'; readonly folder: string; readonly path: string }
+  | {
+      readonly type: 'sync';
+      readonly folder: string;
+      readonly changes: readonly FileChange[];
+      readonly wantsAll: boolean;
+      readonly command: ShellCommand;
+    }
+  /** Undo the last command that has changed real files of this computer's folders. */
+  | { readonly type: 'undo' }
+  /** Open a file of a shared folder, and answer when its tab is closed. If the real folder lacks this content, edit a copy. */
+  | { readonly type: 'editFile'; readonly folder: string; readonly path: string; readonly content: Bytes }
   /** The same for any other file. The answer has its new content. */
   | { readonly type: 'editCopy'; readonly name: string; readonly content: Bytes };
 
 export interface TerminalAnswer {
   readonly updates?: readonly FileUpdate[];
   readonly content?: Bytes;
-  /** Sentences for the user. After a question to edit, they say why that failed. */
+  /** What an undo has done. */
+  readonly report?: readonly string[];
+  /** Sentences for the user. After a question to edit or to undo, they say what failed. */
   readonly problems?: readonly string[];
 }
 

@@ -1,6 +1,6 @@
-// The terminals that the editor shows of the user's computer. The computer exists while one of them is open, and runs between the slices
-// of the cluster.
-import type { LiveComputer } from '../computer/live-computer.ts';
+// The terminals that the editor shows of the user's computer. A computer exists while one of its terminals is open, and runs between the
+// slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
+import type { LiveComputer, Needs } from '../computer/live-computer.ts';
 import { loadComputer } from '../computer/load-computer.ts';
 import type { Cluster, TerminalOptions } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
@@ -25,7 +25,9 @@ const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
 export class TerminalFeed {
   readonly #owner: TerminalsOwner;
   readonly #listeners = new Set<(text: string) => void>();
-  #computer: LiveComputer | undefined;
+  /** By the key of the lesson's folder. That of the user's own folders has none. */
+  readonly #computers = new Map<string | undefined, LiveComputer>();
+  #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
   #printed = '';
 
@@ -41,27 +43,34 @@ export class TerminalFeed {
 
   open(terminal: number, options: TerminalOptions): void {
     const { post } = this.#owner;
-    this.#computer ??= new (loadComputer().LiveComputer)({
-      link: createTerminalLink(this.#owner),
-      post: (number, change) => post({ event: 'terminal', terminal: number, change }),
-      onPrinted: (text) => (this.#printed += text),
-    });
-    this.use((computer) => computer.open(terminal, options));
+    const key = options.folder?.isLesson === true ? options.folder.key : undefined;
+    if ([...this.#computers.values()].some((computer) => computer.terminal(terminal) !== undefined))
+      throw new Error(`terminal ${terminal} is open already`);
+    const own =
+      this.#computers.get(key) ??
+      new (loadComputer().LiveComputer)({
+        link: createTerminalLink(this.#owner),
+        post: (number, change) => post({ event: 'terminal', terminal: number, change }),
+        onPrinted: (text) => (this.#printed += text),
+        nextNumber: () => this.#nextNumber++,
+      });
+    this.#computers.set(key, own);
+    this.use((computer) => computer === own && computer.open(terminal, options));
   }
 
-  /** Does nothing if all terminals have ended. */
+  /** Calls `act` with each computer. The numbers of terminals and questions are unique among all of them. */
   use(act: (computer: LiveComputer) => void): void {
-    const computer = this.#computer;
-    if (computer === undefined) return;
     const current = this.#owner.current();
-    if (current !== undefined) computer.follow(current.cluster);
-    act(computer);
+    for (const computer of this.#computers.values()) {
+      if (current !== undefined) computer.follow(current.cluster);
+      act(computer);
+    }
     this.update();
   }
 
   /** Call this after each change of the cluster. */
   update(): void {
-    if (this.#computer !== undefined && this.#timer?.isSoon !== true) this.#schedule(0, true);
+    if (this.#computers.size > 0 && this.#timer?.isSoon !== true) this.#schedule(0, true);
   }
 
   #schedule(ms: number, isSoon: boolean, before?: () => void): void {
@@ -75,21 +84,30 @@ export class TerminalFeed {
   }
 
   #run(): void {
-    const computer = this.#computer;
-    if (computer === undefined) return;
+    const needs = [...this.#computers].flatMap(([key, computer]) => {
+      const need = this.#runSlice(computer);
+      if (computer.isInUse) return [need];
+      this.#computers.delete(key);
+      computer.switchOff();
+      return [];
+    });
+    this.#tellPrinted();
+    const current = this.#owner.current();
+    const waits = needs.flatMap(({ waitUs }) => waitUs ?? []);
+    if (needs.some(({ work }) => work === 'flood')) this.#schedule(FLOOD_MS, true);
+    else if (needs.some(({ work }) => work === 'now')) this.#schedule(0, true);
+    else if (this.#timer === undefined && waits.length > 0 && current !== undefined) this.#wait(Math.min(...waits), current);
+  }
+
+  #runSlice(computer: LiveComputer): Needs {
     const { platform } = this.#owner;
     const current = this.#owner.current();
     if (current !== undefined) computer.follow(current.cluster);
     const endMs = platform.nowMs() + SLICE_MS;
     let turns = 0;
-    const { work, waitUs } = computer.run(() => ++turns >= MOST_TURNS || platform.nowMs() >= endMs);
+    const needs = computer.run(() => ++turns >= MOST_TURNS || platform.nowMs() >= endMs);
     if (current?.pace.paused === true && !current.pace.runsFast && current.cluster.waiting.length > 0) computer.notePause();
-    this.#tellPrinted();
-    if (!computer.isInUse) {
-      this.#computer = undefined;
-      computer.switchOff();
-    } else if (work !== 'none') this.#schedule(work === 'flood' ? FLOOD_MS : 0, true);
-    else if (this.#timer === undefined && waitUs !== undefined && current !== undefined) this.#wait(waitUs, current);
+    return needs;
   }
 
   /** The cluster wakes only for its own events. */

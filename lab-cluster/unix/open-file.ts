@@ -66,7 +66,7 @@ export interface ShellHelper {
   whileReading(): void;
   afterReading(): void;
   beforeCompletion(): Task<void>;
-  beforeCommand(): Task<void>;
+  beforeCommand(text: Bytes): Task<void>;
   afterCommand(text: Bytes, exitCode: number): Task<void>;
 }
 

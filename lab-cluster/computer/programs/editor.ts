@@ -1,13 +1,11 @@
 // The programs `vi`, `vim`, `nano` and `code` of a terminal in VS Code. They open a file there, and end when its tab is closed.
 import type { Task } from '../../sim/sim.ts';
-import { Promised } from '../../sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import { errorText } from '../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
-import { LiveTerminal } from '../live-terminal.ts';
+import { type LiveTerminal, terminalOf } from '../live-terminal.ts';
 import type { SharedFolder } from '../shared-folder.ts';
-import type { TerminalAnswer } from '../terminal-messages.ts';
 
 export function createEditor(folders: () => Iterable<SharedFolder>): Tool {
   return defineTool({
@@ -17,7 +15,7 @@ export function createEditor(folders: () => Iterable<SharedFolder>): Tool {
     *run(process) {
       const [program = '', ...words] = process.argv;
       const paths = words.filter((word) => !/^[-+]/.test(word));
-      const terminal = [2, 1, 0].map((number) => process.descriptors.get(number)).find((file) => file instanceof LiveTerminal);
+      const terminal = terminalOf(process);
       let problem = paths.length === 0 ? `name a file, for example: ${program} pod.yaml` : undefined;
       for (const path of paths)
         problem ??= terminal === undefined ? 'this editor needs a terminal' : yield* edit(process, terminal, path, [...folders()]);
@@ -41,14 +39,11 @@ function* edit({ files }: Process, terminal: LiveTerminal, typed: Bytes, folders
   const name = toText(path.slice(path.lastIndexOf('/') + 1));
   const folder = folders.find((each) => each.relative(path) !== undefined);
   terminal.note(`${name} is open in the editor. Save it and close its tab to continue.`);
-  const answered = new Promised<TerminalAnswer>();
-  terminal.ask(
+  const answer = yield* terminal.askEditor(
     folder === undefined
       ? { type: 'editCopy', name, content: content.value }
-      : { type: 'editFile', folder: folder.key, path: folder.relative(path) ?? '' },
-    (answer) => answered.settle(answer),
+      : { type: 'editFile', folder: folder.key, path: folder.relative(path) ?? '', content: content.value },
   );
-  const answer = yield* answered.wait();
   if (answer.content !== undefined) files.writeFile(path, answer.content);
   yield* terminal.syncFiles('always');
   return answer.problems?.map(toBytes)[0];

@@ -28,6 +28,7 @@ import { defineTool, type Tool } from '../../unix/tool.ts';
 import type { PacketWalk } from '../../view/picture-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
+import { UNDO_FILES, undoFiles } from './undo-files.ts';
 
 const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
 
@@ -37,6 +38,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab component NAME stop|start  stops a component, such as kube-scheduler, or starts it again
   kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
   kubelab control-plane add|remove   adds or removes a control-plane node, with the preset stacked or external
+  kubelab undo-files                 undoes what the last shell command did to your real files
 
 "kubelab COMMAND --help" has the details.`;
 
@@ -48,6 +50,8 @@ export function createKubelab(link: ComputerLink): Tool {
       const args = process.argv.slice(1).map(toText);
       const [name = 'help', ...rest] = args;
       if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
+      if (name === UNDO_FILES) return yield* undoFiles(process, rest);
+      if (name === 'help' && rest[0] === UNDO_FILES) return yield* undoFiles(process, ['--help']);
       if (name === 'help' || args.includes('--help') || args.includes('-h')) {
         const topic = name === 'help' ? (rest[0] ?? '') : name;
         yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OVERVIEW}\n`));
@@ -80,7 +84,8 @@ function contextNamespace(process: Process, args: ClusterCommand): string {
 /** What can follow these words. */
 function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
   const { kernel, machines, store } = cluster.parts;
-  if (command === undefined) return Object.keys(CLUSTER_USAGE);
+  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), UNDO_FILES];
+  if (command === UNDO_FILES) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (more.length > 0) return [];
   if (command === 'machine') return first === undefined ? changeableMachines(machines) : [...MACHINE_ACTIONS.keys()];

@@ -5,7 +5,10 @@ import { defineMethod } from './method.ts';
 
 const isBytes = (value: unknown): boolean => isText(value) && !/[^\0-\xff]/.test(value);
 const isUpdate = (value: unknown): boolean =>
-  isMap(value) && isText(value['path']) && (typeof value['entry'] === 'boolean' || isBytes(value['entry']));
+  isMap(value) &&
+  isText(value['path']) &&
+  (typeof value['entry'] === 'boolean' || isBytes(value['entry'])) &&
+  optional(whole).holds(value['mode']);
 
 export const answerTerminal = defineMethod({
   name: 'answerTerminal',
@@ -15,6 +18,7 @@ export const answerTerminal = defineMethod({
       check<readonly FileUpdate[]>('a list of paths with entries', (value) => Array.isArray(value) && value.every(isUpdate)),
     ),
     content: optional(check<string>('bytes', isBytes)),
+    report: optional(check<readonly string[]>('a list of texts', isTexts)),
     problems: optional(check<readonly string[]>('a list of texts', isTexts)),
   },
   run(lab, { question, ...answer }) {

@@ -1,6 +1,6 @@
 // Starts a shell of the user's computer in a new terminal. The worker sends `terminal` events with the number that the caller has chosen.
 import type { FolderName } from '../../index.ts';
-import { check, isMap, isText, isTexts, optional, whole } from './checks.ts';
+import { check, flag, isMap, isText, isTexts, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { terminalSize } from './resize-terminal.ts';
 
@@ -9,7 +9,12 @@ export const openTerminal = defineMethod({
   params: {
     terminal: whole,
     ...terminalSize,
-    folder: optional(check<FolderName>('a key and a name', (value) => isMap(value) && isText(value['key']) && isText(value['name']))),
+    folder: optional(
+      check<FolderName>(
+        'a key and a name',
+        (value) => isMap(value) && isText(value['key']) && isText(value['name']) && optional(flag).holds(value['isLesson']),
+      ),
+    ),
     history: check<readonly string[]>('a list of texts', isTexts),
   },
   run(lab, { terminal, ...options }) {

@@ -37,7 +37,7 @@ export function* runInteractively(shell: Shell, input: OpenFile): Task<number> {
     if (typed === 'interrupt') shell.status = 130;
     else if (helper === undefined || typed.text.trim() === '') yield* runTyped(shell, typed.script);
     else {
-      yield* helper.beforeCommand();
+      yield* helper.beforeCommand(typed.text);
       yield* runTyped(shell, typed.script);
       yield* helper.afterCommand(typed.text, shell.status);
     }
