@@ -75,7 +75,7 @@ describe('files', () => {
 
   test('simulated code uses only the clock, random numbers and timers of the simulation', () => {
     const forbidden =
-      /\bDate\.now\b|\bnew Date\(\s*\)|\bMath\.random\b|\bset(Timeout|Interval|Immediate)\b|\bperformance\.now\b|\bqueueMicrotask\b|\bconsole\.|\blocaleCompare\b|\btoLocale\w*\b|\bIntl\./;
+      /\bDate\.now\b|\bnew Date\(\s*\)|\bMath\.random\b|\bset(Timeout|Interval|Immediate)\b|\bperformance\.now\b|\bqueueMicrotask\b|\bconsole\./;
     const lab = product.filter(({ file }) => /^lab-cluster\/(?!serve\/|host\/(?:node|web|pace|worker)[\w-]*\.ts)/.test(file));
     const leaks = lab.flatMap(({ file, text }) =>
       codeOnly(text)
@@ -84,6 +84,24 @@ describe('files', () => {
     );
     expect(leaks).toEqual([]);
     expect(lab.length).toBeGreaterThan(20);
+  });
+
+  test('the lab does not use the time zone or the locale of the computer', () => {
+    const forbidden = [
+      /\bDate\.parse\(/, // Use parseDateMs.
+      /\bnew Date\((?:[^(),]|\([^()]*\))+,|\bnew Date\((?:''|`)/, // Use Date.UTC or parseDateMs.
+      /\.[gs]et(?:FullYear|Month|Date|Day|Hours|Minutes|Seconds|TimezoneOffset)\(|\.to(?:Date|Time)String\(/, // Use the UTC methods.
+      /\blocaleCompare\b|\btoLocale\w*\b|\bIntl\./,
+    ];
+    // The dates of real certificates always name their zone.
+    const exempt = /^lab-cluster\/(?:sim\/parse-date|serve\/(?:client-identity|data-directory))\.ts$/;
+    const lab = product.filter(({ file }) => file.startsWith('lab-cluster/') && !exempt.test(file));
+    const leaks = lab.flatMap(({ file, text }) =>
+      codeOnly(text)
+        .split('\n')
+        .flatMap((line, index) => (forbidden.some((rule) => rule.test(line)) ? [`${file}:${index + 1}: ${line.trim()}`] : [])),
+    );
+    expect(leaks).toEqual([]);
   });
 
   test('one file shows all notifications, so that no text becomes a link', () => {

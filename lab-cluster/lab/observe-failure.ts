@@ -3,6 +3,7 @@ import type { Lease } from '../api/coordination/lease/kind.ts';
 import type { KubeNode } from '../api/core/node/types.ts';
 import type { Pod } from '../api/core/pod/types.ts';
 import { controllerOf } from '../api/shared/object/object.ts';
+import { parseDateMs } from '../sim/parse-date.ts';
 import { counted, listed } from '../view/why/words.ts';
 import type { Cluster } from './cluster-types.ts';
 
@@ -14,14 +15,15 @@ export function failureLines({ parts: { store } }: Cluster, name: string, offMs:
   const node = store.objectAt(`nodes/${name}`) as KubeNode | undefined;
   const heartbeat = (store.objectAt(`leases/kube-node-lease/${name}`) as Lease | undefined)?.spec.renewTime;
   if (node === undefined || heartbeat === undefined) return [];
-  const secondsOf = (ms: number): number => Math.floor(ms / 1000) - Math.floor(Date.parse(heartbeat) / 1000);
+  const secondsOf = (ms: number): number => Math.floor(ms / 1000) - Math.floor(parseDateMs(heartbeat) / 1000);
   const line = (ms: number, text: string): string => `${String(secondsOf(ms)).padStart(7)} s  ${text}`;
   const ready = node.status.conditions?.find(({ type, status }) => type === 'Ready' && status !== 'True');
   const taints = (node.spec.taints ?? []).filter(({ key }) => key.startsWith('node.kubernetes.io/'));
   const pods = store.listAt<Pod>('pods');
   const evicted = pods.filter(({ spec, metadata }) => spec.nodeName === name && metadata.deletionTimestamp !== undefined);
   const owners = new Set(evicted.map((pod) => controllerOf(pod)?.uid ?? ''));
-  const isNew = (pod: Pod): boolean => Date.parse(pod.metadata.creationTimestamp) > offMs && owners.has(controllerOf(pod)?.uid ?? pod.kind);
+  const isNew = (pod: Pod): boolean =>
+    parseDateMs(pod.metadata.creationTimestamp) > offMs && owners.has(controllerOf(pod)?.uid ?? pod.kind);
   const replacements = pods.filter((pod) => isNew(pod) && pod.status.phase === 'Running');
   const places = replacements.map(({ metadata, spec }) => `${metadata.name} on ${spec.nodeName}`);
   const stages: readonly Stage[] = [
@@ -35,9 +37,9 @@ export function failureLines({ parts: { store } }: Cluster, name: string, offMs:
   ];
   const missing = evicted.length - replacements.length;
   return [
-    line(Date.parse(heartbeat), `the last heartbeat of ${name}`),
+    line(parseDateMs(heartbeat), `the last heartbeat of ${name}`),
     line(offMs, 'its machine is switched off'),
-    ...stages.flatMap(([time, text]) => (time === undefined ? [] : [line(Date.parse(time), text)])),
+    ...stages.flatMap(([time, text]) => (time === undefined ? [] : [line(parseDateMs(time), text)])),
     ...(missing > 0 ? [`${' '.repeat(11)}no running replacement for ${counted(missing, 'pod')}`] : []),
   ];
 }

@@ -4,6 +4,7 @@ import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { encodeBase64 } from '../api/shared/text/base64.ts';
 import { overload, type Overload } from '../cel/overload.ts';
 import { CelError, type CelObject, type CelTimestamp, fromJson, type Value } from '../cel/values.ts';
+import { parseDateMs } from '../sim/parse-date.ts';
 import type { Rng } from '../sim/sim.ts';
 import { createRequest, type Issued, issueCertificate, type Names, readCertificate } from '../x509/issue.ts';
 import { keyPairProblem } from '../x509/key-pair.ts';
@@ -61,7 +62,7 @@ function namesOf(fields: JsonMap): Names {
 }
 
 function signed(fields: JsonMap): Issued {
-  const [notBeforeMs, notAfterMs] = [Date.parse(textOf(fields['notBefore'])), Date.parse(textOf(fields['notAfter']))];
+  const [notBeforeMs, notAfterMs] = [parseDateMs(textOf(fields['notBefore'])), parseDateMs(textOf(fields['notAfter']))];
   if (!(notBeforeMs <= notAfterMs)) return { pem: '', error: 'notBefore and notAfter must be times, in this order' };
   return issueCertificate({
     request: textOf(fields['request']),

@@ -3,6 +3,7 @@ import type { KubeObject } from '../api/shared/object/object.ts';
 import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { parseDuration } from '../cel/functions/time.ts';
 import { CelDuration, CelError, CelTimestamp, fromJson, type Value } from '../cel/values.ts';
+import { parseDateMs } from '../sim/parse-date.ts';
 import type { Sim, Task } from '../sim/sim.ts';
 import { compiled, COST_LIMIT, filled, guarded } from './expressions.ts';
 import { Handle, type PodFacts } from './functions.ts';
@@ -38,7 +39,7 @@ export class Pass {
     this.#now = sim.clock.timestamp;
     this.#variables
       .set('self', fromJson(this.self))
-      .set('now', new CelTimestamp(BigInt(Date.parse(this.#now)) * 1_000_000n))
+      .set('now', new CelTimestamp(BigInt(parseDateMs(this.#now)) * 1_000_000n))
       .set('data', fromJson(data))
       .set('cluster', new Handle('Cluster', writer.reads))
       .set('pod', new Handle('Pod', pod));

@@ -2,6 +2,7 @@
 // victims. Models pkg/scheduler/framework/preemption and plugins/defaultpreemption.
 import type { PodDisruptionBudget } from '../api/policy/pod-disruption-budget/kind.ts';
 import { isEmptySelector, matchesSelector } from '../api/shared/selectors/selector.ts';
+import { parseDateMs } from '../sim/parse-date.ts';
 import type { Decision } from './cycle.ts';
 import { checkWithNominated, type Trial, withChange } from './filters.ts';
 import type { CycleInput } from './framework.ts';
@@ -175,6 +176,6 @@ function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
 /** When the oldest of the most important victims started. */
 function latestStart(victims: readonly PodInfo[]): number {
   const most = victims[0]?.priority;
-  const starts = victims.filter(({ priority }) => priority === most).map(({ pod }) => Date.parse(pod.status.startTime ?? ''));
+  const starts = victims.filter(({ priority }) => priority === most).map(({ pod }) => parseDateMs(pod.status.startTime ?? ''));
   return Math.min(...starts.map((start) => (Number.isNaN(start) ? Number.MAX_SAFE_INTEGER : start)));
 }

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { definitionManifest } from '../testing/definitions.ts';
 import { parseArguments } from './arguments.ts';
-import { check, type Finding } from './check.ts';
+import { check } from './check.ts';
+import type { Finding } from './check-file.ts';
 
 const misspelt = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndta:\n  k: v\n';
 let folder: string;

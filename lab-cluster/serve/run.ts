@@ -16,7 +16,7 @@ import { applyManifests } from '../kubectl/apply.ts';
 import { type ReadObjects, readObjects } from '../kubectl/read-objects.ts';
 import { RestMapper } from '../kubectl/resources.ts';
 import type { RunArguments } from './arguments.ts';
-import { syntaxLines } from './check.ts';
+import { syntaxLines } from './check-file.ts';
 import { ClusterApi } from './cluster-api.ts';
 import { type Until, parseCondition } from './condition.ts';
 import { errorCode } from './error-code.ts';

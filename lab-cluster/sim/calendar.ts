@@ -1,4 +1,5 @@
 // Converts the virtual times of one simulation to dates, and back. It reads no real clock.
+import { parseDateMs } from './parse-date.ts';
 
 /** The default date at virtual time 0: 2026-01-01T00:00:00Z, in milliseconds since 1970. */
 const DEFAULT_START_MS = Date.UTC(2026, 0, 1);
@@ -104,7 +105,7 @@ function readDate(time: string): number {
     return days * 1000 + (digits(time, 11) * 3600 + digits(time, 14) * 60 + digits(time, 17)) * 1_000_000;
   }
   const fraction = /\.(\d+)Z$/.exec(time)?.[1] ?? '';
-  return Date.parse(time.replace(/\.\d+Z$/, 'Z')) * 1000 + Number(fraction.padEnd(6, '0').slice(0, 6));
+  return parseDateMs(time.replace(/\.\d+Z$/, 'Z')) * 1000 + Number(fraction.padEnd(6, '0').slice(0, 6));
 }
 
 function digits(time: string, at: number): number {

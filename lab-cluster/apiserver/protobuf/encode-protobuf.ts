@@ -13,6 +13,7 @@ import {
 } from '../../api/shared/schema/schema-types.ts';
 import { isSchemaUnion, unionFormOf } from '../../api/shared/schema/schema-unions.ts';
 import { bytesOfBase64 } from '../../api/shared/text/base64.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import { fieldNumbers } from './field-numbers.ts';
 import { WireWriter } from './wire-writer.ts';
 
@@ -173,5 +174,5 @@ function intOrString(value: unknown): WireWriter {
 
 function instant(text: string): WireWriter {
   const nanos = Number((/\.(\d{1,9})/.exec(text)?.[1] ?? '').padEnd(9, '0'));
-  return new WireWriter().integer(1, Math.floor(Date.parse(text) / 1000)).integer(2, nanos);
+  return new WireWriter().integer(1, Math.floor(parseDateMs(text) / 1000)).integer(2, nanos);
 }

@@ -19,6 +19,7 @@ import { allocate } from './allocate.ts';
 import { checkDefinition } from './definition.ts';
 import { identify, keepIdentity, nameObject } from './identify.ts';
 import { decideCustomOwners, ownChangedFields, ownSentFields } from './field-owners.ts';
+import { checkPodLimit } from './pod-limit.ts';
 import { prepareChanged, prepareNew, setDefaults } from './prepare.ts';
 import { noteStorage, storeChange, storeNew } from './store.ts';
 import { checkSize, validate, validateRenewal } from './validate.ts';
@@ -56,6 +57,7 @@ const steps: readonly Row[] = [
   { create: admit, change: admit }, // admission plugins accept the object
   { create: askValidating, change: askValidating }, // validating webhooks
   { create: checkSize, change: checkSize },
+  { create: checkPodLimit, change: checkPodLimit }, // of the simulation
   { create: reserve, change: reserve }, // the quotas of the namespace
   { create: storeNew, change: storeChange }, // etcd
 ];

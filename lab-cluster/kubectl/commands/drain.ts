@@ -4,6 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { aggregate } from '../../api/shared/errors/aggregate.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import { goDuration } from '../../api/shared/time/go-duration.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import type { Task } from '../../sim/sim.ts';
 import { findObjects, selectorFlag, type Target } from '../cli/builder.ts';
 import { type Command, defineCommand } from '../cli/command.ts';
@@ -127,7 +128,7 @@ function* planFor(ctx: Context, node: string, flags: DrainFlags): Task<DrainPlan
 }
 
 function isOverdue(ctx: Context, { metadata }: Pod, { 'skip-wait-for-delete-timeout': seconds }: DrainFlags): boolean {
-  return seconds > 0 && metadata.deletionTimestamp !== undefined && ctx.dateMs - Date.parse(metadata.deletionTimestamp) > seconds * 1000;
+  return seconds > 0 && metadata.deletionTimestamp !== undefined && ctx.dateMs - parseDateMs(metadata.deletionTimestamp) > seconds * 1000;
 }
 
 /** Handles all pods side by side: each second it retries the refused evictions that are due, and looks for the evicted pods. */

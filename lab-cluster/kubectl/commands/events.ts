@@ -1,6 +1,7 @@
 // `kubectl events`: lists events in the order of time.
 // Models kubectl/pkg/cmd/events.
 import type { ObjectList } from '../../api/shared/requests/request.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import type { Task } from '../../sim/sim.ts';
 import { allNamespacesFlag, itemsOf, pathOf } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -84,7 +85,7 @@ function* selectorFor(ctx: Context, object: string): Task<string> {
 function timeOf(event: Fields): number {
   // Microseconds count, and Date.parse drops them.
   const time = event.text('series.lastObservedTime') || event.text('lastTimestamp') || event.text('eventTime');
-  return Date.parse(time.replace(/\.\d+/, '')) * 1000 + Number(/\.(\d{6})/.exec(time)?.[1] ?? 0) || 0;
+  return parseDateMs(time.replace(/\.\d+/, '')) * 1000 + Number(/\.(\d{6})/.exec(time)?.[1] ?? 0) || 0;
 }
 
 function cellsOf(event: Fields, nowMs: number): string[] {

@@ -2,6 +2,7 @@
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import { printSelector } from '../../api/shared/selectors/selector.ts';
 import { humanDuration } from '../../api/shared/time/age.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import { goSorted } from '../print/go-sort.ts';
 import type { Lines } from './describer.ts';
 import type { Fields } from './fields.ts';
@@ -81,7 +82,7 @@ export function controlledBy(object: Fields): Lines {
 
 /** `Fri, 20 Nov 2026 12:17:23 +0000`. */
 export function dateText(time: string): string {
-  return time === '' ? 'Mon, 01 Jan 0001 00:00:00 +0000' : new Date(Date.parse(time)).toUTCString().replace('GMT', '+0000');
+  return time === '' ? 'Mon, 01 Jan 0001 00:00:00 +0000' : new Date(parseDateMs(time)).toUTCString().replace('GMT', '+0000');
 }
 
 export function created(object: Fields, title = 'CreationTimestamp'): string {
@@ -89,7 +90,7 @@ export function created(object: Fields, title = 'CreationTimestamp'): string {
 }
 
 export function ageText(time: string, nowMs: number): string {
-  return time === '' ? '<unknown>' : humanDuration((nowMs - Date.parse(time)) * 1000);
+  return time === '' ? '<unknown>' : humanDuration((nowMs - parseDateMs(time)) * 1000);
 }
 
 /** The phase, or for how long the object has been terminating. */

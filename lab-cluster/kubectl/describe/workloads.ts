@@ -1,5 +1,6 @@
 // Describes the kinds that create pods.
 import { humanDuration } from '../../api/shared/time/age.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import { isEqual } from '../values.ts';
 import { type Describer, type Lines, type Reading, readList } from './describer.ts';
 import type { Fields } from './fields.ts';
@@ -109,7 +110,7 @@ export const workloadDescribers: readonly Describer[] = [
         ...optional('TTL Seconds After Finished', spec.text('ttlSecondsAfterFinished')),
         ...optional('Start Time', start && dateText(start)),
         ...optional('Completed At', end && dateText(end)),
-        ...optional('Duration', start && end && humanDuration((Date.parse(end) - Date.parse(start)) * 1000)),
+        ...optional('Duration', start && end && humanDuration((parseDateMs(end) - parseDateMs(start)) * 1000)),
         ...optional('Active Deadline Seconds', seconds(spec, 'activeDeadlineSeconds')),
         `Pods Statuses:\t${status.number('active')} Active${ready} / ${status.number('succeeded')} Succeeded / ${status.number('failed')} Failed`,
         ...(spec.text('completionMode') === 'Indexed' ? [`Completed Indexes:\t${status.text('completedIndexes', '<none>')}`] : []),

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import { type Labels, selectorText } from '../../api/shared/selectors/selector.ts';
+import { parseDateMs } from '../../sim/parse-date.ts';
 import type { Task } from '../../sim/sim.ts';
 import { findObjects, type Selection } from '../cli/builder.ts';
 import type { Context } from '../cli/context.ts';
@@ -130,9 +131,9 @@ function comparePods(left: Pod, right: Pod, purpose: PodChoice['purpose']): numb
       PHASE_ORDER[pod.status?.phase ?? ''] ?? 2,
       ready === undefined ? 1 : 0,
       pod.metadata.deletionTimestamp === undefined ? 0 : 1,
-      Date.parse(ready?.lastTransitionTime ?? '') || 0,
+      parseDateMs(ready?.lastTransitionTime ?? '') || 0,
       purpose === 'logs' ? -restarts : restarts,
-      Date.parse(pod.metadata.creationTimestamp ?? '') || 0,
+      parseDateMs(pod.metadata.creationTimestamp ?? '') || 0,
     ];
   });
   return leftRanks?.map((rank, at) => rank - (rightRanks?.[at] ?? 0)).find((difference) => difference !== 0) ?? 0;

@@ -6,7 +6,7 @@ import { completionsAt } from '../../manifests/assist/completion.ts';
 import { FileObjects } from '../../manifests/assist/known-objects.ts';
 import { noSurroundings } from '../../manifests/assist/surroundings.ts';
 import { readText, roleOfFile } from '../../manifests/manifest-file.node.ts';
-import { readingOf } from '../../serve/check.ts';
+import { readingOf } from '../../serve/check-file.ts';
 import { manifestFiles } from '../../serve/manifest-folder.ts';
 import { type Hidden, hiddenParts, mistakesIn } from './cases.ts';
 import type { OpenApi } from './openapi.ts';

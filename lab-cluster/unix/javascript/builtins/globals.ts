@@ -1,4 +1,5 @@
 // The global objects of JavaScript: Object, Array, Math, JSON, Promise …
+import { parseDateMs } from '../../../sim/parse-date.ts';
 import type { Task } from '../../../sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { decodeBase64 } from '../../text/base64.ts';
@@ -412,7 +413,7 @@ function addDates(realm: Realm): void {
             : first instanceof JsDate
               ? first.ms
               : typeof first === 'string'
-                ? Date.parse(/T\d\d:\d\d(?::\d\d(?:\.\d+)?)?$/.test(first) ? `${first}Z` : first)
+                ? parseDateMs(first)
                 : Number(first);
       return new JsDate(realm.prototypes.Date, ms);
     },
@@ -431,7 +432,7 @@ function addDates(realm: Realm): void {
       toUTCString: (self) => date(self).toUTCString(),
       [VALUE_OF]: (self) => date(self).getTime(),
     },
-    statics: { now, parse: (_, [text]) => Date.parse(toText(realm, text)) },
+    statics: { now, parse: (_, [text]) => parseDateMs(toText(realm, text)) },
   });
 }
 

@@ -14,7 +14,8 @@ const PLAIN = [
 ].flatMap((line) => line.split(' '));
 
 function plainMethod(name: string): Method {
-  const method = String.prototype[name as 'concat'] as (this: string, ...given: unknown[]) => string;
+  // Simplified: the locale is always English, so that the computer's own cannot change the result.
+  const method = String.prototype[name.replace('Locale', '') as 'concat'] as (this: string, ...given: unknown[]) => string;
   return (realm, self, given) =>
     method.apply(
       self,

@@ -1,4 +1,5 @@
 // jq's functions for dates. All are in UTC.
+import { parseDateMs } from '../../../sim/parse-date.ts';
 import { formatTime } from '../shared/time-text.ts';
 import type { Builtin } from './items.ts';
 import { isArray, JqError, type Json, typeOf } from './json.ts';
@@ -44,7 +45,7 @@ function withFormat(calculate: (value: Json, format: string) => Json): Builtin {
 function parseIso(value: Json): number {
   const isDate = typeof value === 'string' && /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(value);
   if (!isDate) throw new JqError(`date ${printJson(value)} does not match format "${ISO}"`);
-  return Date.parse(value) / 1000;
+  return parseDateMs(value) / 1000;
 }
 
 /** Of a number, or of the parts of a date. */
