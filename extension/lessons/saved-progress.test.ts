@@ -1,4 +1,5 @@
 // Tests the format of the learner's progress, and what an import keeps.
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { joinedRecords, progressData, readProgress } from './saved-progress.ts';
 
@@ -11,6 +12,16 @@ test('reads what it has written, also for unknown lessons', () => {
     ['__proto__', drill(5)],
   ]);
   expect(readProgress(JSON.parse(JSON.stringify(progressData(records))))).toEqual(records);
+});
+
+test('reads the progress of release 0.1.0, and the course still has each of its lessons', () => {
+  const file = new URL('../../lab-cluster/testing/testdata/saved-by-0.1.0/course-progress.json', import.meta.url);
+  const data = JSON.parse(readFileSync(file, 'utf8')) as { lessons: object };
+  expect(readProgress(data)).toEqual(new Map(Object.entries(data.lessons)));
+  const ids = ['lessons', 'drills'].flatMap((part) =>
+    readdirSync(new URL(`../../walkthroughs/${part}`, import.meta.url)).map((name) => `${part}/${name.replace(/^\d+-/, '')}`),
+  );
+  expect(Object.keys(data.lessons).filter((id) => ids.includes(id))).toHaveLength(76);
 });
 
 test.each([
