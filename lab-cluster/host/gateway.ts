@@ -39,6 +39,8 @@ export interface LocalPort {
 export interface LocalPortOptions {
   /** The ports to try, in this order. If other programs use all of them, the system chooses one. */
   readonly ports: readonly number[];
+  /** More names under which browsers may use the port, in lower case. The set can grow while the port is open. */
+  readonly hosts?: ReadonlySet<string>;
   /** Opens a session for one connection, which uses the stream `CONNECTION_STREAM`. */
   readonly connect: (receiver: SessionReceiver) => SessionLink;
   /** Called with the reason when a connection fails. */

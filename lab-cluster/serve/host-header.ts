@@ -18,15 +18,16 @@ const MOST_HEAD_BYTES = 256 * 1024;
 /**
  * Checks the first bytes of a connection to a program in the cluster. `more`: the head of an HTTP request is not complete. `foreign`: a
  * browser sends the request under a name that may belong to a web page. Other programs may use any name, for example to test the virtual
- * hosts of nginx. Only browsers always send `Accept-Language`, and no script can remove it.
+ * hosts of nginx. Only browsers always send `Accept-Language`, and no script can remove it. `proxyHosts` are the names of the editor's
+ * own proxy, which passes on the browser's Host header.
  */
-export function checkFirstBytes(bytes: string): 'more' | 'http' | 'foreign' | 'other' {
+export function checkFirstBytes(bytes: string, proxyHosts?: ReadonlySet<string>): 'more' | 'http' | 'foreign' | 'other' {
   if (!/^[A-Z]{1,20}(?: |$)/.test(bytes)) return 'other';
   const end = bytes.indexOf('\r\n\r\n');
   if (end < 0) return bytes.length < MOST_HEAD_BYTES ? 'more' : 'foreign';
   const head = bytes.slice(0, end);
   if (!/^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/.test(`${head}\r\n`)) return 'other';
   const host = /^host:[ \t]*(.*?)(?::\d+)?[ \t]*$/im.exec(head)?.[1]?.toLowerCase() ?? '';
-  const isKnown = SERVER_HOSTS.has(host) || host.endsWith('.localhost') || /^[\d.]+$/.test(host);
+  const isKnown = SERVER_HOSTS.has(host) || proxyHosts?.has(host) === true || host.endsWith('.localhost') || /^[\d.]+$/.test(host);
   return isKnown || !/^accept-language:/im.test(head) ? 'http' : 'foreign';
 }

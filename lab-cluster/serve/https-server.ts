@@ -14,6 +14,7 @@ import { type HttpIncoming, RequestHandler, respond } from './request-handler.ts
 import { asksForSession } from './streams/negotiate.ts';
 import { asksForProxiedUpgrade } from './streams/proxied-upgrade.ts';
 import { Upgrades } from './streams/upgrades.ts';
+import { isTakenOnAllAddresses } from './wildcard-port.ts';
 import { terminalOutput } from './terminal-output.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -38,6 +39,7 @@ const TRY_AGAIN_MS = 1_000;
 /** Resolves when the server listens. If the port is taken, the error names it. */
 export async function startHttpsServer(gateway: Gateway, options: HttpsOptions): Promise<HttpsServer> {
   const { pair, authority, timeLimits = LIMITS } = options;
+  if (await isTakenOnAllAddresses(options.port)) throw portTaken(options.port);
   const server = createSecureServer({
     allowHTTP1: true,
     key: pair.key,
@@ -174,10 +176,13 @@ function lastAnswerOn(socket: TLSSocket, request: IncomingMessage): ServerRespon
   return response;
 }
 
+function portTaken(port: number): Error {
+  return new Error(`port ${port} on ${LOOPBACK} is taken by another program`);
+}
+
 function listen(server: Http2SecureServer, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
-    const failed = (error: NodeJS.ErrnoException): void =>
-      reject(error.code === 'EADDRINUSE' ? new Error(`port ${port} on ${LOOPBACK} is taken by another program`) : error);
+    const failed = (error: NodeJS.ErrnoException): void => reject(error.code === 'EADDRINUSE' ? portTaken(port) : error);
     server.once('error', failed);
     server.listen(port, LOOPBACK, () => {
       server.off('error', failed);

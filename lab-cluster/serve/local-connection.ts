@@ -14,6 +14,8 @@ const QUIET_MS = 5_000;
 const TAKEN_BYTES = STREAM_WINDOW_BYTES / 4;
 /** After the cluster has ended a connection, the client gets this time to close it too. */
 const LINGER_MS = 5_000;
+const FOREIGN_HOST =
+  'Open this page as http://127.0.0.1 or http://localhost, not by another name. Behind the proxy of an editor, use “Kubelab: Open Service in Browser”.';
 
 export class LocalConnection {
   readonly #socket: Socket;
@@ -56,11 +58,10 @@ export class LocalConnection {
     if (this.#hasEnded) return;
     if (this.#head === undefined) return this.#pass(bytes);
     this.#head += bytes;
-    const found = checkFirstBytes(this.#head);
+    const found = checkFirstBytes(this.#head, this.#options.hosts);
     if (found === 'more') return;
     this.#isHttp = found !== 'other';
-    if (found === 'foreign')
-      return this.#answer('421 Misdirected Request', 'Open this page as http://127.0.0.1 or http://localhost, not by another name.');
+    if (found === 'foreign') return this.#answer('421 Misdirected Request', FOREIGN_HOST);
     for (const message of this.#rest()) this.#pass(message.bytes);
   }
 

@@ -4,6 +4,7 @@ import type { LocalPort, LocalPortOptions } from '../host/gateway.ts';
 import { errorCode } from './error-code.ts';
 import { LocalConnection } from './local-connection.ts';
 import { withTls } from './tls-translation.ts';
+import { isTakenOnAllAddresses } from './wildcard-port.ts';
 
 export type { LocalPort, LocalPortOptions };
 
@@ -11,8 +12,8 @@ const LOOPBACK = '127.0.0.1';
 /** Browsers open about six connections to a server. */
 const MOST_CONNECTIONS = 100;
 
-export async function listenLocally({ ports, connect, onProblem }: LocalPortOptions): Promise<LocalPort> {
-  const options = { connect: withTls(connect), onProblem };
+export async function listenLocally({ ports, connect, ...others }: LocalPortOptions): Promise<LocalPort> {
+  const options = { ...others, connect: withTls(connect) };
   const sockets = new Set<Socket>();
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (socket) => {
     sockets.add(socket);
@@ -20,7 +21,7 @@ export async function listenLocally({ ports, connect, onProblem }: LocalPortOpti
     new LocalConnection(socket, options).begin();
   });
   server.maxConnections = MOST_CONNECTIONS;
-  for (const port of [...ports, 0]) if (await canListen(server, port)) break;
+  for (const port of [...ports, 0]) if (!(await isTakenOnAllAddresses(port)) && (await canListen(server, port))) break;
   server.on('error', () => {});
   const { port } = server.address() as AddressInfo;
   return {
