@@ -25,6 +25,7 @@ import { startKubelet } from './node/kubelet/kubelet.ts';
 import { DEFAULT_RUNTIME, installRuntime, type RuntimeName, runtimeOf } from './node/runtime/products/registry.ts';
 import { runtimeAddress, startRuntime } from './node/runtime/runtime.ts';
 import type { NetworkSources, PacketLog } from './lab/cluster-network.ts';
+import { type ClusterKeys, keysOf } from './lab/cluster-keys.ts';
 import { componentHost } from './lab/component-host.ts';
 import { ComputerCalls } from './lab/computer-calls.ts';
 import { containerPrograms, staticPodPrograms } from './lab/container-programs.ts';
@@ -64,8 +65,6 @@ const DEFAULT_WORKERS = 3;
 export function createCluster(options: ClusterOptions = {}): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const seed = seedOfStart(options.seed ?? 1, starts);
-  // The certificate authority stays the same when a saved cluster starts again.
-  const signerSeed = options.seed ?? 1;
   const { traceLimit, calendarMs, etcdHistoryLimit } = options;
   const kernel = createKernel({
     seed,
@@ -79,7 +78,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const kubectl = new KubectlProcess();
   const servers: ApiServers = new Map();
   const audit: AuditLog = { listener: undefined };
-  const signing = { signerSeed, ...(options.rootCertificate === undefined ? {} : { rootCertificate: options.rootCertificate }) };
+  const signing = signingOf(options);
   const hasPeers = machines.loadBalancer !== undefined;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons;
@@ -101,7 +100,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       hasCloud,
       startMember: (added, cause) => startServices(kernel, added, programs(added), cause),
     });
-  if (hasPeers) createSharedFiles(machines, signerSeed);
+  if (hasPeers) createSharedFiles(machines, signing.signerSeed);
   startControlPlane(kernel, machines, programs, preset);
   if (options.standby === true && !hasPeers) startStandby(kernel, signing);
   const catalogue = new ImageCatalogue(options.images);
@@ -127,10 +126,17 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     computerCalls,
     packets,
     starts,
-    signerSeed,
+    signerSeed: signing.signerSeed,
+    keys: signing,
     archiveBytes: options.archiveBytes,
     ...(options.inputLimit === undefined ? {} : { inputLimit: options.inputLimit }),
   });
+}
+
+/** The keys stay the same when a saved cluster starts again. */
+function signingOf(options: ClusterOptions): Signing & ClusterKeys {
+  const { seed: signerSeed = 1, rootCertificate } = options;
+  return { signerSeed, ...keysOf(options), ...(rootCertificate === undefined ? {} : { rootCertificate }) };
 }
 
 function presetOf({ preset: name, resume, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {

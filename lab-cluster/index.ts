@@ -11,7 +11,8 @@ export type {
   LoggedInput,
   Output,
 } from './lab/cluster-types.ts';
-export type { ReplyInput } from './lab/computer-calls.ts';
+export { type KeyRisk, withKeys } from './lab/cluster-keys.ts';
+export { type ReplyInput, savedAllowedPorts } from './lab/computer-calls.ts';
 export {
   type DialAnswer,
   type DialRequest,

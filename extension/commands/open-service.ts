@@ -19,7 +19,7 @@ export const openService = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const ports = argument === undefined ? app.addresses.ports : await portsOf(app, argument);
-    if (ports.length > 0) return openOne(ports);
+    if (ports.length > 0) return openOne(app, ports);
     const text = 'No Service has a load balancer or a node port yet. “Forward a Port” reaches every Service.';
     if (argument === undefined) void showInformation(text);
     else await vscode.commands.executeCommand('kubelab.forwardPort', argument);
@@ -31,12 +31,12 @@ async function portsOf(app: App, argument: unknown): Promise<readonly ServicePor
   return app.addresses.ports.filter(({ service }) => service === `${ref?.namespace}/${ref?.name}`);
 }
 
-async function openOne(ports: readonly ServicePort[]): Promise<void> {
+async function openOne(app: App, ports: readonly ServicePort[]): Promise<void> {
   const items = ports.map(({ service, port, local }) => ({
     label: `${service.replace(/^default\//, '')}:${port}`,
     description: local,
     local,
   }));
   const chosen = items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title, placeHolder: 'Which Service?' });
-  if (chosen !== undefined) openAddress(chosen.local);
+  if (chosen !== undefined) openAddress(chosen.local, app.addresses);
 }

@@ -12,6 +12,7 @@ const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'fork',
   'goToBookmark',
   'openSessionFile',
+  'replaceKeys',
   'debugMove',
   'runBack',
 ]);
@@ -51,6 +52,7 @@ export class Lab {
   readonly #packets = new Emitter<PacketEvent['walk']>();
   readonly #services = new Emitter<ServicesEvent['ports']>();
   readonly #saving = new Emitter<SavingEvent>();
+  readonly #refusedCalls = new Emitter<number>();
   readonly #crashes = new Emitter<string>();
   readonly #newClusters = new Emitter<void>();
   readonly #processes = new Emitter<void>();
@@ -111,6 +113,8 @@ export class Lab {
   readonly onServices = this.#services.event;
   /** Fires when the kept cluster cannot be saved, and when that works again. */
   readonly onSaving = this.#saving.event;
+  /** Fires with a port of this computer that the cluster wants to call, and the user has not allowed. */
+  readonly onRefusedCall = this.#refusedCalls.event;
   /** Fires with the reason when the worker crashes. */
   readonly onCrash = this.#crashes.event;
   /** Fires when a new cluster is ready, after a start or a reset. */
@@ -234,6 +238,9 @@ export class Lab {
         return;
       case 'saving':
         this.#saving.fire(event);
+        return;
+      case 'refusedCall':
+        this.#refusedCalls.fire(event.port);
         return;
       default:
         unreachable(event);

@@ -8,6 +8,7 @@ export class ServiceAddresses {
   readonly #isTrusted: () => boolean;
   readonly #changes = new Emitter<void>();
   readonly #subscriptions: readonly Subscription[];
+  readonly #hosts = new Set<string>();
   #ports: readonly ServicePort[] = [];
 
   /** `isTrusted`: while the user does not trust the folder, no port is opened. */
@@ -38,6 +39,13 @@ export class ServiceAddresses {
   openPorts(): void {
     // Without a cluster there is nothing to open. The next one opens its ports itself.
     if (this.#isTrusted()) this.#lab.call('reachServices', { on: true }).catch(() => undefined);
+    for (const host of this.#hosts) void this.allowHost(host);
+  }
+
+  /** Lets browsers use the ports under the name of the editor's proxy, also those of later clusters. */
+  async allowHost(host: string): Promise<void> {
+    this.#hosts.add(host);
+    await this.#lab.call('allowHost', { host }).catch(() => undefined);
   }
 
   dispose(): void {

@@ -17,6 +17,7 @@ export class PortForward {
   readonly target: ForwardTarget;
   readonly #lab: SessionLab;
   readonly #onProblem: (problem: string) => void;
+  readonly #hosts = new Set<string>();
   #local: LocalPort | undefined;
 
   /** `onProblem` gets the words of the cluster when a connection fails. */
@@ -28,12 +29,17 @@ export class PortForward {
 
   /** Begins to listen on a free port. */
   async listen(): Promise<void> {
-    this.#local = await listenLocally({ ports: [], connect: this.#connect, onProblem: this.#onProblem });
+    this.#local = await listenLocally({ ports: [], hosts: this.#hosts, connect: this.#connect, onProblem: this.#onProblem });
   }
 
   /** `127.0.0.1:40123`. */
   get address(): string {
     return `127.0.0.1:${this.#local?.port ?? 0}`;
+  }
+
+  /** Lets browsers use the port under the name of the editor's proxy. */
+  allowHost(host: string): void {
+    this.#hosts.add(host);
   }
 
   close(): void {

@@ -16,7 +16,7 @@ export async function saveSession(app: App, argument?: unknown): Promise<void> {
   if (uri === undefined) return;
   const sentences = await app.lab.call('saveSessionTo', { path: uri.fsPath });
   app.log(...sentences);
-  void showWarning(sentences.join(' '));
+  void showWarning(sentences.join(' '), 'Replace Keys').then((choice) => choice && vscode.commands.executeCommand('kubelab.replaceKeys'));
 }
 
 export async function openSession(app: App, argument?: unknown): Promise<void> {

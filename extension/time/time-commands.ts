@@ -1,5 +1,6 @@
 // The commands for history and session files, which are loaded together.
 import { addBookmark, changeBookmark, showBookmarks, useBookmark } from './bookmarks.ts';
+import { replaceKeys } from './new-keys.ts';
 import { showDeletedHistory, showHistory } from './object-history.ts';
 import { importObjects, openSession, saveSession } from './session-files.ts';
 import { fork, lookAt, restore, rewind } from './travel.ts';
@@ -18,4 +19,5 @@ export const timeCommands = {
   saveSession,
   openSession,
   importObjects,
+  replaceKeys,
 };

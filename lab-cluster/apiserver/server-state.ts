@@ -34,6 +34,7 @@ export interface Server {
   readonly tokens: TokenAuthority;
   /** The PEM certificate of the authority that signs the certificates of clients. Empty if there is none. */
   readonly clientAuthority: () => string;
+  readonly keySecret: string | undefined;
   readonly services: ServiceAllocator;
   readonly podSecurity: PodSecuritySettings;
   readonly metrics: Metrics;

@@ -6,6 +6,7 @@ import { kinds } from '../api/registry.ts';
 import { apiServices } from '../api/apiregistration/api-service/kind.ts';
 import { ipAddresses } from '../api/networking/ip-address/kind.ts';
 import { services } from '../api/core/service/kind.ts';
+import { tokenKey } from '../api/core/service-account/token.ts';
 import { serviceCidrs } from '../api/networking/service-cidr/kind.ts';
 import { isStored } from '../api/stored-version.ts';
 import type { Context, Exchange, Micros, Sim, Task } from '../sim/sim.ts';
@@ -55,6 +56,8 @@ export interface ApiServerOptions {
   readonly dial?: Dial;
   /** Returns the PEM certificate that aggregated servers get for verifying clients. Upstream has --client-ca-file. */
   readonly clientAuthority?: () => string;
+  /** The keys for tokens and for the front proxy follow from it. Without it, they can be guessed. */
+  readonly keySecret?: string | undefined;
   /** Objects that a new cluster has from its provider. */
   readonly providerObjects?: readonly InitialObject[];
   /** Without it, namespaces without labels allow every pod. */
@@ -89,7 +92,8 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     startedUs: sim.clock.nowUs,
     remotes: new Remotes(),
     authorizers: new Authorizers(cache),
-    tokens: new TokenAuthority(sim.machine.disk, sim.rng),
+    tokens: new TokenAuthority(tokenKey(sim, options.keySecret), sim.rng),
+    keySecret: options.keySecret,
     clientAuthority: options.clientAuthority ?? (() => ''),
     services: new ServiceAllocator(sim.rng),
     podSecurity: options.podSecurity ?? NO_SETTINGS,

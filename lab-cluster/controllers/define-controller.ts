@@ -25,6 +25,8 @@ export interface Tools<Memory = undefined> {
   rootCertificate(): string;
   /** The certificate authority for approved requests. It is created at its first use. */
   authority(): Authority;
+  /** The key that signs the tokens of service accounts. */
+  tokenKey(): string;
   /** The custom kinds of the cluster, and their objects. */
   readonly custom: CustomResources;
   /** The result of `memory`. */

@@ -1,5 +1,6 @@
 // kube-controller-manager: one process that runs all registered controllers with shared informers.
 // Models cmd/kube-controller-manager/app/controllermanager.go.
+import { tokenKey } from '../api/core/service-account/token.ts';
 import type { Kind } from '../api/kind.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { userAgentOf } from '../api/shared/requests/release.ts';
@@ -27,6 +28,8 @@ export interface ControllerManagerOptions {
   readonly controllers?: readonly Controller[];
   /** The seed for the key that signs certificates. Upstream has --cluster-signing-key-file. */
   readonly signerSeed?: number;
+  /** The keys for certificates and tokens follow from it, and not from a seed. */
+  readonly keySecret?: string;
   /** The default is `none`. */
   readonly contest?: Contest;
   /** The PEM certificate of the authority for the API server, if it is a different one. Upstream has --root-ca-file. */
@@ -38,6 +41,7 @@ interface Shared {
   readonly transport: Transport;
   readonly informers: InformerFactory;
   readonly custom: CustomResources;
+  readonly keySecret: string | undefined;
   rootCertificate(): string;
   authority(): Authority;
 }
@@ -72,10 +76,12 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
     userAgent: userAgentOf(MANAGER, 'shared-informers'),
   });
   const informers = createInformerFactory(sim, sharedClient);
+  const { keySecret } = options;
   let made: Authority | undefined;
-  const authority = (): Authority => (made ??= createAuthority(options.signerSeed ?? 0));
+  const authority = (): Authority => (made ??= createAuthority(keySecret ?? options.signerSeed ?? 0));
   const rootCertificate = (): string => options.rootCertificate ?? authority().certificate;
-  const shared: Shared = { transport, informers, custom: new CustomResources(sim, sharedClient, informers), rootCertificate, authority };
+  const custom = new CustomResources(sim, sharedClient, informers);
+  const shared: Shared = { transport, informers, custom, keySecret, rootCertificate, authority };
   const started = (options.controllers ?? controllers).map((controller) => prepare(sim, shared, controller));
   informers.startAll();
   sim.spawn(startWhenSynced(informers, started));
@@ -84,7 +90,8 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
 const managerUser: UserInfo = { name: 'system:kube-controller-manager', groups: ['system:authenticated'] };
 
 /** Connects a controller to the informers. Returns a function that starts its workers. */
-function prepare(sim: Sim, { transport, informers, custom, rootCertificate, authority }: Shared, controller: Controller): () => void {
+function prepare(sim: Sim, shared: Shared, controller: Controller): () => void {
+  const { transport, informers, custom, keySecret, rootCertificate, authority } = shared;
   const lane = sim.child(controller.name);
   const account = controller.serviceAccount ?? controller.name;
   // Each controller has its own identity and role, as with --use-service-account-credentials.
@@ -102,6 +109,7 @@ function prepare(sim: Sim, { transport, informers, custom, rootCertificate, auth
     queue: createWorkQueue(lane, controller.retryDelays),
     rootCertificate,
     authority,
+    tokenKey: () => tokenKey(lane, keySecret),
     custom,
     memory: undefined,
     informer: (kind) => informers.informer(kind),

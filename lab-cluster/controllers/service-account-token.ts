@@ -2,11 +2,10 @@
 // Secrets of deleted service accounts. Models pkg/controller/serviceaccount/tokens_controller.go.
 import { type Secret, secrets } from '../api/core/secret/kind.ts';
 import { type ServiceAccount, serviceAccounts } from '../api/core/service-account/kind.ts';
-import { KEY_SLOT, legacyClaims, signToken } from '../api/core/service-account/token.ts';
+import { legacyClaims, signToken } from '../api/core/service-account/token.ts';
 import { keyOf } from '../api/shared/object/object.ts';
 import { encodeBase64 } from '../api/shared/text/base64.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
-import { slot } from '../sim/machine.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
@@ -75,11 +74,10 @@ function isComplete({ data, metadata }: Secret, account: ServiceAccount, { rootC
   );
 }
 
-function filled(secret: Secret, account: ServiceAccount, { sim, rootCertificate }: AnyTools): Secret {
+function filled(secret: Secret, account: ServiceAccount, { tokenKey, rootCertificate }: AnyTools): Secret {
   const { namespace = '', name } = secret.metadata;
   const { name: accountName, uid } = account.metadata;
-  const key = slot(sim.machine.disk, KEY_SLOT, () => sim.rng.uuid());
-  const token = signToken(key, legacyClaims(namespace, name, { name: accountName, uid }));
+  const token = signToken(tokenKey(), legacyClaims(namespace, name, { name: accountName, uid }));
   const annotations = { ...secret.metadata.annotations, [NAME_ANNOTATION]: accountName, [UID_ANNOTATION]: uid };
   const data = {
     ...secret.data,

@@ -20,12 +20,23 @@ export interface CallerOwner {
   readonly mayCall: () => boolean;
   /** Runs a function that applies an input. */
   readonly put: (apply: () => void) => void;
+  /** Ports that the user has allowed for every cluster of this host. */
+  readonly allowedPorts: readonly number[];
+  /** Called at the first refused call to a port. */
+  readonly onRefused: (port: number) => void;
 }
+
+/** A file cannot flood the user with questions. The error of each refused call still names its port. */
+const MOST_REPORTED_PORTS = 5;
 
 export class ComputerCaller {
   readonly #owner: CallerOwner;
   readonly #open = new Map<number, Cancellation>();
   readonly #unanswered = new Set<number>();
+  readonly #reported = new Set<number>();
+  /** Undefined: every port. It outlasts rewinds and forks, because a bookmark can lead back to the objects of a file. */
+  #allowed: Set<number> | undefined;
+  #cluster: Cluster | undefined;
 
   constructor(owner: CallerOwner) {
     this.#owner = owner;
@@ -35,12 +46,26 @@ export class ComputerCaller {
     return this.#unanswered.size > 0;
   }
 
+  /** From now on, calls go only to `ports` and to those that the user allows. Undefined ends that. */
+  limitTo(ports: readonly number[] | undefined): void {
+    this.#allowed = ports && new Set([...ports, ...this.#owner.allowedPorts]);
+    this.#reported.clear();
+    if (this.#cluster !== undefined) this.#cluster.computerCalls.allowedPorts = this.#allowed;
+  }
+
+  allow(port: number): void {
+    this.#allowed?.add(port);
+  }
+
   /** Call this with each new cluster. */
   follow(cluster: Cluster): void {
+    this.#cluster = cluster;
+    cluster.computerCalls.allowedPorts = this.#allowed;
     const { call: send, mayCall, put } = this.#owner;
     if (send === undefined) return;
     cluster.computerCalls.caller = (call, request) => {
       if (!mayCall()) return false;
+      if (this.#allowed?.has(request.port) === false) return this.#refuse(request.port);
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
       this.#open.set(call, signal);
       this.#unanswered.add(call);
@@ -64,6 +89,17 @@ export class ComputerCaller {
   /** Call this when the cluster is replaced or has failed. */
   endAll(): void {
     for (const call of this.#open.keys()) this.#end(call);
+  }
+
+  #refuse(port: number): string {
+    if (!this.#reported.has(port) && this.#reported.size < MOST_REPORTED_PORTS) {
+      this.#reported.add(port);
+      this.#owner.onRefused(port);
+    }
+    return (
+      'this cluster has objects from a session file, lesson or import, so kubelab calls only the ports of this computer that you allow. ' +
+      `Start "kubelab serve" with --allow-ports ${port}, or run "Kubelab: Allow Calls to a Local Port" in VS Code`
+    );
   }
 
   #end(call: number): void {

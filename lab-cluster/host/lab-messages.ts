@@ -1,5 +1,15 @@
 // The messages from the worker of a cluster: answers, the state of the cluster, pictures and watch events.
-import type { LessonState, Micros, PacketWalk, PictureDelta, ServerMessage, SpanId, TerminalChange, WatchEvent } from '../index.ts';
+import type {
+  KeyRisk,
+  LessonState,
+  Micros,
+  PacketWalk,
+  PictureDelta,
+  ServerMessage,
+  SpanId,
+  TerminalChange,
+  WatchEvent,
+} from '../index.ts';
 
 /** Virtual seconds per real second. With 'max', the cluster runs as fast as it can. */
 export type Speed = number | 'max';
@@ -23,6 +33,8 @@ export interface LabState {
   /** The progress of each part while the cluster starts. Empty after the start. */
   readonly boot: readonly { readonly part: string; readonly text: string; readonly done: boolean }[];
   readonly past?: Past;
+  /** Absent if the cluster's keys are secret. */
+  readonly keyRisk?: KeyRisk;
 }
 
 export interface Past {
@@ -65,6 +77,8 @@ export type LabMessage =
   | { readonly event: 'lesson'; readonly state: LessonState | undefined }
   /** The kept cluster cannot be saved, or can be saved again. */
   | { readonly event: 'saving'; readonly works: boolean; readonly text: string }
+  /** The API server did not call this port of the computer, because the user has not allowed it. */
+  | { readonly event: 'refusedCall'; readonly port: number }
   /** All ports of Services that this computer reaches, after a change. */
   | { readonly event: 'services'; readonly ports: readonly ServicePort[] }
   | { readonly event: 'terminal'; readonly terminal: number; readonly change: TerminalChange }

@@ -7,6 +7,7 @@ import {
   createCluster,
   historyLimits,
   type Input,
+  savedAllowedPorts,
   type SavedState,
 } from '../index.ts';
 import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
@@ -46,6 +47,10 @@ export interface LabExtras {
   readonly listen?: ListenLocally;
   /** Calls webhooks and aggregated servers on this computer. Absent in browsers. */
   readonly callLoopback?: CallLoopback;
+  /** Ports of this computer that a cluster may call although it has objects from a session file, lesson or import. */
+  readonly allowedPorts?: readonly number[];
+  /** Creates the secret for the keys of a new cluster. Every host with `serve` or `callLoopback` needs it. */
+  readonly createSecret?: () => string;
   /** A saved cluster, which the first start continues. */
   readonly resume?: SavedState;
   /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
@@ -70,12 +75,14 @@ export class Lab {
   readonly terminals: TerminalFeed;
   readonly time: TimeTravel;
   readonly keeper: Keeper;
+  readonly caller: ComputerCaller;
   mayCallComputer = true;
+  /** The names of the editor's proxy, under which browsers may use the ports of this computer. */
+  readonly browserHosts = new Set<string>();
   readonly debugger = new Debugger(this);
   /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until a kept cluster is saved. */
   changeCount = 0;
   readonly #packets: PacketFeed;
-  readonly #caller: ComputerCaller;
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
   readonly #gateway: ClusterGateway;
@@ -114,12 +121,14 @@ export class Lab {
     this.sessions = new SessionFeed(this.#gateway, post);
     this.lesson = new LessonFeed(post);
     this.#packets = new PacketFeed(post, platform);
-    this.#caller = new ComputerCaller({
+    this.caller = new ComputerCaller({
       call: extras.callLoopback,
       mayCall: () => this.mayCallComputer && !this.#isPreparing && this.lesson.running === undefined,
       put: (apply) => this.#putReply(apply),
+      allowedPorts: extras.allowedPorts ?? [],
+      onRefused: (port) => post({ event: 'refusedCall', port }),
     });
-    const { listen } = extras;
+    const listen = this.#listen;
     this.terminals = new TerminalFeed({
       post,
       platform,
@@ -164,6 +173,20 @@ export class Lab {
     return this.#followsDate;
   }
 
+  /** The option that gives a cluster the authority of the running HTTPS server. */
+  get ownAuthority(): Pick<ClusterOptions, 'rootCertificate'> {
+    return this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority };
+  }
+
+  get #listen(): ListenLocally | undefined {
+    const { listen } = this.#extras;
+    return listen && ((options) => listen({ ...options, hosts: this.browserHosts }));
+  }
+
+  createSecret(): string | undefined {
+    return this.#extras.createSecret?.();
+  }
+
   /** `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue. */
   async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
     this.lesson.set(undefined);
@@ -173,6 +196,9 @@ export class Lab {
     const todayMs = this.#platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
     // The date of a saved cluster may be ahead of the real one, and never goes back.
     const calendarMs = this.#followsDate ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
+    const keySecret = resume === undefined ? this.createSecret() : undefined;
+    // The scripts of a lesson can register webhooks, which stay when the lesson ends.
+    this.caller.limitTo(prepare === undefined ? savedAllowedPorts(resume) : []);
     this.#options = {
       ...(options.seed === undefined ? {} : { seed: options.seed }),
       ...(calendarMs === undefined ? {} : { calendarMs }),
@@ -184,7 +210,8 @@ export class Lab {
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),
-      ...(this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority }),
+      ...this.ownAuthority,
+      ...(keySecret === undefined ? {} : { keySecret }),
       ...(resume === undefined ? {} : { resume }),
       ...(options.compaction === undefined ? {} : { compaction: options.compaction }),
       ...(this.#extras.historyLimits ?? historyLimits(options.historyMegabytes)),
@@ -309,7 +336,7 @@ export class Lab {
   reachServices(on: boolean): void {
     this.#servicePorts?.close();
     this.#servicePorts = undefined;
-    const { listen } = this.#extras;
+    const listen = this.#listen;
     if (!on || listen === undefined) return;
     const visit: ClusterGateway['visit'] = (...connection) => this.#gateway.visit(...connection);
     this.#servicePorts = new ServicePorts({ listen, visit, post: this.#post, platform: this.#platform });
@@ -330,6 +357,7 @@ export class Lab {
       failure: this.#failure,
       boot: this.#isBooting ? (cluster?.boot() ?? []) : [],
       past: this.time.past,
+      ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
   }
 
@@ -402,7 +430,7 @@ export class Lab {
     this.#extras.onCluster?.(cluster, this.#options);
     this.keeper.follow(cluster, this.#options);
     this.#packets.follow(cluster);
-    this.#caller.follow(cluster);
+    this.caller.follow(cluster);
     this.#pace = new Pace(
       cluster,
       this.#platform,
@@ -411,7 +439,7 @@ export class Lab {
       this.#followsDate,
     );
     this.debugger.skipWrites();
-    this.#pace.awaitsReply = () => this.#caller.awaitsReply;
+    this.#pace.awaitsReply = () => this.caller.awaitsReply;
     this.#pace.afterEvent = () => {
       const isHit = this.debugger.observe();
       return this.lesson.observe() || isHit;
@@ -423,7 +451,7 @@ export class Lab {
     for (const cancel of this.#pending) cancel(reason);
     this.#pending.clear();
     this.#gateway.endAll();
-    this.#caller.endAll();
+    this.caller.endAll();
   }
 
   #fail(error: unknown): void {

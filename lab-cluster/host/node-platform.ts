@@ -1,4 +1,5 @@
-// The clock and timers of Node, for `Pace`.
+// The clock and timers of Node, for `Pace`, and its random numbers for the secrets of clusters.
+import { randomBytes } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Platform } from './pace.ts';
 
@@ -14,3 +15,7 @@ export const nodePlatform: Platform = {
     return () => clearTimeout(timer);
   },
 };
+
+export function createSecret(): string {
+  return randomBytes(32).toString('hex');
+}

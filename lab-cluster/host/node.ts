@@ -1,12 +1,13 @@
 // Entry point of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
 import { parentPort } from 'node:worker_threads';
 import { LabHost } from './lab-host.ts';
-import { nodePlatform } from './node-platform.ts';
+import { createSecret, nodePlatform } from './node-platform.ts';
 import type { LabRequest } from './protocol.ts';
 
 if (parentPort === null) throw new Error('host/node.ts runs as a worker thread');
 const port = parentPort;
 const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
+  createSecret,
   serve: async (gateway, options) => {
     const { serveDirectory } = await import('../serve/serve-directory.ts');
     return serveDirectory(gateway, options);

@@ -11,6 +11,7 @@ import type { ContainerProcesses } from '../node/runtime/container-processes.ts'
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketOrder, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import type { FaultBoard, FaultInput } from '../faults/board.ts';
+import type { KeyRisk } from './cluster-keys.ts';
 import type { ComputerCalls, ReplyInput } from './computer-calls.ts';
 import type { ControlPlaneChange } from './control-plane-changes.ts';
 import type { Why } from '../view/why/why.ts';
@@ -72,6 +73,13 @@ export interface ClusterOptions {
    * cluster get it in `ca.crt`. Default: the authority that signs CertificateSigningRequests.
    */
   readonly rootCertificate?: string;
+  /**
+   * The keys for tokens, certificates and the front proxy follow from this text. Without it they follow from the seed, so a cluster with a
+   * real port needs one. A saved cluster keeps its own.
+   */
+  readonly keySecret?: string;
+  /** The keys are those of a session file. It changes no history. */
+  readonly hasSharedKeys?: boolean;
   /** Container images that the user described, in addition to the built-in ones. */
   readonly images?: readonly ImageDefinition[];
   /** What runs in the containers of a machine, if not the programs that the images describe. For tests of sessions. */
@@ -182,6 +190,8 @@ export interface Cluster {
    * certificates from it.
    */
   readonly signerCertificate: string;
+  /** Why other people may have the cluster's keys. Undefined if these are secret. */
+  readonly keyRisk: KeyRisk | undefined;
   /** The logged inputs. The log is complete up to `inputsEndUs`. */
   readonly inputs: readonly LoggedInput[];
   /** The time of the first input that the log dropped. A rewind can go to any instant before it. */

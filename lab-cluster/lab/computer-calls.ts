@@ -6,6 +6,7 @@ import { type DialAnswer, type DialRequest, hostWithPort } from '../apiserver/we
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { Promised, sleep } from '../sim/task.ts';
+import type { SavedState } from './saved-state.ts';
 
 /** The calls of a cluster are numbered from 1. If an answer `isOpen`, the parts of its body follow. An empty part ends it. */
 export type ReplyInput = { readonly type: 'reply'; readonly call: number } & (
@@ -22,14 +23,28 @@ interface OpenCall {
   arrival: Promised<void> | undefined;
 }
 
-/** Sends the request, and later applies a `ReplyInput`. Returns false if it sends nothing. */
-export type ComputerCaller = (call: number, request: DialRequest) => boolean;
+/** Sends the request, and later applies a `ReplyInput`. Returns false, or a reason for the user, if it sends nothing. */
+export type ComputerCaller = (call: number, request: DialRequest) => boolean | string;
 
 const WAY_MS = 0.2;
 const NOT_CALLED =
   'kubelab calls servers on this computer only from "kubelab serve" and from the desktop editor with a trusted folder, outside lessons';
 
+/** The name among the saved files. */
+const ALLOWED_PORTS = 'allowed ports';
+
+/** Undefined if the saved cluster may call every port. */
+export function savedAllowedPorts(state: SavedState | undefined): readonly number[] | undefined {
+  return state?.files[ALLOWED_PORTS]?.split(' ').filter(Boolean).map(Number);
+}
+
+export function withAllowedPorts(state: SavedState, ports: ReadonlySet<number> | undefined): SavedState {
+  return ports === undefined ? state : { ...state, files: { ...state.files, [ALLOWED_PORTS]: [...ports].join(' ') } };
+}
+
 export class ComputerCalls {
+  /** The only ports that the host calls, if it has such a list. The cluster only saves it. */
+  allowedPorts: ReadonlySet<number> | undefined;
   /** Without it, every call is refused. */
   caller: ComputerCaller | undefined;
   /** Ends an open answer that no client reads any more. */
@@ -55,9 +70,10 @@ export class ComputerCalls {
     sim.clock.after(WAY_MS * 1000, background, () => {
       this.#open.set(call, open);
       if (this.isReplaying) return;
-      open.isSent = this.caller?.(call, request) ?? false;
-      if (!open.isSent)
-        this.#fail(call, `dial tcp ${hostWithPort(request.host, request.port)}: connect: connection refused (${NOT_CALLED})`);
+      const outcome = this.caller?.(call, request) ?? false;
+      open.isSent = outcome === true;
+      const address = hostWithPort(request.host, request.port);
+      if (outcome !== true) this.#fail(call, `dial tcp ${address}: connect: connection refused (${outcome || NOT_CALLED})`);
     });
     const answer = yield* open.answer.wait();
     const isOpen = this.#open.has(call);

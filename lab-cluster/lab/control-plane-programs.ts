@@ -36,6 +36,7 @@ export type ApiServers = Map<string, Server>;
 
 export interface Signing {
   readonly signerSeed: number;
+  readonly keySecret?: string;
   readonly rootCertificate?: string;
 }
 
@@ -149,7 +150,8 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
           compactionIntervalUs,
           outbound: outboundOf(kernel, sim),
           dial: dialOf(sources, sim, options.computerCalls),
-          clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.signerSeed).certificate,
+          clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
+          keySecret: signing.keySecret,
           providerObjects: hasCloud ? storageObjects : [],
           addons: machine === machines.controlPlane ? addons : [],
           podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),

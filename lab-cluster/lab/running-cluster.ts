@@ -9,8 +9,9 @@ import type { AuditListener, AuditLog } from '../apiserver/audit/audit-record.ts
 import { answerFrozen, auditRefusal } from '../apiserver/frozen-read.ts';
 import type { Server } from '../apiserver/server-state.ts';
 import { storeOf } from '../etcd/data.ts';
+import { type ClusterKeys, type KeyRisk, keyRiskOf, withKeys } from './cluster-keys.ts';
 import type { PacketLog } from './cluster-network.ts';
-import type { ComputerCalls } from './computer-calls.ts';
+import { type ComputerCalls, withAllowedPorts } from './computer-calls.ts';
 import { EpisodeList } from './episode-list.ts';
 import { EtcdCalls } from './etcd-calls.ts';
 import { FaultBoard } from '../faults/board.ts';
@@ -46,6 +47,7 @@ export interface Assembly {
   /** How often the cluster has started, including the first time. */
   readonly starts: number;
   readonly signerSeed: number;
+  readonly keys: ClusterKeys;
   readonly inputLimit?: InputLimit;
   readonly archiveBytes: number | undefined;
   /** The running API server. Undefined if its process is down. */
@@ -70,6 +72,7 @@ export class RunningCluster implements Cluster {
   readonly #kubectl: KubectlProcess;
   readonly #starts: number;
   readonly #signerSeed: number;
+  readonly #keys: ClusterKeys;
   readonly #apiServer: Assembly['apiServer'];
   readonly #changeControlPlane: Assembly['changeControlPlane'];
   readonly #store: StoreObserver;
@@ -94,6 +97,7 @@ export class RunningCluster implements Cluster {
     this.#inputLog = new InputLog(inputLimit);
     this.#starts = starts;
     this.#signerSeed = signerSeed;
+    this.#keys = assembly.keys;
     this.#apiServer = apiServer;
     this.#audit = audit;
     this.#kernel = kernel;
@@ -129,7 +133,10 @@ export class RunningCluster implements Cluster {
     return this.faults.world.switches.lifeCount;
   }
   get signerCertificate(): string {
-    return (this.#signerCertificate ??= createAuthority(this.#signerSeed).certificate);
+    return (this.#signerCertificate ??= createAuthority(this.#keys.keySecret ?? this.#signerSeed).certificate);
+  }
+  get keyRisk(): KeyRisk | undefined {
+    return keyRiskOf(this.#keys);
   }
 
   get inputs(): readonly LoggedInput[] {
@@ -262,7 +269,8 @@ export class RunningCluster implements Cluster {
   }
 
   save(since?: number, extent: Extent = 'newest'): SavedState | undefined {
-    return saveState(this.#kernel, this.#machines, this.#starts, since, extent);
+    const state = saveState(this.#kernel, this.#machines, this.#starts, since, extent);
+    return state && withAllowedPorts(withKeys(state, this.#keys), this.computerCalls.allowedPorts);
   }
 
   changesSince(revision: number): readonly StoredChange[] {

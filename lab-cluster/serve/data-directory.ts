@@ -43,11 +43,11 @@ export function certificatesIn(dir: string, nowMs: number): Certificates {
 }
 
 /** Writes the certificates and their directory entries to the disk. */
-export function flushCertificates(dir: string): Promise<void> {
-  return flushInBackground(
-    dir,
-    PAIRS.flatMap((name) => filesOf(dir, name)),
-  );
+export async function flushCertificates(dir: string): Promise<void> {
+  const files = PAIRS.flatMap((name) => filesOf(dir, name));
+  await flushInBackground(dir, files).catch((error: Error) => {
+    throw new Error(`the certificates cannot be saved in ${dir}: ${error.message}. Choose another directory for --data`);
+  });
 }
 
 function newAuthority(dir: string, nowMs: number): KeyPair {

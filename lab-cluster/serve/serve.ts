@@ -5,12 +5,13 @@ import path from 'node:path';
 import { LabCalls } from '../host/lab-calls.ts';
 import type { LabExtras } from '../host/lab.ts';
 import { LabHost } from '../host/lab-host.ts';
-import { nodePlatform } from '../host/node-platform.ts';
+import { createSecret, nodePlatform } from '../host/node-platform.ts';
 import type { LabMethod, LabMethods, LabState, ServicePort } from '../host/protocol.ts';
-import { COMPACTION_INTERVAL_MS, DEFAULT_PRESET, DEFAULT_RUNTIME } from '../index.ts';
+import { type Cluster, COMPACTION_INTERVAL_MS, DEFAULT_PRESET, DEFAULT_RUNTIME } from '../index.ts';
+import { keyWarning, modeWarnings, PLAIN_ETCD_WARNING, refusedCallWarning } from './access-warnings.ts';
 import type { ServeArguments } from './arguments.ts';
 import { AuditFile } from './audit-file.ts';
-import { flushCertificates, STATE_FILE } from './data-directory.ts';
+import { certificatesIn, flushCertificates, STATE_FILE } from './data-directory.ts';
 import { holdDirectory, isHeld } from './directory-lock.ts';
 import { loadEtcdPorts } from './etcd/load-ports.ts';
 import type { EtcdPorts } from './etcd/ports.ts';
@@ -93,7 +94,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   try {
     const saved = readStateFile(stateFile);
     const settings = settingsOf(args, saved, dir);
-    for (const warning of warningsAbout(stateFile, saved, args.etcdMembers)) complain(warning);
+    for (const warning of [...warningsAbout(stateFile, saved, args.etcdMembers), ...modeWarnings(dir)]) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
@@ -105,8 +106,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       onServices: (ports) => {
         for (const line of newLines(ports)) output.err(line);
       },
+      onRefusedCall: (port) => complain(refusedCallWarning(port)),
+      allowedPorts: args.allowedPorts,
       serve: async (gateway, options) => {
-        if (args.etcdPort !== undefined) etcdPorts = new (loadEtcdPorts())(gateway);
+        if (args.etcdPort !== undefined)
+          etcdPorts = new (loadEtcdPorts())(gateway, args.hasEtcdTls ? certificatesIn(dir, Date.now()) : undefined);
         const serving = await serveHeldDirectory(gateway, options);
         return args.kubeconfig === undefined ? serving : shareKubeconfig(serving, args.kubeconfig, complain);
       },
@@ -131,23 +135,22 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       // Listen before the cluster starts, so that a taken port is reported at once.
       const { server, kubeconfig } = await lab.call('serve', { port: args.port, dir });
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
-      const started = lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
-      const [{ phase }] = await Promise.all([started, state && flushCertificates(dir)]);
+      // Before the start, because a cluster that is starting cannot be stopped.
+      if (state !== undefined) await flushCertificates(dir);
+      const { phase } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
       if (phase === 'failed') return 1;
       await useStartFiles(lab);
-      if (state !== undefined) {
-        const problem = await new Promise(state.afterSave.bind(state));
-        if (problem !== undefined) return 1;
-      }
+      if (args.hasNewKeys) await lab.call('replaceKeys', null);
+      if (state !== undefined) await firstSave(state, stateFile);
+      if (lab.keyRisk !== undefined) complain(keyWarning(lab.keyRisk));
       await lab.call('reachServices', { on: true });
       const etcdEndpoints = await etcdPorts?.urls();
       output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, etcd, etcdEndpoints }));
+      if (etcd !== undefined && !args.hasEtcdTls) complain(PLAIN_ETCD_WARNING);
       return await end;
     } finally {
       etcdPorts?.close();
-      await lab.call('reachServices', { on: false });
-      await lab.call('unserve', null);
-      await lab.stop();
+      await lab.stop().catch((error: Error) => complain(error.message));
       await state?.close();
       const lost = (await audit?.close()) ?? 0;
       if (lost > 0) complain(`${lost} audit events were lost because the disk was too slow`);
@@ -155,6 +158,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   } finally {
     release();
   }
+}
+
+async function firstSave(state: StateFile, file: string): Promise<void> {
+  const problem = await new Promise<string | undefined>((resolve) => state.afterSave(resolve));
+  if (problem !== undefined) throw new Error(`the server did not start, because it cannot write ${file}: ${problem}`);
 }
 
 function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<typeof settingsOf>): LabMethods['start']['params'] {
@@ -192,33 +200,47 @@ function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: 
 interface Listeners {
   readonly onState: (state: LabState) => void;
   readonly onServices: (ports: readonly ServicePort[]) => void;
+  readonly onRefusedCall: (port: number) => void;
 }
 
 /** Runs the cluster in this process. */
 class Lab {
   readonly #calls: LabCalls;
-  #started = false;
+  #cluster: Cluster | undefined;
 
-  constructor({ onState, onServices, ...extras }: LabExtras & Listeners) {
+  constructor({ onState, onServices, onRefusedCall, ...extras }: LabExtras & Listeners) {
+    const onCluster: LabExtras['onCluster'] = (cluster, options) => {
+      this.#cluster = cluster;
+      extras.onCluster?.(cluster, options);
+    };
     const host: LabHost = new LabHost(
       (message) => {
         if (!('event' in message)) this.#calls.take(message);
         else if (message.event === 'state') onState(message.state);
         else if (message.event === 'services') onServices(message.ports);
+        else if (message.event === 'refusedCall') onRefusedCall(message.port);
       },
       nodePlatform,
-      { listen: listenLocally, callLoopback, ...extras },
+      { listen: listenLocally, callLoopback, createSecret, ...extras, onCluster },
     );
     this.#calls = new LabCalls((call) => void host.receive(call));
   }
 
-  /** Pauses the cluster, so that no timer keeps the process alive. */
+  get keyRisk(): Cluster['keyRisk'] {
+    return this.#cluster?.keyRisk;
+  }
+
+  /** Closes the ports and pauses the cluster, so that no timer keeps the process alive. */
   async stop(): Promise<void> {
-    if (this.#started) await this.call('pause', null);
+    try {
+      await this.call('reachServices', { on: false });
+      await this.call('unserve', null);
+    } finally {
+      if (this.#cluster !== undefined) await this.call('pause', null);
+    }
   }
 
   call<M extends LabMethod>(method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
-    if (method === 'start') this.#started = true;
     return this.#calls.call(method, params);
   }
 }

@@ -83,6 +83,7 @@ export async function saveSession(path: string, { text, hash, inputs, secrets, w
   const content = whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
   return [
     `Saved ${path} (${Math.ceil(bytes / 1024)} KiB): ${content}.`,
-    `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care.`,
+    `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care: ` +
+      'with these keys, another user of this computer can become the administrator of this cluster, until you replace them.',
   ];
 }

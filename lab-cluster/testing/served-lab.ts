@@ -7,7 +7,7 @@ import type { LabMethod, LabMethods } from '../host/protocol.ts';
 import { LabCalls } from '../host/lab-calls.ts';
 import type { LabExtras } from '../host/lab.ts';
 import { LabHost } from '../host/lab-host.ts';
-import { nodePlatform } from '../host/node-platform.ts';
+import { createSecret, nodePlatform } from '../host/node-platform.ts';
 import type { Cluster } from '../index.ts';
 import type { TimeLimits } from '../serve/connections.ts';
 import { callLoopback } from '../serve/loopback-call.ts';
@@ -38,11 +38,12 @@ export class ServedLab {
   kubeconfig = '';
 
   /** `timeLimits`: the server's time limits for inactive connections, if they differ from the defaults. */
-  constructor(timeLimits?: TimeLimits, extras: Pick<LabExtras, 'processes'> = {}) {
+  constructor(timeLimits?: TimeLimits, extras: Pick<LabExtras, 'processes' | 'openKept'> = {}) {
     // Messages are cloned, as between a worker and its parent.
     this.host = new LabHost((message) => 'id' in message && this.#calls.take(structuredClone(message)), nodePlatform, {
       ...extras,
       callLoopback,
+      createSecret,
       onCluster: (cluster) => (this.cluster = cluster),
       serve: (gateway, options) => serveDirectory(gateway, { ...options, ...(timeLimits && { timeLimits }) }),
     });

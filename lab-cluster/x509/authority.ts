@@ -1,5 +1,5 @@
-// The cluster's certificate authority, which signs CertificateSigningRequests. Its P-256 key depends only on the seed, so its
-// certificate is known before the cluster starts. Models pkg/controller/certificates/authority.
+// The cluster's certificate authority, which signs CertificateSigningRequests. Its P-256 key depends only on the cluster's secret, or
+// on its seed if it has none. So its certificate is known before the cluster starts. Models pkg/controller/certificates/authority.
 import { sha256Of } from '../sim/sha256.ts';
 import { bytesOf } from './big-bytes.ts';
 import type { CertificateRequest } from './certificate-request.ts';
@@ -31,14 +31,14 @@ const CERT_AND_CRL_SIGN = 0x06;
 const SIGNATURE_ENCIPHERMENT = 0xa0;
 
 /** Several components of a cluster need its authority, and computing it takes 10 ms. */
-let newest: { readonly seed: number; readonly authority: Authority } | undefined;
+let newest: { readonly seed: number | string; readonly authority: Authority } | undefined;
 
-export function createAuthority(seed: number): Authority {
+export function createAuthority(seed: number | string): Authority {
   if (newest?.seed !== seed) newest = { seed, authority: computeAuthority(seed) };
   return newest.authority;
 }
 
-function computeAuthority(seed: number): Authority {
+function computeAuthority(seed: number | string): Authority {
   const key = privateKeyFrom(`kubernetes-lab-signer/${seed}`);
   const point = publicKeyOf(key);
   const keyId = keyIdOf(pointBytes(point));

@@ -1,5 +1,5 @@
 // The certificate with which the API server identifies itself to aggregated servers, and its authority. They have kubeadm's names.
-// Simplified: all clusters have the same two, so the keys are no secret.
+// Their keys follow from the cluster's secret. All clusters without a secret have the same two.
 import { createRequest, issueCertificate, type IssueOptions } from './issue.ts';
 import { createPrivateKey } from './private-key.ts';
 
@@ -11,8 +11,8 @@ export interface ClientCertificate {
 
 export const FRONT_PROXY_CLIENT = 'front-proxy-client';
 
-/** The result of `createFrontProxyAuthority`. Every cluster needs it at its start, and computing it would take 10 ms. */
-export const FRONT_PROXY_AUTHORITY = `-----BEGIN CERTIFICATE-----
+/** The result of `createFrontProxyAuthority` without a secret. A cluster needs it at its start, and computing it would take 10 ms. */
+export const GUESSABLE_AUTHORITY = `-----BEGIN CERTIFICATE-----
 MIIBcjCCARigAwIBAgIQdNF4tTTkgXfxChbDXBGmlzAKBggqhkjOPQQDAjAZMRcw
 FQYDVQQDEw5mcm9udC1wcm94eS1jYTAeFw0yMDAxMDEwMDAwMDBaFw00OTEyMzEw
 MDAwMDBaMBkxFzAVBgNVBAMTDmZyb250LXByb3h5LWNhMFkwEwYHKoZIzj0CAQYI
@@ -28,26 +28,35 @@ const AUTHORITY = 'front-proxy-ca';
 const VALIDITY = { notBeforeMs: Date.UTC(2020, 0, 1), notAfterMs: Date.UTC(2049, 11, 31) };
 const NO_NAMES = { subject: {}, dnsNames: [], ipAddresses: [], uris: [], emailAddresses: [] };
 
-let client: ClientCertificate | undefined;
+/** Every request to an aggregated server needs the client's certificate. */
+let newest: { readonly secret: string | undefined; readonly authority: string; client?: ClientCertificate } | undefined;
 
-export function frontProxyClient(): ClientCertificate {
-  return (client ??= issue(FRONT_PROXY_CLIENT, {
-    issuerCertificate: FRONT_PROXY_AUTHORITY,
-    isCA: false,
-    usages: ['signing', 'client auth'],
-  }));
+export function frontProxyAuthority(secret: string | undefined): string {
+  return frontProxyOf(secret).authority;
 }
 
-export function createFrontProxyAuthority(): string {
-  return issue(AUTHORITY, { issuerCertificate: '', isCA: true, usages: ['signing'] }).certificate;
+export function frontProxyClient(secret: string | undefined): ClientCertificate {
+  const proxy = frontProxyOf(secret);
+  const profile = { issuerCertificate: proxy.authority, isCA: false, usages: ['signing', 'client auth'] };
+  return (proxy.client ??= issue(secret, FRONT_PROXY_CLIENT, profile));
 }
 
-function issue(commonName: string, profile: Pick<IssueOptions, 'issuerCertificate' | 'isCA' | 'usages'>): ClientCertificate {
+export function createFrontProxyAuthority(secret?: string): string {
+  return issue(secret, AUTHORITY, { issuerCertificate: '', isCA: true, usages: ['signing'] }).certificate;
+}
+
+function frontProxyOf(secret: string | undefined): NonNullable<typeof newest> {
+  if (newest === undefined || newest.secret !== secret)
+    newest = { secret, authority: secret === undefined ? GUESSABLE_AUTHORITY : createFrontProxyAuthority(secret) };
+  return newest;
+}
+
+type Profile = Pick<IssueOptions, 'issuerCertificate' | 'isCA' | 'usages'>;
+
+function issue(secret: string | undefined, commonName: string, profile: Profile): ClientCertificate {
+  const keyOf = (name: string): string => createPrivateKey('ECDSA', `${secret ?? 'kubelab'}/${name}`);
   const key = keyOf(commonName);
   const request = createRequest(key, { ...NO_NAMES, commonName }).pem;
-  return { certificate: issueCertificate({ ...profile, ...VALIDITY, request, issuerKey: keyOf(AUTHORITY) }).pem, key };
-}
-
-function keyOf(name: string): string {
-  return createPrivateKey('ECDSA', `kubelab/${name}`);
+  const issuerKey = commonName === AUTHORITY ? key : keyOf(AUTHORITY);
+  return { certificate: issueCertificate({ ...profile, ...VALIDITY, request, issuerKey }).pem, key };
 }

@@ -36,7 +36,7 @@ export function sendTo(
   const caBundle = spec.insecureSkipTLSVerify === true ? undefined : (spec.caBundle ?? '');
   const headers = [['Host', hostWithPort(host, port)] as const, ...request.headers, ...userHeaders(user)];
   // Simplified: TLS in the simulation has no client certificates.
-  const identity = type === 'computer' && { clientCertificate: frontProxyClient() };
+  const identity = type === 'computer' && { clientCertificate: frontProxyClient(server.keySecret) };
   return server.dial({ ...sent, ...identity, headers, host, port, serverName, caBundle }, ctx);
 }
 

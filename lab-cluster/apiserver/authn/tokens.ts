@@ -1,10 +1,8 @@
 // Issues and reads service account tokens. authenticate.ts checks whether the objects that they are bound to still exist.
-import { type Machine, slot } from '../../sim/machine.ts';
 import type { Now, Rng } from '../../sim/sim.ts';
 import {
   accountUserName,
   ISSUER,
-  KEY_SLOT,
   type LegacyClaims,
   publicKeySet,
   readToken,
@@ -38,10 +36,9 @@ export class TokenAuthority {
   readonly #key: string;
   readonly #rng: Rng;
 
-  constructor(disk: Machine['disk'], rng: Rng) {
+  constructor(key: string, rng: Rng) {
     this.#rng = rng;
-    // The key stays on the machine's disk, like kubeadm's sa.key. So a restarted server still accepts its tokens.
-    this.#key = slot(disk, KEY_SLOT, () => rng.uuid());
+    this.#key = key;
   }
 
   issue(subject: TokenSubject, { audiences, expirationSeconds }: TokenSpec, now: Now): IssuedToken {

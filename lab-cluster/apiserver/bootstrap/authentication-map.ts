@@ -9,7 +9,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../sim/sim.ts';
 import { sleep } from '../../sim/task.ts';
-import { FRONT_PROXY_AUTHORITY, FRONT_PROXY_CLIENT } from '../../x509/front-proxy.ts';
+import { FRONT_PROXY_CLIENT, frontProxyAuthority, GUESSABLE_AUTHORITY } from '../../x509/front-proxy.ts';
 import { pemBlocks, pemOf } from '../../x509/pem.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
@@ -87,10 +87,12 @@ function* write(server: Server, ctx: Context): Task<boolean> {
 }
 
 /** Keeps the certificates and names that others have added, and drops unknown keys. */
-function completed({ clientAuthority }: Server, present: Data): Data {
-  const bundles = { 'client-ca-file': clientAuthority(), 'requestheader-client-ca-file': FRONT_PROXY_AUTHORITY };
+function completed({ clientAuthority, keySecret }: Server, present: Data): Data {
+  const bundles = { 'client-ca-file': clientAuthority(), 'requestheader-client-ca-file': frontProxyAuthority(keySecret) };
+  // A backup from before the cluster got its secret has the authority whose key is public.
+  const earlier = (key: string): string => (present[key] ?? '').replace(keySecret === undefined ? '' : GUESSABLE_AUTHORITY, '');
   const entries = [
-    ...Object.entries(bundles).map(([key, own]) => [key, joinedBundle(present[key] ?? '', own)] as const),
+    ...Object.entries(bundles).map(([key, own]) => [key, joinedBundle(earlier(key), own)] as const),
     ...Object.entries(LISTS).map(([key, own]) => [key, JSON.stringify([...new Set([...listOf(present[key]), ...own])])] as const),
   ];
   return Object.fromEntries(entries.filter(([, value]) => value !== '' && value !== '[]').sort(([one], [other]) => (one < other ? -1 : 1)));

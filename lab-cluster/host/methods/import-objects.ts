@@ -27,6 +27,8 @@ export const importObjects = defineMethod({
     const changed: ImportRemark[] = [];
     let imported = 0;
     await lab.time.alone(async () => {
+      // Webhooks are left out, but a definition can name one for conversions, and a pod with enough rights can register one.
+      lab.caller.limitTo([]);
       for (const wave of plan.waves) {
         for (let from = 0; from < wave.length; from += REQUESTS_AT_ONCE) {
           for (const { planned, problem, notes } of await createAll(lab, wave.slice(from, from + REQUESTS_AT_ONCE))) {

@@ -1,6 +1,7 @@
 // Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
 import type { ClusterOptions } from '../../index.ts';
+import { withSharedKeys } from '../../lab/cluster-keys.ts';
 import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../lab/time/session-format.ts';
 import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
@@ -27,6 +28,7 @@ const optionChecks: Readonly<Record<string, Check<unknown>>> = {
   ...settings,
   calendarMs: numberFrom(-1e15, 1e15, 'milliseconds since 1970'),
   rootCertificate: text,
+  keySecret: text,
   addons: flag,
   nodeCpus: wholeFrom(1, 1024, 'a whole number from 1 to 1024'),
   compactionIntervalMs: count,
@@ -41,11 +43,12 @@ export const openSessionFile = defineMethod({
   async run(lab, file): Promise<OpenedSession> {
     if (lab.isBooting) throw new Error('the cluster is still starting: open the session afterwards');
     const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
-    const options = { ...hostOptionsOf(lab.options), ...optionsOf(session) };
+    const options = { ...hostOptionsOf(lab.options), ...optionsOf(session), hasSharedKeys: true };
     let opened: Opened | undefined;
     await lab.time.travel(async () => {
       opened = await open(lab, session, options);
       lab.lesson.set(undefined);
+      lab.caller.limitTo([]);
       return opened.arrival;
     }, 'opening');
     const { arrival, ...facts } = opened as Opened;
@@ -69,7 +72,7 @@ async function open(lab: Lab, session: Session, options: ClusterOptions): Promis
   const { start, inputs, end, hash } = recording;
   let arrival: Arrival;
   try {
-    arrival = await lab.time.replay({ ...options, ...(start && { resume: start }) }, inputs, end);
+    arrival = await lab.time.replay({ ...options, ...(start && { resume: withSharedKeys(start) }) }, inputs, end);
   } catch (error) {
     if (error instanceof Cancelled) return openState(lab, session, options, { outcome: 'stored', reason: 'the replay was cancelled' });
     return openState(lab, session, options, { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
@@ -87,9 +90,8 @@ async function openState(
   { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
   { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
 ): Promise<Opened> {
-  const { rootCertificate } = lab.options;
   try {
-    const arrival = await lab.time.startFrom({ ...options, ...(rootCertificate !== undefined && { rootCertificate }) }, state, dateMs);
+    const arrival = await lab.time.startFrom({ ...options, ...lab.ownAuthority }, withSharedKeys(state), dateMs);
     return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
   } catch (error) {
     throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);

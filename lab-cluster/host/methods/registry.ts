@@ -8,6 +8,8 @@ import { closeSession } from './close-session.ts';
 import { openLog } from './open-log.ts';
 import { openSession } from './open-session.ts';
 import { sendToSession } from './send-to-session.ts';
+import { allowHost } from './allow-host.ts';
+import { allowPort } from './allow-port.ts';
 import { answerQuestion } from './answer-question.ts';
 import { checkLesson } from './check-lesson.ts';
 import { draftLesson } from './draft-lesson.ts';
@@ -43,6 +45,7 @@ import { packet } from './packet.ts';
 import { pause } from './pause.ts';
 import { picture } from './picture.ts';
 import { reachServices } from './reach-services.ts';
+import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
 import { restart } from './restart.ts';
 import { resume } from './resume.ts';
@@ -127,6 +130,9 @@ export const methods = [
   callStack,
   reachServices,
   callComputer,
+  allowPort,
+  allowHost,
+  replaceKeys,
   kill,
   restart,
   changeControlPlane,

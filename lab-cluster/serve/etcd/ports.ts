@@ -1,12 +1,15 @@
 // Serves etcd's gRPC API on 127.0.0.1, with one port for each member. The cluster decodes and answers the requests.
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
+import { createServer as createTlsServer } from 'node:tls';
 import { Server as GrpcServer, type MethodDefinition, ServerCredentials } from '@grpc/grpc-js';
 import { CODES } from '../../etcd-api/call-types.ts';
 import { type Bytes, type Method, METHODS } from '../../etcd-api/messages.ts';
 import { decode, encode } from '../../etcd-api/wire.ts';
 import type { Gateway } from '../../host/gateway.ts';
+import type { Certificates } from '../data-directory.ts';
 import { errorCode } from '../error-code.ts';
+import { isTakenOnAllAddresses } from '../wildcard-port.ts';
 import { AuthorityRepair } from './authority.ts';
 import { ClientCall, fail, type GrpcStream, type SharedState } from './client-call.ts';
 
@@ -15,10 +18,12 @@ const LOOPBACK = '127.0.0.1';
 const MAX_READ_BYTES = 16 * 1024 * 1024;
 const MAX_CONNECTIONS = 500;
 const CHECK_MEMBER_MS = 100;
+const TAKEN = 'another program uses it';
 const AUTH_IS_OFF = { code: CODES.FailedPrecondition, message: 'etcdserver: authentication is not enabled' };
 
 export class EtcdPorts {
   readonly #gateway: Gateway;
+  readonly #certificates: Certificates | undefined;
   readonly #shared: SharedState;
   readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
@@ -26,7 +31,9 @@ export class EtcdPorts {
   #first: Promise<string> | undefined;
   #firstMember: string | undefined;
 
-  constructor(gateway: Gateway) {
+  /** With `certificates`, the ports use TLS, and accept only clients that their authority has signed. */
+  constructor(gateway: Gateway, certificates?: Certificates) {
+    this.#certificates = certificates;
     this.#gateway = gateway;
     this.#shared = {
       open: (start, receive) => gateway.etcd(start, receive),
@@ -65,7 +72,8 @@ export class EtcdPorts {
     return this.#firstMember ?? '';
   }
 
-  #listen(port: number, member: () => string): Promise<string> {
+  async #listen(port: number, member: () => string): Promise<string> {
+    if (port !== 0 && (await isTakenOnAllAddresses(port))) throw cannotListen(port, TAKEN);
     const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_READ_BYTES, 'grpc.enable_channelz': 0 });
     const add = (path: string, serve: (stream: GrpcStream) => void): void => grpc.addService({ call: definitionOf(path) }, { call: serve });
     const sockets = new Set<Socket>();
@@ -82,7 +90,7 @@ export class EtcdPorts {
     // After this error, a client that was given a user goes on without one.
     add('/etcdserverpb.Auth/Authenticate', (stream) => fail(stream, AUTH_IS_OFF));
     const injector = grpc.createConnectionInjector(ServerCredentials.createInsecure());
-    const server = createServer({ noDelay: true }, (socket) => {
+    const server = this.#createServer((socket) => {
       if (!this.#gateway.acceptsEtcdClients(member())) return void socket.destroy();
       for (const set of [this.#sockets, sockets]) set.add(socket);
       wasDown = false;
@@ -102,11 +110,20 @@ export class EtcdPorts {
     server.maxConnections = MAX_CONNECTIONS;
     this.#servers.push(server);
     return new Promise((resolve, reject) => {
-      server.on('error', (error) => {
-        const problem = errorCode(error) === 'EADDRINUSE' ? 'another program uses it' : error.message;
-        reject(new Error(`cannot listen on port ${port} for etcd: ${problem}. Choose another --etcd-port, or 0 for any free one`));
-      });
-      server.listen(port, LOOPBACK, () => resolve(`http://${LOOPBACK}:${(server.address() as AddressInfo).port}`));
+      server.on('error', (error) => reject(cannotListen(port, errorCode(error) === 'EADDRINUSE' ? TAKEN : error.message)));
+      const scheme = this.#certificates === undefined ? 'http' : 'https';
+      server.listen(port, LOOPBACK, () => resolve(`${scheme}://${LOOPBACK}:${(server.address() as AddressInfo).port}`));
+    });
+  }
+
+  #createServer(accept: (socket: Socket) => void): Server {
+    if (this.#certificates === undefined) return createServer({ noDelay: true }, accept);
+    const { authority, server } = this.#certificates;
+    const options = { ca: authority.certificate, cert: server.certificate, key: server.key, requestCert: true, ALPNProtocols: ['h2'] };
+    // A client that never completes its handshake must not keep the process alive.
+    return createTlsServer({ ...options, rejectUnauthorized: true, noDelay: true }, accept).on('connection', (socket: Socket) => {
+      this.#sockets.add(socket);
+      socket.on('close', () => this.#sockets.delete(socket));
     });
   }
 
@@ -119,6 +136,10 @@ export class EtcdPorts {
     );
     return encode(type, { ...message, members: await Promise.all(members) });
   }
+}
+
+function cannotListen(port: number, problem: string): Error {
+  return new Error(`cannot listen on port ${port} for etcd: ${problem}. Choose another --etcd-port, or 0 for any free one`);
 }
 
 /** Every method is served as a stream in both directions, because gRPC sends a single message in the same way. */

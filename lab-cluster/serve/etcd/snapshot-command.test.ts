@@ -26,6 +26,6 @@ test.each([
   expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', dir], { out: () => {}, err: () => {} })).toBe(0);
   expect(readStateFile(path.join(dir, 'state.jsonl'))).toMatchObject({
     preset,
-    state: { files: { [CONTROL_PLANE_NODES]: JSON.stringify({ nodes }) } },
+    state: { files: { [CONTROL_PLANE_NODES]: JSON.stringify({ nodes }), 'key secret': expect.stringMatching(/^[0-9a-f]{64}$/) } },
   });
 });

@@ -3,7 +3,16 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { loadEtcdApi } from '../../etcd-api/load-etcd-api.ts';
-import { CONTROL_PLANE_NODES, DEFAULT_PRESET, DEFAULT_RUNTIME, type KubeObject, runtimeNames, type SavedState } from '../../index.ts';
+import { createSecret } from '../../host/node-platform.ts';
+import {
+  CONTROL_PLANE_NODES,
+  DEFAULT_PRESET,
+  DEFAULT_RUNTIME,
+  type KubeObject,
+  runtimeNames,
+  type SavedState,
+  withKeys,
+} from '../../index.ts';
 import { STATE_FILE } from '../data-directory.ts';
 import { holdDirectory } from '../directory-lock.ts';
 import type { Output } from '../run.ts';
@@ -50,7 +59,8 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
   const draft = path.join(dir, `${STATE_FILE}.restored`);
   try {
     // The number of starts selects the random names. These must differ from all that the snapshot has.
-    const log = await StateLog.create(draft, headOf(etcd), { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: filesOf(etcd) });
+    const state = { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: filesOf(etcd) };
+    const log = await StateLog.create(draft, headOf(etcd), withKeys(state, { keySecret: createSecret() }));
     log.moveTo(path.join(dir, STATE_FILE));
     log.close();
   } finally {

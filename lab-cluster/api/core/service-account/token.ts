@@ -1,9 +1,10 @@
 // Creates and verifies service account tokens, which are JSON Web Tokens. API server and token controller use the same key.
 // Models pkg/serviceaccount/{jwt,claims,legacy}.go.
-// The RSA key (RS256) is derived from a text on the control plane's disk. Inside the simulation tokens are not verified, so the key
+// The RSA key (RS256) is derived from a text, which `tokenKey` returns. Inside the simulation tokens are not verified, so the key
 // is computed only when a token leaves the cluster or comes from outside.
+import { slot } from '../../../sim/machine.ts';
 import { sha256Of } from '../../../sim/sha256.ts';
-import type { Now } from '../../../sim/sim.ts';
+import type { Now, Sim } from '../../../sim/sim.ts';
 import { latin } from '../../../x509/der.ts';
 import { modulusBytes, type RsaKey, rsaKeyFrom, rsaPublicKeyDer, rsaSign, rsaVerify } from '../../../x509/rsa.ts';
 import { base64Of, bytesOfBase64 } from '../../shared/text/base64.ts';
@@ -57,6 +58,13 @@ export interface LegacyClaims {
   readonly 'kubernetes.io/serviceaccount/service-account.name': string;
   readonly 'kubernetes.io/serviceaccount/service-account.uid': string;
   readonly sub: string;
+}
+
+/** Without the cluster's secret, the key follows from the seed, and stays on the machine's disk for a restarted server. */
+export function tokenKey({ machine, rng }: Sim, secret: string | undefined): string {
+  // Drawn in both cases, so that a seed gives the same names and UIDs with and without a secret.
+  const ofSeed = slot(machine.disk, KEY_SLOT, () => rng.uuid());
+  return secret === undefined ? ofSeed : `${secret}/${KEY_SLOT}`;
 }
 
 export function accountUserName(namespace: string, name: string): string {

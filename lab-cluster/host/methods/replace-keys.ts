@@ -1,0 +1,20 @@
+// Gives the cluster new secret keys. Its objects and volumes stay, and every process starts again, as in a restore.
+import { withNewKeys } from '../../lab/cluster-keys.ts';
+import { defineMethod } from './method.ts';
+
+export const replaceKeys = defineMethod({
+  name: 'replaceKeys',
+  params: {},
+  async run(lab) {
+    const { cluster, ownAuthority } = lab;
+    const state = lab.isBooting ? undefined : cluster.save(undefined, 'all');
+    if (state === undefined) throw new Error('the cluster is still starting: replace its keys afterwards');
+    const secret = lab.createSecret();
+    if (secret === undefined) throw new Error('this cluster has no ports, so it has no secret keys');
+    // A session file brings the authority of its author's server.
+    const { rootCertificate: _, keySecret: _secret, hasSharedKeys: _shared, ...options } = lab.options;
+    const settings = { ...options, ...ownAuthority, eventsBefore: cluster.eventCount };
+    await lab.time.travel(() => lab.time.startFrom(settings, withNewKeys(state, secret), cluster.dateMs), 'new keys');
+    return null;
+  },
+});
