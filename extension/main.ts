@@ -15,6 +15,7 @@ import { KindNotes } from './kube/kind-notes.ts';
 import { LiveStore } from './kube/live-store.ts';
 import { definitionsPlural } from './kube/resources.ts';
 import { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import { createAccessNotices } from './lab/access-notices.ts';
 import { ClusterKeeper } from './lab/cluster-keeper.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
@@ -104,6 +105,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug),
+    createAccessNotices(app),
     vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...createViews(app, new KindNotes(reader)),
     manifests,

@@ -1,5 +1,6 @@
 // Lists all commands of the extension, by topic. A new command needs its own file and an entry here.
 import { addControlPlane } from './add-control-plane.ts';
+import { allowPort } from './allow-port.ts';
 import { applyDocument } from './apply-document.ts';
 import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
@@ -42,6 +43,7 @@ import { plugMachine } from './plug-machine.ts';
 import { recordLesson } from './record-lesson.ts';
 import { recordNextTask } from './record-next-task.ts';
 import { removeControlPlane } from './remove-control-plane.ts';
+import { replaceKeys } from './replace-keys.ts';
 import { reportLesson } from './report-lesson.ts';
 import { reset } from './reset.ts';
 import { resetLesson } from './reset-lesson.ts';
@@ -159,6 +161,8 @@ export const commands: readonly Command[] = [
   openTerminal,
   serve,
   unserve,
+  replaceKeys,
+  allowPort,
   showCoverage,
   openSample,
   openSampleWithTypo,

@@ -1,4 +1,4 @@
-// Splits the arguments of a `kubelab` command into words and flags. Every flag has a value.
+// Splits the arguments of a `kubelab` command into words and flags. Every flag has a value, except switches.
 
 export type Values = ReadonlyMap<string, string>;
 
@@ -7,8 +7,12 @@ export interface CommandLine {
   readonly values: Values;
 }
 
-/** Returns a sentence if a flag is unknown or has no value. */
-export function readCommandLine(args: readonly string[], flags: ReadonlySet<string>): CommandLine | string {
+/** Returns a sentence if a flag is unknown or has no value. A switch that is given has an empty value. */
+export function readCommandLine(
+  args: readonly string[],
+  flags: ReadonlySet<string>,
+  switches: readonly string[] = [],
+): CommandLine | string {
   const words: string[] = [];
   const values = new Map<string, string>();
   for (let i = 0; i < args.length; i++) {
@@ -16,6 +20,11 @@ export function readCommandLine(args: readonly string[], flags: ReadonlySet<stri
     const [flag, inline] = word.startsWith('--') ? splitOnce(word, '=') : [word, undefined];
     if (!word.startsWith('-') || word === '-') {
       words.push(word);
+      continue;
+    }
+    if (switches.includes(flag)) {
+      if (inline !== undefined) return `${flag} takes no value`;
+      values.set(flag, '');
       continue;
     }
     if (!flags.has(flag)) return `unknown flag: ${flag}`;

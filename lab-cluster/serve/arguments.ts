@@ -30,7 +30,10 @@ export interface ServeArguments {
   readonly port: number;
   /** Undefined: etcd has no port. */
   readonly etcdPort: number | undefined;
+  readonly hasEtcdTls: boolean;
   readonly etcdQuotaBytes: number | undefined;
+  readonly hasNewKeys: boolean;
+  readonly allowedPorts: readonly number[];
   readonly kubeconfig: string | undefined;
   /** Undefined: the value saved in the data directory, or 3. */
   readonly nodes: number | undefined;
@@ -107,9 +110,11 @@ const VALUE_FLAGS = {
     '--session',
     '--import',
     '--history',
+    '--allow-ports',
   ]),
 } as const;
 
+const SERVE_SWITCHES = ['--new-keys', '--etcd-tls'];
 const SET_BY_A_SESSION = ['--nodes', '--max-nodes', '--preset', '--runtime', '--seed', '--images', '--etcd-members', '--etcd-quota-bytes'];
 
 /** The parsed arguments, or a sentence about the error in them. */
@@ -157,7 +162,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
       ? parsed
       : { ...parsed, kubeconfig: expandPath(parsed.kubeconfig) };
   }
-  const line = readCommandLine(rest, VALUE_FLAGS[command]);
+  const line = readCommandLine(rest, VALUE_FLAGS[command], command === 'serve' ? SERVE_SWITCHES : []);
   if (typeof line === 'string') return line;
   const takesPatterns = command === 'check' || command === 'run' || command === 'lesson';
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
@@ -228,6 +233,10 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
   if (port === undefined || port > 65_535) return `--port takes 0 to 65535, not "${values.get('--port')}"`;
   const etcdPort = wholeNumber(values.get('--etcd-port') ?? '0');
   if (etcdPort === undefined || etcdPort > 65_535) return `--etcd-port takes 0 to 65535, not "${values.get('--etcd-port')}"`;
+  if (values.has('--etcd-tls') && !values.has('--etcd-port')) return '--etcd-tls needs --etcd-port';
+  const allowedPorts = (values.get('--allow-ports')?.split(',') ?? []).map((text) => wholeNumber(text) ?? 0);
+  if (allowedPorts.some((each) => each < 1 || each > 65_535))
+    return `--allow-ports takes ports from 1 to 65535, with commas between them, not "${values.get('--allow-ports')}"`;
   const quotaText = values.get('--etcd-quota-bytes');
   if (quotaText !== undefined && !/^[1-9]\d{0,11}$/.test(quotaText))
     return `--etcd-quota-bytes takes a positive number of bytes, not "${quotaText}"`;
@@ -246,6 +255,9 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
     historyMegabytes,
     port,
     etcdPort: values.has('--etcd-port') ? etcdPort : undefined,
+    hasEtcdTls: values.has('--etcd-tls'),
+    hasNewKeys: values.has('--new-keys'),
+    allowedPorts,
     etcdQuotaBytes: quotaText === undefined ? undefined : Number(quotaText),
     speed,
     seed: values.has('--seed') ? seed : undefined,

@@ -13,7 +13,9 @@ async function listen(options: Partial<LocalPortOptions>): Promise<number> {
     ports: [],
     onProblem: () => {},
     connect: (receiver) => {
-      queueMicrotask(() => receiver.opened({ code: 502, body: undefined, raw: { contentType: 'text/plain', text: 'reached the cluster' } }));
+      queueMicrotask(() =>
+        receiver.opened({ code: 502, body: undefined, raw: { contentType: 'text/plain', text: 'reached the cluster' } }),
+      );
       return { send: () => {}, close: () => {} };
     },
     ...options,

@@ -51,6 +51,7 @@ Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
   [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
+  [--etcd-tls] [--new-keys] [--allow-ports N,N]
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
@@ -77,10 +78,13 @@ ${PRESET_LINES}
                      grows without limit; remove it while no server uses it
   --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
   --import FILE      first create the objects of another cluster: the output of kubectl get -o yaml or -o json
+  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (docs/keys.md)
+  --allow-ports N,N  let a cluster from a session file or import call webhooks and APIServices on these ports of this computer
   --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
                      the file gets only the stored state
   --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
-                     port). The line of JSON names it as "etcd". It has no TLS and no password (docs/etcdctl.md)
+                     port). The line of JSON names it as "etcd". Without --etcd-tls, every user of the computer can use it
+  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (docs/etcdctl.md)
   --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
