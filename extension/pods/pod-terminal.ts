@@ -6,6 +6,7 @@ import { Emitter } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ContainerRef } from './container-ref.ts';
 import type { SessionLab } from './pod-session.ts';
+import { WindowCommandFilter } from '../terminal/window-commands.ts';
 
 /** What a terminal needs to know of the cluster and its container. */
 export interface TerminalContext {
@@ -56,9 +57,10 @@ export class PodTerminal implements Pseudoterminal {
 
   open(dimensions: TerminalDimensions | undefined): void {
     const note = (text: string): void => this.#writes.fire(noticeLines(text));
+    const filter = new WindowCommandFilter();
     if (this.#context.lab.state?.paused === true) note(pausedText);
     this.#content = this.#start(this.#context, {
-      write: (text) => this.#writes.fire(text),
+      write: (text) => this.#writes.fire(filter.pass(text)),
       note,
       end: (reason) => {
         if (this.#hasEnded) return;

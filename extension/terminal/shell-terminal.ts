@@ -6,6 +6,7 @@ import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Lab } from '../lab/lab.ts';
 import { noticeLines } from '../pods/pod-terminal.ts';
+import { WindowCommandFilter } from './window-commands.ts';
 
 export interface ShellContext {
   readonly number: number;
@@ -27,6 +28,7 @@ export class ShellTerminal implements Pseudoterminal {
   readonly #context: ShellContext;
   readonly #writes = new Emitter<string>();
   readonly #closes = new Emitter<void>();
+  readonly #filter = new WindowCommandFilter();
   #state: 'new' | 'starting' | 'connected' | 'stopped' | 'closed' = 'new';
   #size = { columns: 80, rows: 24 };
   /** What was typed before the shell started. */
@@ -70,7 +72,7 @@ export class ShellTerminal implements Pseudoterminal {
   }
 
   show(change: Extract<TerminalChange, { readonly type: 'output' | 'exit' }>): void {
-    if (change.type === 'output') return this.#writes.fire(change.text);
+    if (change.type === 'output') return this.#writes.fire(this.#filter.pass(change.text));
     this.#closes.fire();
     this.close();
   }
