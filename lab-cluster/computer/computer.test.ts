@@ -92,3 +92,9 @@ test('kubelab control-plane adds a node, and says why it refuses a change', () =
   expect(output('kubelab why etcd')).toContain('etcd-3 is a follower');
   expect(output('ssh control-plane-4 ls /etc/kubernetes/manifests')).toContain('etcd.yaml');
 });
+
+test.each(['little', 'big'])('kubectl reads a manifest in %s-endian UTF-16 with CRLF, as PowerShell writes it', (order) => {
+  const bytes = Buffer.from('\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {a: größe}\r\n', 'utf16le');
+  const encoded = (order === 'big' ? bytes.swap16() : bytes).toString('base64');
+  expect(run(`echo ${encoded} | base64 -d > a.yaml; kubectl create -f a.yaml --dry-run=client -o jsonpath={.data.a}`)).toBe('0 größe');
+});

@@ -2,12 +2,13 @@
 // Models cli-runtime/pkg/resource/visitor.go.
 import type { Task } from '../../sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Bytes } from '../../unix/program.ts';
 import { isMap, type JsonMap } from '../values.ts';
 import { readDocument } from '../yaml-documents.ts';
 import { splitDocuments } from '../yaml-text.ts';
 import type { Context } from './context.ts';
 import { failIfAny, KubectlError } from './errors.ts';
-import { readText } from './files.ts';
+import { readBytes } from './files.ts';
 
 export interface ManifestFile {
   /** The path, or `STDIN`. */
@@ -30,13 +31,20 @@ export function* readManifestFiles(
     else if (!ctx.process.files.facts(toBytes(path)).ok) errors.push(new KubectlError(`the path "${path}" does not exist`));
     else {
       const sources = isFolder(ctx, path) ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0) : [path];
-      files.push(...sources.map((source) => ({ source, text: readText(ctx.process, source) })));
+      files.push(...sources.map((source) => ({ source, text: decoded(readBytes(ctx.process, source)) })));
     }
   }
   if (files.length === 0 && errors.length === 0)
     errors.push(new KubectlError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`));
   failIfAny(errors);
   return files;
+}
+
+/** UTF-8, or UTF-16 if there is a byte order mark, as in files from PowerShell. */
+function decoded(bytes: Bytes): string {
+  const highByte = ['\xfe\xff', '\xff\xfe'].indexOf(bytes.slice(0, 2));
+  if (highByte < 0) return toText(bytes);
+  return bytes.replace(/../gs, (pair) => String.fromCharCode(pair.charCodeAt(highByte) * 256 + pair.charCodeAt(1 - highByte)));
 }
 
 /** The objects of a file in order, with the items of a List in its place. Reading stops at a document with a syntax error. */

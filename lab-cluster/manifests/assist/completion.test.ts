@@ -143,6 +143,12 @@ describe('names of things that exist', () => {
   });
 });
 
+test('a document with CRLF that does not parse gets the same offers as with LF', () => {
+  const text = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: [\nspec:\n  containers:\n    - name: web\n      ‸\n      env:\n';
+  expect(names(text)).toContain('image');
+  expect(names(text.replaceAll('\n', '\r\n'))).toEqual(names(text));
+});
+
 describe('hover', () => {
   const hover = (text: string) => helpAt(...marked(text))?.markdown;
 

@@ -23,7 +23,7 @@ interface Line {
 
 /** Returns the position of the cursor. `before` and `after` are the document's text before and after it. */
 export function placeByLines(before: string, after = ''): LinePlace | undefined {
-  const lines = before.split('\n');
+  const lines = before.split(/\r?\n/);
   const last = lines.pop() ?? '';
   const current = /^([ ]*)((?:- +)*)(?:([A-Za-z][\w.-]*):[ ]+)?([\w.-]*)$/.exec(last);
   if (current === null) return undefined;
@@ -91,7 +91,7 @@ function climb(
 
 function siblingsBelow(after: string, column: number): readonly string[] {
   const keys: string[] = [];
-  for (const text of after.split('\n').slice(1)) {
+  for (const text of after.split(/\r?\n/).slice(1)) {
     const line = parseLine(text);
     if (line === undefined) continue;
     if (line.column < column || (line.column === column && line.dashes.length > 0)) break;
