@@ -64,7 +64,7 @@ export class KubectlServer implements vscode.Disposable {
     const { served, dir } = await this.#serve(port);
     this.#lastAddress = { port: Number(new URL(served.server).port), dir };
     // kubectl must not use the cached discovery of an earlier cluster at the same address.
-    rmSync(cacheOf(served), { recursive: true, force: true });
+    removeFolder(cacheOf(served));
     this.#publish(served);
     return served;
   }
@@ -80,7 +80,7 @@ export class KubectlServer implements vscode.Disposable {
     clearTimeout(this.#warningTimer);
     this.#environment.clear();
     for (const subscription of this.#subscriptions) subscription.dispose();
-    rmSync(this.#windowDir, { recursive: true, force: true });
+    removeFolder(this.#windowDir);
   }
 
   /** A folder that only this window uses. It is deleted when the window closes. */
@@ -133,6 +133,8 @@ export class KubectlServer implements vscode.Disposable {
   #publish(served: Served): void {
     this.#served = served;
     for (const [name, value] of Object.entries(variablesOf(served))) this.#environment.replace(name, value, always);
+    // A terminal of WSL gets only the variables in this list. Without them, its kubectl would use the user's own cluster.
+    if (process.platform === 'win32') this.#environment.append('WSLENV', ':KUBECONFIG/p:KUBECACHEDIR/p');
     this.#log(`kubectl reaches the cluster at ${served.server}; KUBECONFIG is ${served.kubeconfig}`);
     this.#notify();
   }
@@ -170,6 +172,15 @@ const always: vscode.EnvironmentVariableMutatorOptions = { applyAtProcessCreatio
 
 export function variablesOf(served: Served): Readonly<Record<'KUBECONFIG' | 'KUBECACHEDIR', string>> {
   return { KUBECONFIG: served.kubeconfig, KUBECACHEDIR: cacheOf(served) };
+}
+
+/** Windows refuses while a program has a file in it open. What stays does no lasting harm. */
+function removeFolder(folder: string): void {
+  try {
+    rmSync(folder, { recursive: true, force: true, maxRetries: 2 });
+  } catch {
+    // kubectl renews its cache when it misses a kind.
+  }
 }
 
 /** The folder in which kubectl caches the discovery of the cluster. */

@@ -49,7 +49,8 @@ async function checkShell(terminal: vscode.Terminal, expected: string): Promise<
     terminal.sendText(checkCommand);
     return;
   }
-  const isOn = isShellIntegrationOn();
+  // VS Code has no integration for these two shells of Windows.
+  const isOn = isShellIntegrationOn() && !/\\(?:cmd|wsl)\.exe$/i.test(vscode.env.shell);
   // Send the text only now: later, it would end up in a command that the user types.
   if (!isOn) terminal.sendText(checkCommand);
   const integration = isOn ? await shellIntegrationOf(terminal) : undefined;

@@ -36,3 +36,11 @@ test('a problem is placed at its field, or at the nearest one around it', () => 
   expect(problemOffset(text, 'tasks[1].solution: is required')).toBe(text.indexOf('title: C'));
   expect(problemOffset(text, 'images/a.yaml: image: is required')).toBe(0);
 });
+
+test('a file with CRLF is recorded with LF', () => {
+  const recording = new Recording();
+  recording.beginTask('Scale');
+  for (const replicas of [1, 2]) recording.addManifests('apply', 'web.yaml', `kind: Deployment\r\nreplicas: ${replicas}\r\n`);
+  expect(recording.files).toEqual({ 'web.yaml': 'kind: Deployment\nreplicas: 1\n' });
+  expect(recording.steps[0]?.script).toContain("<<'EOF'\nkind: Deployment\nreplicas: 2\nEOF");
+});

@@ -44,25 +44,31 @@ export class Recording {
     const writes = /\bsed\b.*\s-i|\b(?:tee|cp|mv)\s|>/.test(line);
     for (const [name, text] of Object.entries(files)) {
       // The command itself makes this version again.
-      if (writes && (this.#known.has(name) || />/.test(line))) this.#known.set(name, text);
+      if (writes && (this.#known.has(name) || />/.test(line))) this.#known.set(name, withLf(text));
       else this.#useFile(name, text);
     }
     this.#add(interactive.test(line) ? `# Not repeated, because it waits for a person: ${line.replaceAll('\n', ' ')}` : line);
   }
 
-  #useFile(name: string, text: string): void {
+  #useFile(name: string, saved: string): void {
+    const text = withLf(saved);
     const known = this.#known.get(name);
     this.#known.set(name, text);
     if (known === undefined) this.#first.set(name, text);
     if (known === undefined || known === text) return;
     let end = 'EOF';
-    while (text.split(/\r?\n/).includes(end)) end += '_';
+    while (text.split('\n').includes(end)) end += '_';
     this.#add(`cat > ${quoted(name)} <<'${end}'\n${text.trimEnd()}\n${end}`);
   }
 
   #add(line: string): void {
     this.#steps.at(-1)?.lines.push(line);
   }
+}
+
+/** A script with CRLF would not run. */
+function withLf(text: string): string {
+  return text.replaceAll('\r\n', '\n');
 }
 
 function quoted(name: string): string {

@@ -7,7 +7,10 @@ import { portableName } from './file-names.ts';
 const MOVE_MS = 200;
 
 export async function editFile(uri: vscode.Uri, viewColumn: vscode.ViewColumn): Promise<void> {
-  await vscode.window.showTextDocument(uri, { viewColumn, preview: false });
+  const editor = await vscode.window.showTextDocument(uri, { viewColumn, preview: false });
+  // On Windows, a file without a line break would get CRLF, which bash cannot run.
+  const { eol, lineCount } = editor.document;
+  if (eol === vscode.EndOfLine.CRLF && lineCount === 1) await editor.edit((edit) => edit.setEndOfLine(vscode.EndOfLine.LF));
   const isOpen = (): boolean =>
     vscode.window.tabGroups.all.some(({ tabs }) =>
       tabs.some(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri)),
@@ -41,6 +44,7 @@ export async function editCopy(
     await editFile(uri, viewColumn);
     return Buffer.from(await fs.readFile(uri)).toString('latin1');
   } finally {
-    await fs.delete(folder, { recursive: true });
+    // On Windows, a virus scanner may still have the file open. That must not lose the edit.
+    await Promise.resolve(fs.delete(folder, { recursive: true })).catch(() => undefined);
   }
 }

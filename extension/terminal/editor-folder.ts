@@ -34,8 +34,8 @@ export class EditorFolder implements RealFolder {
   async write(path: string, content: string, mode?: number): Promise<void> {
     const bytes = Buffer.from(content, 'latin1');
     const document = this.#document(path);
-    if (document === undefined && this.#disk !== undefined) return this.#disk.write(path, content, mode);
-    // A write through VS Code makes it reload the document.
+    if (document === undefined && this.#disk !== undefined && mode !== undefined) return this.#disk.write(path, content, mode);
+    // A write through VS Code makes it reload the document, and also works for the hidden files of Windows.
     await (document?.isDirty === true ? replaceText(document, bytes.toString()) : vscode.workspace.fs.writeFile(this.#uri(path), bytes));
     await this.#disk?.changeMode(path, mode);
   }

@@ -87,10 +87,12 @@ test.each([
     '.g\u200cit',
     'GIT~1',
     'git~1',
+    // The short name under Wine.
+    '_GIT~IBP',
     'a/../.git',
     'a\\..\\.git',
   ]) {
-    const isAlias = existsSync(folder.at(name)) || Folder === WindowsFolder || !name.includes('~');
+    const isAlias = existsSync(folder.at(name)) || (Folder === WindowsFolder && name.endsWith('~1')) || !name.includes('~');
     const said = await folder.change(created(`${name}/hooks/pre-commit`));
     expect(said.includes('has changed only in this terminal'), name).toBe(isAlias);
     if (!isAlias) rmSync(folder.at(name), { recursive: true });

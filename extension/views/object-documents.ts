@@ -61,12 +61,13 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
 
   /** Opens the YAML of an object, now or at an earlier revision. */
   async openYaml(ref: ObjectRef, revision?: number): Promise<void> {
-    const at = revision === undefined ? '' : `?revision=${revision}`;
-    await this.#open(vscode.Uri.parse(`${scheme}:/yaml/${refText(ref)}${revision === undefined ? '' : `@${revision}`}.yaml${at}`), 'yaml');
+    const [at, query] = revision === undefined ? ['', ''] : [`@${revision}`, `revision=${revision}`];
+    // The name of a role may contain `?` and `#`.
+    await this.#open(vscode.Uri.from({ scheme, path: `/yaml/${refText(ref)}${at}.yaml`, query }), 'yaml');
   }
 
   async openDescription(ref: ObjectRef): Promise<void> {
-    await this.#open(vscode.Uri.parse(`${scheme}:/describe/${refText(ref)}.txt`), 'plaintext');
+    await this.#open(vscode.Uri.from({ scheme, path: `/describe/${refText(ref)}.txt` }), 'plaintext');
   }
 
   async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
