@@ -113,7 +113,7 @@ async function typingInLanguageServer({ file, schemaFile, program, rounds }) {
 }
 
 async function alarms({ judgedManifests, alarms: ourAlarm, schemaFile, program, say }) {
-  const judged = judgedManifests(process.env.ORACLE_DIR ?? '../shared/oracle');
+  const judged = judgedManifests();
   say(`errors in ${judged.length} manifests …`);
   const server = startLanguageServer(program, schemaFile);
   await server.begin();

@@ -1,8 +1,7 @@
 // Compares the editor's check of recorded manifests with the responses of a real API server, to count correct and false errors.
 import { parseAllDocuments } from 'yaml';
 import { checkManifest } from '../index.ts';
-import { readRecording, type Recording } from '../testing/oracle-golden.ts';
-import committed from '../testing/testdata/golden.json' with { type: 'json' };
+import { readRecording } from '../testing/oracle-golden.ts';
 
 export interface Judged {
   readonly text: string;
@@ -11,8 +10,8 @@ export interface Judged {
 }
 
 /** Returns the manifests of all recorded create requests. */
-export function judgedManifests(oracleFolder: string): readonly Judged[] {
-  const { cases } = readRecording(oracleFolder) ?? (committed as Recording);
+export function judgedManifests(): readonly Judged[] {
+  const { cases } = readRecording();
   return cases
     .filter(({ method, body, status }) => method === 'POST' && body !== undefined && status !== 404 && status !== 409)
     .map(({ body = '', status }) => ({ text: body, refused: status >= 400 }));

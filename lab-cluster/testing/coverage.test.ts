@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { coverage } from '../apiserver/coverage/coverage.ts';
 import { coverageText } from './coverage-text.ts';
+import { oracleFolder } from './recordings.ts';
 
 const root = new URL('../../', import.meta.url);
-const recorded = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'discovery');
+const recorded = join(oracleFolder(), 'discovery');
 
 describe('coverage', () => {
   const rows = coverage();
@@ -28,7 +29,7 @@ describe('coverage', () => {
     expect(named.filter((file) => !existsSync(new URL(file, root)))).toEqual([]);
   });
 
-  test.skipIf(!existsSync(recorded))('has a row for each resource of a real Kubernetes 1.34', () => {
+  test('has a row for each resource of a real Kubernetes 1.34', () => {
     const known = new Set(rows.map(({ name }) => name));
     const missing = recordedResources().filter((name) => !known.has(name));
     expect(missing).toEqual([]);

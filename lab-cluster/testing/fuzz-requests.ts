@@ -1,6 +1,5 @@
 // Generates damaged requests for every kind, subresource and encoding, from recorded requests and from the schemas.
 // The same random numbers give the same requests.
-import { readFileSync } from 'node:fs';
 import { parse, stringify } from 'yaml';
 import type { Kind } from '../api/kind.ts';
 import { kinds } from '../api/registry.ts';
@@ -22,9 +21,8 @@ import {
   PATCHES,
   QUERY_NAMES,
 } from './fuzz-values.ts';
+import { readRecording } from './oracle-golden.ts';
 
-/** Relative to the project's folder, because the bundled program is in another folder. */
-const CORPUS = 'lab-cluster/testing/testdata/golden.json';
 const MAX_DEPTH = 8;
 const NAMESPACES = ['default', 'default', 'default', 'team', 'nowhere'];
 const NAMES = ['a', 'b', 'c', 'd', 'e', 'web', 'default', 'kube-system'];
@@ -42,7 +40,7 @@ function oneIn(rng: Rng, count: number): boolean {
 
 /** The bodies of the recorded requests, by `apiVersion/kind`. */
 function readCorpus(): ReadonlyMap<string, readonly Body[]> {
-  const { setup, cases } = JSON.parse(readFileSync(CORPUS, 'utf8')) as Record<'setup' | 'cases', { body?: string }[]>;
+  const { setup, cases } = readRecording();
   const corpus = new Map<string, Body[]>();
   for (const { body } of [...setup, ...cases]) {
     const value = readYaml(body ?? '');

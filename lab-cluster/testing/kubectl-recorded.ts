@@ -1,5 +1,5 @@
 // Loads recorded objects into an API server and compares kubectl's output with the recorded output of the original cluster.
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { KubeObject } from '../api/shared/object/object.ts';
@@ -29,10 +29,8 @@ const REASONS: readonly (readonly [line: RegExp, why: string])[] = [
   [/^ (?:Host )?Port: \d+\/TCP(?: \(\w+\))?$/, 'only kubectl 1.34 and newer print the name of a port'],
 ];
 
-/** Undefined if there is no recording. */
-export async function compareRecorded(binary: string, folder: string): Promise<readonly RecordedComparison[] | undefined> {
+export async function compareRecorded(binary: string, folder: string): Promise<readonly RecordedComparison[]> {
   const tables = path.join(folder, 'tables');
-  if (!existsSync(tables)) return undefined;
   const lab = createApiLab({ calendarMs: Date.UTC(2026, 10, 20, 12, 17, 50) });
   const objects = KINDS.flatMap((kind) => itemsOf(path.join(tables, `get-${kind}.objects.json`)));
   load(lab, [...objects, ...slicesOf(tables, objects), ...leasesOf(tables, folder)]);

@@ -7,6 +7,7 @@ import { compareWithStock } from './kubectl-comparison/compare.ts';
 import { compareRecorded } from './kubectl-recorded.ts';
 import { runSession } from './kubectl-session/run-session.ts';
 import { session } from './kubectl-session/session.ts';
+import { oracleFolder } from './recordings.ts';
 
 const flag = (name: string): string => (process.argv.includes(name) ? (process.argv[process.argv.indexOf(name) + 1] ?? '') : '');
 if (process.argv.includes('--compare')) process.exit(await compareWithStock(flag('--only'), flag('--match')));
@@ -36,10 +37,10 @@ async function runVersion(version: string): Promise<{ readonly passed: number; r
 /** Compares the newest kubectl's output for recorded objects. Differences with a known reason are printed but do not count as failures. */
 async function compareWithRecording(version: string): Promise<{ readonly passed: number; readonly failed: number }> {
   const binary = findKubectl(version);
-  const folder = process.env['ORACLE_DIR'] ?? '../shared/oracle';
+  const folder = oracleFolder();
   const compared = binary === undefined ? undefined : await compareRecorded(binary, folder);
   if (compared === undefined) {
-    console.log(`SKIPPED: no recording in ${folder}, or no kubectl.${version}; set ORACLE_DIR to one`);
+    console.log(`SKIPPED: no kubectl.${version}`);
     return { passed: 0, failed: 0 };
   }
   for (const { name, differences, reasons } of compared) {

@@ -2,12 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { typescriptSources } from '../../.ci/tidy/sources.ts';
 import { mutationsOf } from './golden-mutations.ts';
-import { type GoldenCase, type GoldenResult, type Recording, readRecording, runRecording } from './oracle-golden.ts';
-import golden from './testdata/golden.json' with { type: 'json' };
+import { type GoldenCase, type GoldenResult, readRecording, runRecording } from './oracle-golden.ts';
 
-const committed: Recording = golden as Recording;
-const whole = readRecording(process.env['ORACLE_DIR'] ?? '../shared/oracle');
-const recording = whole ?? committed;
+const recording = readRecording();
 
 /** Recorded cases that differ, each with its reason. */
 const DIFFERENT: readonly { readonly test: (one: GoldenCase) => boolean; readonly why: string }[] = [
@@ -27,8 +24,7 @@ function describeResult({ id, differences }: GoldenResult): string {
 
 describe('recorded requests', () => {
   test('exist', () => {
-    expect(committed.cases.length).toBeGreaterThan(150);
-    expect(recording.cases.length).toBeGreaterThanOrEqual(committed.cases.length);
+    expect(recording.cases.length).toBeGreaterThan(150);
   });
 
   test('get the recorded responses', () => {
@@ -38,7 +34,7 @@ describe('recorded requests', () => {
     expect(results.filter((result) => !result.exact).map(describeResult)).toEqual([]);
   });
 
-  const bad = committed.cases.filter(({ id }) => id.startsWith('bad-')).filter(isServed);
+  const bad = recording.cases.filter(({ id }) => id.startsWith('bad-')).filter(isServed);
 
   test('have at least three mutations for each invalid request', () => {
     expect(bad.length).toBeGreaterThan(100);
@@ -47,7 +43,7 @@ describe('recorded requests', () => {
 
   test('get the computed responses in their mutated form', () => {
     const mutated = bad.flatMap((one) => mutationsOf(one).map((mutation) => ({ ...mutation.mutated, id: `${one.id}, ${mutation.name}` })));
-    const results = runRecording({ ...committed, cases: mutated });
+    const results = runRecording({ ...recording, cases: mutated });
     expect(results.length).toBeGreaterThan(3 * bad.length);
     expect(results.filter((result) => !result.exact).map(describeResult)).toEqual([]);
   });

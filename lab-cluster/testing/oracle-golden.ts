@@ -9,6 +9,7 @@ import type { ApiRequest, ApiResponse, Cluster, ObjectList } from '../index.ts';
 import { bootedCluster } from './boot.ts';
 import { comparableBody } from './comparable-body.ts';
 import { orderDifferences } from './key-order.ts';
+import { oracleFolder } from './recordings.ts';
 
 /** One recorded request and its response. */
 export interface GoldenCase {
@@ -26,7 +27,6 @@ export interface GoldenCase {
 }
 
 export interface Recording {
-  readonly provenance: string;
   /** Objects to create before the cases, in order. */
   readonly setup: readonly { readonly path: string; readonly body: string }[];
   readonly cases: readonly GoldenCase[];
@@ -42,10 +42,8 @@ export interface GoldenResult {
   readonly differences: readonly string[];
 }
 
-/** Reads a complete recording from its folder. Undefined if the folder has none. */
-export function readRecording(oracleFolder: string): Recording | undefined {
-  const folder = join(oracleFolder, 'golden');
-  if (!existsSync(join(folder, 'index.json'))) return undefined;
+export function readRecording(): Recording {
+  const folder = join(oracleFolder(), 'golden');
   const json = (name: string): unknown => JSON.parse(readFileSync(join(folder, name), 'utf8'));
   const index = json('index.json') as readonly Omit<GoldenCase, 'body' | 'response'>[];
   const cases = index.map(({ id, method, path, contentType, status }) => {
@@ -54,7 +52,7 @@ export function readRecording(oracleFolder: string): Recording | undefined {
     const { response, warnings } = json(`${id}.response.json`) as { response: unknown; warnings: readonly string[] };
     return { id, method, path, contentType, status, ...(body === '' ? {} : { body }), response, warnings };
   });
-  return { provenance: folder, setup: json('setup.json') as Recording['setup'], cases };
+  return { setup: json('setup.json') as Recording['setup'], cases };
 }
 
 /** Sends the cases in order to one cluster, which has the recording's prepared objects. */

@@ -2,9 +2,9 @@
 // `npm run oracle -- --https` repeats it over HTTPS, which takes real time.
 import { expect, test } from 'vitest';
 import { createSimulatedConnection } from './simulated-connection.ts';
-import { EXPLAINED, type ProtocolResult, readCommittedTranscripts, runProtocol } from './oracle-protocol.ts';
+import { EXPLAINED, type ProtocolResult, readTranscripts, runProtocol } from './oracle-protocol.ts';
 
-const transcripts = readCommittedTranscripts();
+const transcripts = readTranscripts();
 
 function differing(results: readonly ProtocolResult[]): readonly string[] {
   return results.filter(({ differences }) => differences.length > 0).map(({ id }) => id);

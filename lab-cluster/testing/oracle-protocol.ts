@@ -1,8 +1,9 @@
 // Repeats a recorded series of HTTP requests to a real API server with ours, over any connection, and compares the responses.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareAnswer, compareWatch, type RecordedAnswer, type ReceivedResponse, type ReceivedWatch } from './protocol-compare.ts';
 import { ValueMapping } from './value-mapping.ts';
+import { oracleFolder } from './recordings.ts';
 
 export type Caller = 'admin' | 'bob' | 'nobody';
 
@@ -53,16 +54,8 @@ const MEANWHILE_MS = 700;
 const OLD_CHANGES = 120;
 const OLD_CHANGES_MS = 80_000;
 
-/** Reads the transcripts of the oracle's folder. Empty if there is no recording. */
-export function readTranscripts(oracleFolder: string): readonly Transcript[] {
-  const file = join(oracleFolder, 'protocol/http.json');
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Transcript[]) : [];
-}
-
-/** Reads the copy of the transcripts in this repository. */
-export function readCommittedTranscripts(): readonly Transcript[] {
-  const text = readFileSync(join(import.meta.dirname, 'testdata/protocol.json'), 'utf8');
-  return (JSON.parse(text) as { transcripts: Transcript[] }).transcripts;
+export function readTranscripts(): readonly Transcript[] {
+  return JSON.parse(readFileSync(join(oracleFolder(), 'protocol/http.json'), 'utf8')) as Transcript[];
 }
 
 /** Sends all recorded requests to a server that has just started. */

@@ -4,6 +4,7 @@
 // --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of their files or groups.
 // With it, --order also prints objects whose keys have another order, and --https uses real connections and the kubectl in PATH.
 // --keep DIR writes compact copies of the recorded sessions, for testing/testdata/sessions/.
+// --pack writes the committed archive of recordings from ORACLE_DIR and OPENAPI_DIR.
 // --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
 // has its own network.
 import { join } from 'node:path';
@@ -20,16 +21,23 @@ import { createSimulatedConnection } from './simulated-connection.ts';
 import { compareLive } from './live-compare.ts';
 import { type GoldenResult, readRecording, runRecording } from './oracle-golden.ts';
 import { EXPLAINED_SERVED, protocolReport, readTranscripts, runProtocol } from './oracle-protocol.ts';
+import { packRecordings } from './pack-recordings.ts';
 import { ServedLab } from './served-lab.ts';
 import { reportTraces } from './traces/report.ts';
+import { oracleFolder } from './recordings.ts';
 
-const folder = process.env['ORACLE_DIR'] ?? '../shared/oracle';
+const folder = oracleFolder();
 const flag = (name: string): string | undefined => {
   const at = process.argv.indexOf(name);
   return at < 0 ? undefined : process.argv[at + 1];
 };
 const only = flag('--only');
 const shown = Number(flag('--show') ?? 3);
+
+if (process.argv.includes('--pack')) {
+  console.log(packRecordings());
+  process.exit(0);
+}
 
 const live = flag('--live');
 if (live !== undefined) {
@@ -52,24 +60,19 @@ if (only === 'crd' || only?.startsWith('crd/') === true) {
   process.exit(0);
 }
 
-const recording = readRecording(folder);
-if (recording === undefined) {
-  console.log(`SKIPPED: no recording in ${folder}; set ORACLE_DIR to one`);
-  process.exit(0);
-}
 if (process.argv.includes('--https')) {
   const lab = await new ServedLab().start();
-  const results = await runProtocol(readTranscripts(folder), createHttpsConnection(lab));
+  const results = await runProtocol(readTranscripts(), createHttpsConnection(lab));
   console.log(protocolReport(results, shown, 'protocol over HTTPS', EXPLAINED_SERVED));
   await lab.stop();
   process.exit(0);
 }
 if (only === undefined || only === 'protocol') {
-  const transcripts = await runProtocol(readTranscripts(folder), createSimulatedConnection());
+  const transcripts = await runProtocol(readTranscripts(), createSimulatedConnection());
   console.log(protocolReport(transcripts, shown));
   if (only === 'protocol') process.exit(0);
 }
-const results = runRecording(recording, ({ id, path }) => only === undefined || id.includes(only) || path.includes(only));
+const results = runRecording(readRecording(), ({ id, path }) => only === undefined || id.includes(only) || path.includes(only));
 for (const { id, differences } of results) {
   if (differences.length === 0) continue;
   console.log(`DIFFERS ${id}`);
@@ -89,7 +92,6 @@ if (only === undefined) await reportExtensions('');
 
 async function reportExtensions(names: string): Promise<void> {
   const recordings = readRecordings(folder);
-  if (recordings.length === 0) return console.log(`SKIPPED: no recordings in ${join(folder, 'crd')}; set ORACLE_DIR`);
   const isServed = process.argv.includes('--https');
   const kubectl = isServed ? findAnyKubectl() : undefined;
   if (isServed && kubectl === undefined) return console.log('SKIPPED: --https needs a kubectl in PATH');

@@ -1,6 +1,4 @@
 // Tests patches. Repeats all recorded patches of a real cluster, and applies kubectl's patch between two random objects.
-// Reads ORACLE_DIR, and is skipped if that folder does not exist.
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -8,12 +6,13 @@ import { deployments } from '../api/apps/deployment/kind.ts';
 import { strategicMergePatch } from '../apiserver/patch/strategic-merge-patch.ts';
 import { threeWayPatch } from '../kubectl/three-way-patch.ts';
 import { replayRecordedPatches } from './recorded-patches.ts';
+import { oracleFolder } from './recordings.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-const folder = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'traces');
+const folder = join(oracleFolder(), 'traces');
 
-describe.skipIf(!existsSync(folder))('recorded patches', () => {
+describe('recorded patches', () => {
   it('produce the recorded results, and at least 95 % of them can be repeated', () => {
     const { total, equal, different, skipped } = replayRecordedPatches(folder);
     expect(different).toEqual([]);

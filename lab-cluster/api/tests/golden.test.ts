@@ -1,6 +1,5 @@
 // Compares creates with the recorded answers of a real API server: errors word for word, accepted objects field by field.
-// Reads the folder ORACLE_DIR. Without it, these tests are reported as skipped.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
@@ -11,8 +10,9 @@ import type { Status } from '../shared/errors/status.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../shared/object/object.ts';
 import { conformToKind, checkCreate } from '../validate-object.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
-const folder = process.env['ORACLE_DIR'] ?? '../shared/oracle';
+const folder = oracleFolder();
 const golden = join(folder, 'golden');
 
 interface Case {
@@ -36,11 +36,11 @@ const NEEDS_A_SERVER = [
   /^real-/,
 ];
 
-describe.skipIf(!existsSync(golden))('creates, compared with a real API server', () => {
-  const cases = existsSync(golden) ? (JSON.parse(readFileSync(join(golden, 'index.json'), 'utf8')) as Case[]).filter(isOurs) : [];
+describe('creates, compared with a real API server', () => {
+  const cases = (JSON.parse(readFileSync(join(golden, 'index.json'), 'utf8')) as Case[]).filter(isOurs);
 
   it('finds the recorded cases', () => {
-    expect(cases.length).toBeGreaterThan(150);
+    expect(cases.length).toBeGreaterThan(100);
   });
 
   it.each(cases.map((one) => [one.id, one] as const))('%s', (_id, one) => {

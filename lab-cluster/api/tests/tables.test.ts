@@ -1,5 +1,4 @@
 // Compares the columns and cells of each kind with the tables of a real API server.
-// Reads the folder ORACLE_DIR. Without it, these tests are reported as skipped.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -7,8 +6,9 @@ import { dateOf } from '../../sim/calendar.ts';
 import type { Kind } from '../kind.ts';
 import { kinds } from '../registry.ts';
 import type { KubeObject } from '../shared/object/object.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
-const tables = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'tables');
+const tables = join(oracleFolder(), 'tables');
 
 interface Table {
   readonly columnDefinitions: readonly {
@@ -20,7 +20,7 @@ interface Table {
   readonly rows: readonly { readonly cells: readonly unknown[]; readonly object: KubeObject }[];
 }
 
-describe.skipIf(!existsSync(tables))('tables, compared with a real API server', () => {
+describe('tables, compared with a real API server', () => {
   const read = (file: string) => JSON.parse(readFileSync(join(tables, file), 'utf8')) as unknown;
 
   // Computed kinds can have the same plural as stored ones, like the metrics of pods.

@@ -1,14 +1,14 @@
-// Compares the default roles and bindings with those of a real API server, and tests that a restart restores them. The comparison
-// reads a recording from ORACLE_DIR and is skipped without it.
-import { existsSync, readFileSync } from 'node:fs';
+// Compares the default roles and bindings with those of a real API server, and tests that a restart restores them.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ClusterRole } from '../../api/rbac/cluster-role/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { createApiLab } from '../../testing/api-lab.ts';
 import { bootstrapPolicy } from './bootstrap-policy.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
-const recording = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'discovery/bootstrap-rbac.json');
+const recording = join(oracleFolder(), 'discovery/bootstrap-rbac.json');
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 
 /** Roles of the distribution that was recorded. Kubernetes does not have them. */
@@ -16,7 +16,7 @@ const FOREIGN = /openshift/;
 /** Roles that the recording lacks, because kubeadm did not set up the recorded cluster. Namespaced roles were not recorded either. */
 const ADDED = new Set(['kubeadm:cluster-admins', 'system:coredns', 'csi-disk-controller', 'cluster-autoscaler', 'network-agent']);
 
-describe.skipIf(!existsSync(recording))('the bootstrap policy, compared with a real API server', () => {
+describe('the bootstrap policy, compared with a real API server', () => {
   test('has the same cluster roles and bindings, with labels and annotations', () => {
     const { items } = JSON.parse(readFileSync(recording, 'utf8')) as { items: readonly KubeObject[] };
     const real = items.filter(({ metadata }) => !FOREIGN.test(metadata.name));

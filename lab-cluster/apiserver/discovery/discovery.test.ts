@@ -1,13 +1,13 @@
-// Compares discovery, plain and aggregated, with the answers of a real API server, resource by resource. The comparison reads
-// recordings from ORACLE_DIR and is skipped without them.
+// Compares discovery, plain and aggregated, with the answers of a real API server, resource by resource.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { kinds } from '../../api/registry.ts';
 import { createApiLab } from '../../testing/api-lab.ts';
 import { discover } from './discover.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
-const folder = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'discovery');
+const folder = join(oracleFolder(), 'discovery');
 
 interface Resource {
   readonly name: string;
@@ -31,7 +31,7 @@ function bodyOf<T>(path: string, request = {}): T {
   return discover(path, request)?.body as unknown as T;
 }
 
-describe.skipIf(!existsSync(folder))('discovery, compared with a real API server', () => {
+describe('discovery, compared with a real API server', () => {
   const read = (file: string) => JSON.parse(readFileSync(join(folder, file), 'utf8')) as unknown;
   // The recording lacks the metrics API, because upstream a separate server provides it.
   const recorded = groupVersions.filter((path) => existsSync(join(folder, fileOf(path))));

@@ -11,7 +11,7 @@ import { createApiLab } from '../../testing/api-lab.ts';
 import { comparableText } from '../../testing/comparable-body.ts';
 import { minimalObject } from '../../testing/minimal-objects.ts';
 import { orderDifferences } from '../../testing/key-order.ts';
-import golden from '../../testing/testdata/golden.json' with { type: 'json' };
+import { readRecording } from '../../testing/oracle-golden.ts';
 import { fieldOrder } from '../../api/shared/go/field-order.ts';
 import { indentedText, isTypedList, objectText } from '../../api/shared/go/json-text.ts';
 
@@ -70,7 +70,7 @@ describe('the order of keys', () => {
   });
 
   test('equals the recorded order when recorded manifests are sent with reversed fields', () => {
-    const created = golden.cases.filter(({ status, method }) => status === 201 && method === 'POST');
+    const created = readRecording().cases.filter(({ status, method }) => status === 201 && method === 'POST');
     const answered = created.flatMap(({ id, path, body, response }) => {
       const [place = ''] = path.replace('/namespaces/golden/', '/namespaces/default/').split('?');
       const answer = lab.post(place, reversed(parse(body ?? '', { version: '1.1' })), DRY);

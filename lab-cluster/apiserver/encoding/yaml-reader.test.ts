@@ -1,11 +1,11 @@
 // Tests that YAML bodies are read like goyaml.v2, with its errors. Other texts are compared with another YAML library.
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
 import { parseBody } from './body-text.ts';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
+import { readRecording } from '../../testing/oracle-golden.ts';
 
 const read = (text: string): unknown => {
   const parsed = parseBody(text, 'application/yaml', { kind: 'ConfigMap' });
@@ -144,10 +144,7 @@ function printed(value: unknown, how: string): string {
 }
 
 test('recorded manifests are read like another library reads them', () => {
-  const recorded = JSON.parse(readFileSync(new URL('../../testing/testdata/golden.json', import.meta.url), 'utf8')) as {
-    readonly cases: readonly { readonly body?: string }[];
-  };
-  const bodies = recorded.cases.flatMap(({ body }) => (body === undefined ? [] : [body]));
+  const bodies = readRecording().cases.flatMap(({ body }) => (body === undefined ? [] : [body]));
   expect(bodies.length).toBeGreaterThan(100);
   let read = 0;
   for (const body of bodies) {

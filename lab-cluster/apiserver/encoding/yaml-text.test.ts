@@ -1,15 +1,15 @@
-// Compares the server's YAML with the output of Kubernetes, and reads it back with another YAML library. The comparison reads
-// recordings from ORACLE_DIR and is skipped without them.
-import { existsSync, readFileSync } from 'node:fs';
+// Compares the server's YAML with the output of Kubernetes, and reads it back with another YAML library.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
-const tables = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'tables');
+const tables = join(oracleFolder(), 'tables');
 
-describe.skipIf(!existsSync(tables))('YAML, compared with the output of Kubernetes', () => {
+describe('YAML, compared with the output of Kubernetes', () => {
   it.each(['pods', 'nodes', 'services'])('is the same text for %s', (plural) => {
     const objects = JSON.parse(readFileSync(join(tables, `get-${plural}.objects.json`), 'utf8')) as unknown;
     expect(yamlText(objects)).toBe(readFileSync(join(tables, `get-${plural}.yaml`), 'utf8'));

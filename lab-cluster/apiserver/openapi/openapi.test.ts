@@ -1,5 +1,5 @@
 // Compares the OpenAPI documents with those of a real API server: all schemas and paths that the lab serves, but not their
-// descriptions. The comparison reads recordings from OPENAPI_DIR and is skipped without them.
+// descriptions.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -10,8 +10,9 @@ import { documentV2 } from './document-v2.ts';
 import { documentV3, pathOf } from './document-v3.ts';
 import { encodeDocumentV2 } from './protobuf-v2.ts';
 import { rootOperations } from './root-operations.ts';
+import { digestOf, openApiFolder } from '../../testing/recordings.ts';
 
-const folder = process.env['OPENAPI_DIR'] ?? '../shared/openapi';
+const folder = openApiFolder();
 
 interface Document {
   readonly paths: Readonly<Record<string, unknown>>;
@@ -38,7 +39,7 @@ const roots = rootOperations()
   .filter((document) => !document.includes('metrics.k8s.io'));
 const compared = builtIn.filter((served) => existsSync(join(folder, 'v3', fileOf(pathOf(served)))));
 
-describe.skipIf(!existsSync(join(folder, 'v3')))('OpenAPI version 3, compared with a real API server', () => {
+describe('OpenAPI version 3, compared with a real API server', () => {
   it('has a recording for every group version', () => expect(compared).toHaveLength(builtIn.length));
 
   it.each([...compared.map(pathOf), ...roots])('%s has the same schemas and paths', (path) => {
@@ -55,7 +56,7 @@ describe.skipIf(!existsSync(join(folder, 'v3')))('OpenAPI version 3, compared wi
   });
 });
 
-describe.skipIf(!existsSync(join(folder, 'v2.json')))('OpenAPI version 2, compared with a real API server', () => {
+describe('OpenAPI version 2, compared with a real API server', () => {
   it('has the same definitions', () => {
     const real = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
     const { definitions: ours, paths } = JSON.parse(JSON.stringify(documentV2())) as DocumentTwo;
@@ -74,7 +75,9 @@ describe.skipIf(!existsSync(join(folder, 'v2.json')))('OpenAPI version 2, compar
     const there = descriptionsOf(real);
     const ours = [...descriptionsOf(documentV2().definitions as DocumentTwo['definitions'])].filter(([name]) => there.has(name));
     expect(ours.length).toBeGreaterThan(2500);
-    expect(ours.filter(([name, text]) => text === there.get(name)).length / ours.length).toBeGreaterThan(0.9);
+    expect(ours.filter(([name, text]) => digestOf(text ?? '') === digestOf(there.get(name) ?? '')).length / ours.length).toBeGreaterThan(
+      0.9,
+    );
   });
 });
 

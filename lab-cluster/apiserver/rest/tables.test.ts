@@ -1,5 +1,5 @@
-// Compares Table answers with those of a real API server: column definitions with their descriptions, and rows. Reads recordings
-// from ORACLE_DIR and is skipped without them. Another test, api/tables.test.ts, compares the cells of every kind.
+// Compares Table answers with those of a real API server: column definitions with their descriptions, and rows.
+// Another test, api/tables.test.ts, compares the cells of every kind.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -9,9 +9,10 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { fieldOfColumn } from '../../api/shared/schema/column-fields.ts';
 import { Calendar } from '../../sim/calendar.ts';
 import { representList } from './tables.ts';
+import { oracleFolder } from '../../testing/recordings.ts';
 
 const calendar = new Calendar();
-const tables = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'tables');
+const tables = join(oracleFolder(), 'tables');
 
 interface Table {
   readonly kind: string;
@@ -21,7 +22,7 @@ interface Table {
   readonly rows: readonly { readonly cells: readonly unknown[]; readonly object: KubeObject }[];
 }
 
-describe.skipIf(!existsSync(tables))('tables, compared with a real API server', () => {
+describe('tables, compared with a real API server', () => {
   const read = (name: string) => JSON.parse(readFileSync(join(tables, `${name}.json`), 'utf8')) as Table;
   // There are two recordings of events, and this one is of the core group. Metrics have the same plurals as nodes and pods.
   const recorded = kinds

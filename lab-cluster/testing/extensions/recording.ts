@@ -1,6 +1,6 @@
 // Reads the recordings of a real 1.34 API server about custom resources, webhooks and aggregated servers.
 // The first element of each file describes its entries, and says which differences do not count.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Caller } from '../oracle-protocol.ts';
 
@@ -96,18 +96,16 @@ interface Head extends Partial<Pick<Recording, 'serve' | 'differed'>> {
   readonly server: { readonly recorded: string };
 }
 
-/** Empty if the folder has no recordings. */
 export function readRecordings(oracleFolder: string): readonly Recording[] {
-  return FILES.flatMap((name) => {
+  return FILES.map((name) => {
     const file = join(oracleFolder, 'crd', `${name}.json`);
-    if (!existsSync(file)) return [];
     const [head, ...entries] = JSON.parse(readFileSync(file, 'utf8')) as [Head, ...Entry[]];
     const groups = new Map<string, Entry[]>();
     for (const entry of entries) {
       const [group = ''] = entry.id.split('/');
       groups.set(group, [...(groups.get(group) ?? []), entry]);
     }
-    return [{ name, day: head.server.recorded, serve: head.serve ?? {}, differed: head.differed ?? [], groups }];
+    return { name, day: head.server.recorded, serve: head.serve ?? {}, differed: head.differed ?? [], groups };
   });
 }
 

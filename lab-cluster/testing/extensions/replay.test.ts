@@ -1,14 +1,14 @@
 // Replays the recordings of a real API server about custom resources, webhooks and aggregated servers.
-// Reads the folder ORACLE_DIR. Without it, these tests are reported as skipped.
 import { describe, expect, test } from 'vitest';
 import { differencesAt, Masks } from './comparable.ts';
 import { readRecordings } from './recording.ts';
 import { replayRecordings } from './replay.ts';
 import { SimulatedTarget } from './simulated-target.ts';
+import { oracleFolder } from '../recordings.ts';
 
-const recordings = readRecordings(process.env['ORACLE_DIR'] ?? '../shared/oracle');
+const recordings = readRecordings(oracleFolder());
 
-describe.skipIf(recordings.length === 0)('the recordings of custom resources, webhooks and aggregated servers', () => {
+describe('the recordings of custom resources, webhooks and aggregated servers', () => {
   test('are equal, except for explained differences', { timeout: 600_000 }, async () => {
     const results = await replayRecordings(recordings, (recording) => Promise.resolve(new SimulatedTarget(recording)));
     const entries = results.flatMap((result) => result.entries);

@@ -1,13 +1,13 @@
 // Compares the facts of go-types.json with the OpenAPI documents of a Kubernetes 1.34 API server.
-// Reads the folder OPENAPI_DIR. Without it, these tests are reported as skipped.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { definitionName, goStructNames } from './go-types.ts';
 import { type FieldSchema, isAlwaysThere, structOf, type ValueSchema } from './schema-types.ts';
 import { validValuesOf } from './schema-lookup.ts';
+import { openApiFolder } from '../../../testing/recordings.ts';
 
-const folder = process.env['OPENAPI_DIR'] ?? '../shared/openapi';
+const folder = openApiFolder();
 
 interface Property {
   readonly type?: string;
@@ -23,7 +23,7 @@ interface Definition {
   readonly properties?: Readonly<Record<string, Property>>;
 }
 
-describe.skipIf(!existsSync(join(folder, 'v2.json')))('the Go types, compared with the OpenAPI documents', () => {
+describe('the Go types, compared with the OpenAPI documents', () => {
   const definitions = readJson<{ readonly definitions: Readonly<Record<string, Definition>> }>('v2.json').definitions;
   const known = new Map(goStructNames().map((name) => [definitionName(name), name]));
   const shared = Object.entries(definitions).flatMap(([full, definition]) => {
