@@ -1,38 +1,49 @@
-// npm test: runs all checks and tests, also in a new clone. Each phase is a separate script. The last line is `N passed, N failed`.
+// npm test: checks types and lint, and runs the unit tests, the simulations and the solutions of all lessons. It needs only Node and npm.
+// npm run test:all (--all) then runs the rest: slow tests, real clients, kills, the browser, packages, VS Code and Windows.
+// With --rest it runs only those. Each phase is a separate script.
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { ensurePackages } from './lib/packages.mjs';
-import { readCounts } from './lib/report.mjs';
+import { createReport, readCounts } from './lib/report.mjs';
 
 const started = performance.now();
 const say = (line) => console.log(line);
 const times = [];
-const totals = { passed: 0, failed: 0 };
+const report = createReport();
+const env = { ...process.env };
+const hasRest = process.argv.includes('--all');
 
 await timed('packages', () => ensurePackages(say));
-const browser = await timed('browser', () => ensureChromium(say).catch((error) => say(error.message)));
-const env = { ...process.env, ...(browser ? { CHROMIUM: browser } : {}) };
-
-const built = await script('build', ['build.mjs', '--sizes']);
-await script('check', ['check.mjs']);
-await script('unit', ['unit.mjs']);
-await script('kubectl', ['kubectl.mjs']);
-await script('long simulations', ['soak.mjs', '--slice']);
-if (built) await script('kills', ['kills.mjs', '--slice']);
-const obstacle = await timed('VS Code', () => vscodeObstacle());
-if (browser) await script('determinism', ['determinism.mjs']);
-if (browser) await script('cluster view', ['view.mjs']);
-if (built) {
-  const packaged = await script('package', ['package.mjs', '--built', '--check']);
-  if (packaged) await vscodeSuite();
-}
+if (!process.argv.includes('--rest')) await runQuickTests();
+if (hasRest) await runRest();
 
 say('');
 for (const [name, ms] of times) say(`${name.padEnd(18)} ${duration(ms).padStart(9)}`);
 say(`${'total'.padEnd(18)} ${duration(performance.now() - started).padStart(9)}`);
-say(`${totals.passed} passed, ${totals.failed} failed`);
-process.exit(totals.failed === 0 ? 0 : 1);
+if (!hasRest) say('`npm run test:all` adds the slow tests, real clients, kills, the browser, packages, VS Code and Windows.');
+report.end();
+
+async function runQuickTests() {
+  await script('check', ['check.mjs']);
+  await script('unit', ['unit.mjs', '--quick']);
+}
+
+async function runRest() {
+  const built = await script('build', ['build.mjs', '--sizes']);
+  await script('slow tests', ['unit.mjs', '--slow']);
+  await script('kubectl', ['kubectl.mjs']);
+  await script('long simulations', ['soak.mjs', '--slice']);
+  if (!built) return;
+  await script('kills', ['kills.mjs', '--slice']);
+  await script('Windows', ['windows.mjs', '--built']);
+  const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
+  const noVscode = noBrowser || (await timed('VS Code', async () => codeServerObstacle() || problemOf(() => installCodeServer(say))));
+  await scriptUnless(noBrowser, 'determinism', ['determinism.mjs']);
+  await scriptUnless(noBrowser, 'cluster view', ['view.mjs']);
+  const packaged = await script('package', ['package.mjs', '--built', '--check']);
+  if (packaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged']);
+}
 
 async function timed(name, act) {
   const from = performance.now();
@@ -42,31 +53,23 @@ async function timed(name, act) {
   return result;
 }
 
-/** Runs a script as a phase and adds its counts. A script without counts adds one failure if it fails. */
+/** Runs a script as a phase and adds its counts. Returns whether it succeeded. */
 async function script(name, args) {
   const result = await timed(name, () => run(process.execPath, [`.ci/${args[0]}`, ...args.slice(1)], { show: true, env }));
-  const { passed, failed } = readCounts(result.output, result.code);
-  totals.passed += passed;
-  totals.failed += failed;
+  report.add(readCounts(result.output, result.code));
   return result.code === 0;
 }
 
-async function vscodeSuite() {
-  if (obstacle === '') {
-    await script('VS Code suite', ['e2e.mjs', '--packaged']);
-    return;
-  }
-  const line = '!'.repeat(72);
-  say(`${line}\nTHE VS CODE SUITE DID NOT RUN: ${obstacle}\n${line}`);
-  if (process.env.CI === 'true') totals.failed += 1;
+/** A phase that cannot run counts as one skipped test. In CI it is a failure. */
+async function scriptUnless(obstacle, name, args) {
+  if (obstacle === '') await script(name, args);
+  else if (process.env.CI === 'true') report.fail(name, obstacle);
+  else report.skip(name, `the whole phase “${name}”. ${obstacle.split('\n')[0]}`);
 }
 
-/** Installs VS Code for the tests. Returns '' or the reason why the tests cannot run. */
-async function vscodeObstacle() {
-  if (!browser) return 'there is no browser (see above).';
-  const obstacle = codeServerObstacle();
-  if (obstacle !== '') return obstacle;
-  return installCodeServer(say).then(
+/** Returns '' or the message of the error. */
+function problemOf(act) {
+  return act().then(
     () => '',
     (error) => error.message,
   );

@@ -1,9 +1,12 @@
-// Reports test results. The last line of every test script is `N passed, N failed`, and its exit code is 1 after a failure.
+// Reports test results. The last line of every test script is `N passed, N failed, N skipped`, and its exit code is 1 after a failure.
+// Above it, a line `N skipped: REASON` gives each reason.
 
 /** Prints and counts results. */
 export function createReport() {
   let passed = 0;
   let failed = 0;
+  const skipped = new Map();
+  const countSkipped = (reason, count) => skipped.set(reason, (skipped.get(reason) ?? 0) + count);
   return {
     pass(name) {
       passed += 1;
@@ -13,21 +16,33 @@ export function createReport() {
       failed += 1;
       console.log(`FAIL ${name}\n${indent(reason)}`);
     },
-    /** Prints the last line and ends the process. */
+    skip(name, reason) {
+      countSkipped(reason, 1);
+      console.log(`skip ${name}`);
+    },
+    /** Counts results that another program has printed. `skipped` has pairs of a reason and a number. */
+    add(counts) {
+      passed += counts.passed;
+      failed += counts.failed;
+      for (const [reason, count] of counts.skipped) countSkipped(reason, count);
+    },
+    /** Prints the last lines and ends the process. */
     end() {
-      console.log(`${passed} passed, ${failed} failed`);
+      for (const [reason, count] of skipped) console.log(`${count} skipped: ${reason}`);
+      console.log(`${passed} passed, ${failed} failed, ${[...skipped.values()].reduce((sum, count) => sum + count, 0)} skipped`);
       process.exit(failed === 0 ? 0 : 1);
     },
   };
 }
 
-/** Reads the counts from the last line of a script's output. A script that fails without counts has one failure. */
+/** Reads the counts from a script's output. A script that fails without counts has one failure. */
 export function readCounts(output, code) {
   const last = output.trimEnd().split('\n').at(-1) ?? '';
-  const found = /^(\d+) passed, (\d+) failed$/.exec(last);
+  const found = /^(\d+) passed, (\d+) failed/.exec(last);
   const passed = Number(found?.[1] ?? 0);
   const failed = Number(found?.[2] ?? 0);
-  return { passed, failed: failed === 0 && code !== 0 ? 1 : failed };
+  const skipped = [...output.matchAll(/^(\d+) skipped: (.*)$/gm)].map(([, count, reason]) => [reason, Number(count)]);
+  return { passed, failed: failed === 0 && code !== 0 ? 1 : failed, skipped };
 }
 
 function indent(text) {

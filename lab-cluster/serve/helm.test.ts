@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findAnyKubectl, type Ran, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
+import { needs } from '../testing/skip.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -42,7 +43,7 @@ describe.each(['3', '4'])('helm %s', (major) => {
     return ran;
   }
 
-  test.skipIf(binary === undefined)('installs, upgrades, rolls back, tests and uninstalls its default chart', async () => {
+  test('installs, upgrades, rolls back, tests and uninstalls its default chart', needs({ [`helm ${major}`]: binary }), async () => {
     const chart = path.join(lab.dir, name);
     await helm(`create ${chart}`);
     expect((await helm(`install ${name} ${chart} --wait --timeout 300s`)).out).toContain('STATUS: deployed');
@@ -57,7 +58,7 @@ describe.each(['3', '4'])('helm %s', (major) => {
     expect(deployment()).toBeUndefined();
   });
 
-  test.skipIf(binary === undefined)('fails to test a release whose page cannot be reached', async () => {
+  test('fails to test a release whose page cannot be reached', needs({ [`helm ${major}`]: binary }), async () => {
     const chart = path.join(lab.dir, `broken${major}`);
     await helm(`create ${chart}`);
     const service = path.join(chart, 'templates/service.yaml');

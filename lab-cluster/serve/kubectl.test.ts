@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findAnyKubectl, findKubectl, type KubectlOptions, type Ran, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
+import { needs } from '../testing/skip.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -32,7 +33,7 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
 
   const nodes = async (): Promise<string> => (await kubectl('get nodes')).out;
 
-  test.skipIf(binary === undefined)('creates a Deployment, waits for its pods, changes and deletes it', async () => {
+  test('creates a Deployment, waits for its pods, changes and deletes it', needs({ [`kubectl ${version}`]: binary }), async () => {
     const input = deployment(web);
     expect(await nodes()).toMatch(/^node-1 +Ready /m);
     expect(await kubectl('apply -f -', { input })).toEqual({ code: 0, out: `deployment.apps/${web} created\n`, err: '' });
@@ -62,7 +63,7 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
     });
   });
 
-  test.skipIf(binary === undefined)('reports a refused connection while the API server is down', async () => {
+  test('reports a refused connection while the API server is down', needs({ [`kubectl ${version}`]: binary }), async () => {
     await lab.call('kill', { process: 'kube-apiserver' });
     const { port } = new URL(lab.server);
     expect(await kubectl('get pods')).toMatchObject({
@@ -76,8 +77,8 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
   });
 });
 
-test.skipIf(findAnyKubectl() === undefined).each(['rewind', 'fork'] as const)(
-  '"get -w" ends at a %s, and the next one sees the past',
+test.each(['rewind', 'fork'] as const)(
+  '"get -w" ends at a %s, and the next one sees the past', needs({ kubectl: findAnyKubectl() }),
   async (way) => {
     const options = { kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, 'cache') };
     const kubectl = (args: string, enough = (_: string): boolean => false): Promise<Ran> =>

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findAnyKubectl, type Ran, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
+import { needs } from '../testing/skip.ts';
 
 const binary = findAnyKubectl();
 const isMissing = binary === undefined;
@@ -36,7 +37,7 @@ const logs = (args: string, enough?: (out: string) => boolean): Promise<Ran> =>
     ...(enough && { enough }),
   });
 
-test.skipIf(isMissing)('follows a container until it ends, and then shows the next one', async () => {
+test('follows a container until it ends, and then shows the next one', needs({ kubectl: !isMissing }), async () => {
   expect((await logs('restarts --previous')).err).toBe(
     'Error from server (BadRequest): previous terminated container "c" in pod "restarts" not found\n',
   );
@@ -50,14 +51,14 @@ test.skipIf(isMissing)('follows a container until it ends, and then shows the ne
   expect((await logs('restarts --previous')).out).toBe('first\nend\n');
 });
 
-test.skipIf(isMissing)('selects lines by number and age, with their time', async () => {
+test('selects lines by number and age, with their time', needs({ kubectl: !isMissing }), async () => {
   const { out } = await logs('deploy/ticks -c left --tail=2 --timestamps');
   expect(out).toMatch(/^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z left \d+\n){2}$/);
   const recent = (await logs('deploy/ticks -c left --since=5s')).out.trim().split('\n').length;
   expect([4, 5, 6]).toContain(recent);
 });
 
-test.skipIf(isMissing)('joins the logs of all pods and containers with a label, and names their source', async () => {
+test('joins the logs of all pods and containers with a label, and names their source', needs({ kubectl: !isMissing }), async () => {
   const sources = (out: string): number => new Set(out.match(/^\[pod\/ticks-\w+-\w+\/(?:left|right)\]/gm)).size;
   const all = await logs('-l app=ticks --all-containers --prefix --tail=1');
   expect([all.code, sources(all.out), all.out.trim().split('\n').length]).toEqual([0, 6, 6]);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findAnyKubectl, type Ran, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
+import { needs } from '../testing/skip.ts';
 
 const HERE = '/api/v1/namespaces/default';
 
@@ -49,7 +50,7 @@ describe('services/proxy', () => {
   const raw = (target: string): Promise<Ran> =>
     runKubectl(binary ?? '', ['get', '--raw', target], { kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, 'cache') });
 
-  test.skipIf(binary === undefined)('kubectl get --raw prints the page of the Service', async () => {
+  test('kubectl get --raw prints the page of the Service', needs({ kubectl: binary }), async () => {
     expect(await raw(`${HERE}/services/web/proxy/`)).toMatchObject({
       code: 0,
       out: expect.stringContaining('Welcome to nginx!') as string,

@@ -21,6 +21,7 @@ import type { Serving } from '../host/gateway.ts';
 import { findAnyKubectl, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
+import { needs } from '../testing/skip.ts';
 
 let lab: ServedLab;
 let folder = '';
@@ -181,7 +182,7 @@ describe('a kubeconfig that cannot be changed', () => {
     socket.close();
   });
 
-  test.skipIf(process.getuid?.() === 0)('is an error when its user made it read-only', async () => {
+  test('is an error when its user made it read-only', needs({ 'a user other than root': process.getuid?.() !== 0 }), async () => {
     writeFileSync(file, OWN);
     chmodSync(file, 0o400);
     await expect(share()).rejects.toThrow('EACCES');
@@ -192,8 +193,7 @@ describe('a kubeconfig that cannot be changed', () => {
 describe('kubectl with a shared kubeconfig', () => {
   const kubectl = findAnyKubectl();
 
-  test.skipIf(kubectl === undefined)(
-    'reaches the cluster, keeps its entries when it changes the file, and reaches no cluster after its end',
+  test('reaches the cluster, keeps its entries when it changes the file, and reaches no cluster after its end', needs({ kubectl }),
     async () => {
       const run = async (...args: readonly string[]): Promise<string> => {
         const { code, out, err } = await runKubectl(kubectl ?? '', args, { kubeconfig: file, cacheDir: path.join(folder, 'cache') });

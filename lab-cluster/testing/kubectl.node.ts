@@ -26,7 +26,7 @@ process.exit(failed + recorded.failed === 0 ? 0 : 1);
 async function runVersion(version: string): Promise<{ readonly passed: number; readonly failed: number }> {
   const binary = findKubectl(version);
   if (binary === undefined) {
-    console.log(`SKIPPED: no kubectl.${version} in PATH or KUBECTL_DIR`);
+    console.log(`${session.length} skipped: need kubectl ${version}`);
     return { passed: 0, failed: 0 };
   }
   const { ran, failed } = await runSession(binary, version, session, (line) => console.log(line));
@@ -40,7 +40,7 @@ async function compareWithRecording(version: string): Promise<{ readonly passed:
   const folder = oracleFolder();
   const compared = binary === undefined ? undefined : await compareRecorded(binary, folder);
   if (compared === undefined) {
-    console.log(`SKIPPED: no kubectl.${version}`);
+    console.log(`1 skipped: need kubectl ${version}`);
     return { passed: 0, failed: 0 };
   }
   for (const { name, differences, reasons } of compared) {

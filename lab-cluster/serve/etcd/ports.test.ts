@@ -11,6 +11,7 @@ import { decode, encode } from '../../etcd-api/wire.ts';
 import { parseArguments, type ServeArguments } from '../arguments.ts';
 import { serve } from '../serve.ts';
 import { runSnapshotCommand } from './snapshot-command.ts';
+import { needs } from '../../testing/skip.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-etcd-'));
 const soon = { timeout: 60_000 };
@@ -158,7 +159,7 @@ describe('an unmodified etcdctl', () => {
       ),
     );
 
-  test.skipIf(binary === undefined)('uses keys, locks and all members', async () => {
+  test('uses keys, locks and all members', needs({ etcdctl: binary }), async () => {
     expect(await etcdctl('put', 'greeting', 'grüß')).toBe('OK\n');
     expect(await etcdctl('get', 'greeting')).toBe('greeting\ngrüß\n');
     expect(await etcdctl('lock', 'mutex', 'echo', 'held')).toBe('held\n');
@@ -166,7 +167,7 @@ describe('an unmodified etcdctl', () => {
     expect((await etcdctl('defrag', '--cluster')).match(/Finished/g)).toHaveLength(3);
   });
 
-  test.skipIf(binary === undefined)('saves a snapshot, from which another cluster starts', async () => {
+  test('saves a snapshot, from which another cluster starts', needs({ etcdctl: binary }), async () => {
     const [file, restored] = [path.join(folder, 'backup.db'), path.join(folder, 'restored')];
     expect(await etcdctl('snapshot', 'save', file)).toContain('Snapshot saved at');
     const lines: string[] = [];

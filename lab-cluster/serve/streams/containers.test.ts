@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../testing/kubectl.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
+import { needs } from '../../testing/skip.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -56,7 +57,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     return new Promise((resolve) => child.on('close', () => resolve(out)));
   }
 
-  test.skipIf(binary === undefined)('exec runs commands with input, output, errors and exit codes', async () => {
+  test('exec runs commands with input, output, errors and exit codes', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect(await run(['exec', 'web', '--', 'sh', '-c', 'echo "$HOSTNAME"; ls /nosuch; exit 3'])).toMatchObject({
       code: 3,
       out: 'web\n',
@@ -66,20 +67,20 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect((await run(['exec', 'web', '--', 'nosuch'])).err).toContain('exec: "nosuch": executable file not found in $PATH');
   });
 
-  test.skipIf(binary === undefined)('exec shows the image’s own program as process 1', async () => {
+  test('exec shows the image’s own program as process 1', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect((await run(['exec', 'web', '--', 'cat', '/proc/1/cmdline'])).out).toContain('nginx');
   });
 
-  test.skipIf(binary === undefined)('attach connects with the input and output of the entry point', async () => {
+  test('attach connects with the input and output of the entry point', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect((await run(['attach', '-i', `echo-${version}`], { input: 'one\n' })).out).toContain('got one\n');
   });
 
-  test.skipIf(binary === undefined)('attach ends with its input, and without stdinOnce the next client can continue', async () => {
+  test('attach ends with its input, and without stdinOnce the next client can continue', needs({ [`kubectl ${version}`]: binary }), async () => {
     for (const word of ['one', 'two'])
       expect(await run(['attach', '-i', 'reader'], { input: `${word}\n` })).toMatchObject({ code: 0, out: `got ${word}\n` });
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('a shell keeps running when the terminal of attach is closed', async () => {
+  test('a shell keeps running when the terminal of attach is closed', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const attach = (line: string, answer: string): Promise<string> =>
       type('attach -it console', [
         ['pressing enter.', '\r'],
@@ -91,7 +92,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect(await attach('echo "<$kept>" $((6*7))', '42')).toContain(`<${version}> 42`);
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('exec -it opens a shell', async () => {
+  test('exec -it opens a shell', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const out = await type('exec -it loop -- sh', [
       ['# ', 'echo $((6*7)); tty\r'],
       ['/dev/pts', 'sleep 1000\r'],
@@ -102,7 +103,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect(out).toContain('command terminated with exit code 4');
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('run -it --rm opens a shell in a new pod and removes it', async () => {
+  test('run -it --rm opens a shell in a new pod and removes it', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const name = `box-${version.replace('.', '-')}`;
     const out = await type(`run ${name} -it --rm --image=busybox --restart=Never -- sh`, [
       ['pressing enter.', '\r'],

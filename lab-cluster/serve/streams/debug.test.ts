@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { findAnyKubectl } from '../../testing/kubectl.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
+import { needs } from '../../testing/skip.ts';
 
 const POD = '/api/v1/namespaces/default/pods/web';
 const HALF = '/api/v1/namespaces/default/pods/half';
@@ -52,8 +53,7 @@ async function type(args: string, ...dialogue: readonly (readonly [RegExp, strin
 
 const podNow = async (at: string): Promise<Pod> => JSON.parse((await lab.request('GET', at)).text) as Pod;
 
-test.skipIf(binary === undefined || !hasTerminal)(
-  'debug --target opens a shell that sees the processes and the network of the pod',
+test('debug --target opens a shell that sees the processes and the network of the pod', needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
   async () => {
     const out = await type(
       'debug -it web --image=busybox --target=c --container=debugger',
@@ -90,8 +90,7 @@ test('an ephemeral container never restarts, and does not start without the proc
   });
 });
 
-test.skipIf(binary === undefined || !hasTerminal)(
-  'run -it --rm opens a shell in a pod that would restart, and removes the pod',
+test('run -it --rm opens a shell in a pod that would restart, and removes the pod', needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
   async () => {
     const out = await type('run t -it --rm --image=busybox -- sh', [/pressing enter/, '\r'], [/# /, 'echo $((6*7))\r'], [/42/, 'exit\r']);
     expect(out).toContain('pod "t" deleted');

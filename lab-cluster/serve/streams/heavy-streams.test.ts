@@ -11,6 +11,7 @@ import { findKubectl, runKubectl } from '../../testing/kubectl.ts';
 import { forwardPort } from '../../testing/kubectl-forward.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
 import { streamPrograms } from '../../testing/stream-programs.ts';
+import { needs } from '../../testing/skip.ts';
 
 let lab: ServedLab;
 let config: KubeConfig;
@@ -54,7 +55,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     cacheDir: path.join(lab.dir, `cache-${version}`),
   });
 
-  test.skipIf(binary === undefined)('port-forward returns 20 MiB unchanged, while 50 other connections are served', async () => {
+  test('port-forward returns 20 MiB unchanged, while 50 other connections are served', needs({ [`kubectl ${version}`]: binary }), async () => {
     const forward = await forwardPort(binary ?? '', ['pod/web', ':7'], options());
     const large = randomBytes(20 * MEBIBYTE);
     const small = Array.from({ length: 50 }, (_, index) => Buffer.from(`message ${index}`));
@@ -63,7 +64,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     forward.stop();
   });
 
-  test.skipIf(binary === undefined)('exec ends when the kubelet is killed, and the next command is refused', async () => {
+  test('exec ends when the kubelet is killed, and the next command is refused', needs({ [`kubectl ${version}`]: binary }), async () => {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
     const child = spawn(binary ?? '', ['exec', '-i', 'victim', '--', 'cat'], { env });

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findKubectl, runKubectl } from '../../testing/kubectl.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
+import { needs } from '../../testing/skip.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -26,7 +27,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     cacheDir: path.join(lab.dir, `cache-${version}`),
   });
 
-  test.skipIf(binary === undefined)('exec runs a script of the shell and returns its exit code', async () => {
+  test('exec runs a script of the shell and returns its exit code', needs({ [`kubectl ${version}`]: binary }), async () => {
     const script = 'read line; echo "$HOSTNAME got $line"; echo oops >&2; exit 4';
     expect(await runKubectl(binary ?? '', ['exec', '-i', 'web', '--', 'sh', '-c', script], { ...options(), input: 'this\n' })).toEqual({
       code: 4,
@@ -54,11 +55,11 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     return ended;
   }
 
-  test.skipIf(binary === undefined || !hasTerminal)('exec -it opens an interactive shell with a terminal', async () => {
+  test('exec -it opens an interactive shell with a terminal', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     expect(await type('sh', [/[#$] /, 'echo $((6*7))\r'], [/42\r\n/, 'exit 5\r'])).toBe(5);
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('a command on a terminal knows its type and size from the start', async () => {
+  test('a command on a terminal knows its type and size from the start', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
     const command = `stty cols 101 rows 33; ${binary} exec -it web -- sh -c 'echo $TERM; stty size'`;
@@ -69,7 +70,7 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect(out).toBe('xterm\r\n33 101\r\n');
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('Ctrl-C in a terminal ends the program', async () => {
+  test('Ctrl-C in a terminal ends the program', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     expect(await type('sh -c "echo ready; cat"', [/ready/, 'more\r'], [/more\r\nmore\r\n/, '\x03'])).toBe(130);
   });
 });

@@ -7,6 +7,7 @@ import { findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../te
 import { forwardPort } from '../../testing/kubectl-forward.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
 import { streamPrograms } from '../../testing/stream-programs.ts';
+import { needs } from '../../testing/skip.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -30,17 +31,17 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const run = (args: string, more: Pick<KubectlOptions, 'input'> = {}): Promise<Ran> =>
     runKubectl(binary ?? '', args.split(' '), { ...options(), ...more });
 
-  test.skipIf(binary === undefined)('exec returns the output and the exit code of a command', async () => {
+  test('exec returns the output and the exit code of a command', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect(await run('exec web -- echo one two')).toEqual({ code: 0, out: 'one two\n', err: '' });
     expect(await run('exec web -- complain no')).toEqual({ code: 3, out: '', err: 'no\ncommand terminated with exit code 3\n' });
   });
 
-  test.skipIf(binary === undefined)('exec passes standard input until its end', async () => {
+  test('exec passes standard input until its end', needs({ [`kubectl ${version}`]: binary }), async () => {
     const input = 'grüezi\n'.repeat(100_000);
     expect(await run('exec -i web -- cat', { input })).toEqual({ code: 0, out: input, err: '' });
   });
 
-  test.skipIf(binary === undefined)('exec and attach report what is wrong in the words of Kubernetes', async () => {
+  test('exec and attach report what is wrong in the words of Kubernetes', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect((await run('exec web -- nosuch')).err).toMatch(
       /Internal error occurred: error executing command in container: .*exec: "nosuch": executable file not found in \$PATH: unknown\n$/,
     );
@@ -48,11 +49,11 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     expect((await run('exec none -- ls')).err).toBe('Error from server (NotFound): pods "none" not found\n');
   });
 
-  test.skipIf(binary === undefined)('attach connects with the process of the container', async () => {
+  test('attach connects with the process of the container', needs({ [`kubectl ${version}`]: binary }), async () => {
     expect(await run('attach -i web', { input: 'typed\n' })).toMatchObject({ code: 0, out: expect.stringContaining('typed\n') });
   });
 
-  test.skipIf(binary === undefined || !hasTerminal)('exec -it passes the size of the terminal', async () => {
+  test('exec -it passes the size of the terminal', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
     const command = `stty cols 101 rows 33; ${binary} exec -it web -- size`;
@@ -63,7 +64,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     expect(out).toContain('101x33\r\n');
   });
 
-  test.skipIf(binary === undefined)('port-forward passes connections, also one after another and at the same time', async () => {
+  test('port-forward passes connections, also one after another and at the same time', needs({ [`kubectl ${version}`]: binary }), async () => {
     const forward = await forwardPort(binary ?? '', ['pod/web', ':80'], options());
     const pages = await Promise.all(Array.from({ length: 20 }, () => page(forward.port)));
     expect(new Set(pages)).toEqual(new Set(['hello\n']));
@@ -71,7 +72,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     forward.stop();
   });
 
-  test.skipIf(binary === undefined)('port-forward reports a port on which nothing listens', async () => {
+  test('port-forward reports a port on which nothing listens', needs({ [`kubectl ${version}`]: binary }), async () => {
     const forward = await forwardPort(binary ?? '', ['pod/web', ':81'], options());
     await expect(page(forward.port)).rejects.toThrow();
     await expect.poll(forward.errors).toMatch(/error forwarding port 81 to pod \w+, uid : .*127\.0\.0\.1:81: connect: connection refused/);

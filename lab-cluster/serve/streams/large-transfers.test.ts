@@ -10,6 +10,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { findKubectl, type Ran, runKubectl } from '../../testing/kubectl.ts';
 import { forwardPort } from '../../testing/kubectl-forward.ts';
 import { ServedLab } from '../../testing/served-lab.ts';
+import { needs } from '../../testing/skip.ts';
 
 const LARGE_BYTES = 100 * 1024 * 1024;
 const PAGES = '/usr/share/nginx/html';
@@ -42,7 +43,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const folder = (): string => path.join(lab.dir, version);
   beforeEach(() => void mkdirSync(folder(), { recursive: true }));
 
-  test.skipIf(isMissing)('cp and port-forward pass 100 MiB unchanged', async () => {
+  test('cp and port-forward pass 100 MiB unchanged', needs({ [`kubectl ${version}`]: !isMissing }), async () => {
     const copy = path.join(folder(), 'copy');
     expect(await run('cp', local, `web:${PAGES}/large`)).toEqual({ code: 0, out: '', err: '' });
     expect(await run('cp', `web:${PAGES}/large`, copy)).toMatchObject({ code: 0 });
@@ -52,7 +53,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     forward.stop();
   });
 
-  test.skipIf(isMissing)('a command waits while the output of kubectl is not read, and loses nothing', async () => {
+  test('a command waits while the output of kubectl is not read, and loses nothing', needs({ [`kubectl ${version}`]: !isMissing }), async () => {
     const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
     const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
     await once(child.stdout, 'readable');
@@ -62,7 +63,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 0 });
   });
 
-  test.skipIf(isMissing)('each stream ends when its kubelet is killed, and works again after the restart', async () => {
+  test('each stream ends when its kubelet is killed, and works again after the restart', needs({ [`kubectl ${version}`]: !isMissing }), async () => {
     const copy = path.join(folder(), 'part');
     const forward = await forwardPort(binary, ['pod/web', ':80'], options());
     const printing = spawn(binary, ['exec', 'web', '--', 'cat', '/dev/zero'], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
