@@ -12,7 +12,8 @@ const script = new Script(Module.wrap(readFileSync(program, 'utf8')), { filename
 await runUntil('trace hash', ['run', path.join(root, 'walkthroughs/samples/my-app.yaml'), '--fail', 'node-1']);
 await runUntil('"ready":true', ['serve', '--port', '0']);
 writeFileSync(file, script.createCachedData());
-process.kill(process.pid, 'SIGTERM');
+// On Windows a real signal would end the process before it has removed its files.
+process.emit('SIGTERM', 'SIGTERM');
 
 /** Runs the program until it prints a text. Then all code for these steps has run and is compiled. */
 function runUntil(text, args) {

@@ -1,13 +1,17 @@
 // The lock of a data directory: a file with the number and the start time of the process that holds it. The number alone is not
-// enough, because in a container a restarted server has the number of the killed one.
+// enough, because in a container a restarted server has the number of the killed one. Windows does not tell the start time,
+// so there the holder keeps the file open.
 import { execFileSync } from 'node:child_process';
-import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, linkSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { errorCode } from './error-code.ts';
 import { makeFolder } from './make-folder.ts';
 
 const LOCK = 'holder.pid';
 const ATTEMPTS = 5;
+const isWindows = process.platform === 'win32';
+/** libuv's flag UV_FS_O_EXLOCK. With it, Windows opens only a file that is not open elsewhere. */
+const EXCLUSIVE = 0x10000000;
 
 /** Another process holds the lock. */
 export class DirectoryHeld extends Error {}
@@ -21,9 +25,13 @@ export function holdDirectory(dir: string, holder = ''): () => void {
   const lock = path.join(dir, LOCK);
   const temporary = `${lock}.${process.pid}`;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    if (create(lock, temporary, lockText(holder))) return () => rmSync(lock, { force: true });
+    const release = isWindows ? createAndKeepOpen(lock, lockText(holder)) : create(lock, temporary, lockText(holder));
+    if (release !== undefined) return release;
     const text = read(lock);
-    const pid = text === undefined ? undefined : livingHolder(text, holder);
+    const isAbandoned = isWindows && !isOpenElsewhere(lock);
+    // The holder has not written its number yet.
+    if (isWindows && !isAbandoned && (text ?? '') === '') continue;
+    const pid = text === undefined || isAbandoned ? undefined : livingHolder(text, holder);
     if (pid !== undefined) throw new DirectoryHeld(`the data directory ${dir} is held by process ${pid}`);
     removeStale(lock, temporary, text);
   }
@@ -40,28 +48,45 @@ function lockText(holder: string): string {
   return `${`${process.pid} started:${startOf(process.pid) ?? 'unknown'} ${holder}`.trimEnd()}\n`;
 }
 
-/** Creates the lock together with its text in one step. Returns false if there is already one. */
-function create(lock: string, temporary: string, text: string): boolean {
+/** Creates the lock together with its text in one step. Returns the function that releases it, or undefined if there is already one. */
+function create(lock: string, temporary: string, text: string): (() => void) | undefined {
   writeFileSync(temporary, text, { mode: 0o600 });
   try {
     linkSync(temporary, lock);
-    return true;
+    return () => rmSync(lock, { force: true });
   } catch (error) {
-    if (errorCode(error) === 'EEXIST') return false;
     // Some file systems do not support links.
-    return createDirectly(lock, text);
+    return errorCode(error) === 'EEXIST' ? undefined : createAndKeepOpen(lock, text);
   } finally {
     rmSync(temporary, { force: true });
   }
 }
 
-function createDirectly(lock: string, text: string): boolean {
+function createAndKeepOpen(lock: string, text: string): (() => void) | undefined {
+  let file: number | undefined;
+  const release = (): void => {
+    if (file === undefined) return;
+    closeSync(file);
+    file = undefined;
+    rmSync(lock, { force: true });
+  };
   try {
-    writeFileSync(lock, text, { mode: 0o600, flag: 'wx' });
-    return true;
+    file = openSync(lock, 'wx', 0o600);
+    writeFileSync(file, text);
+    return release;
   } catch (error) {
+    release();
     if (errorCode(error) !== 'EEXIST') throw error;
+    return undefined;
+  }
+}
+
+function isOpenElsewhere(lock: string): boolean {
+  try {
+    closeSync(openSync(lock, EXCLUSIVE));
     return false;
+  } catch (error) {
+    return errorCode(error) !== 'ENOENT';
   }
 }
 
@@ -128,7 +153,7 @@ function readStart(pid: number): string | undefined {
       if (state === 'Z' || state === 'X') return 'ended';
       return `${readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()}/${fields[18]}`;
     }
-    if (process.platform === 'win32') return undefined;
+    if (isWindows) return undefined;
     const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
     return execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { encoding: 'utf8', env })
       .trim()

@@ -145,6 +145,8 @@ export class StateFile implements Saver {
       for (const waiting of this.#waiting) waiting.revision = Math.min(waiting.revision, state.etcd.revision);
       if (log === undefined || state.etcd.whole) {
         await this.#rewriting;
+        // Windows keeps the name of a deleted file while it is open, and the new draft needs that name.
+        this.#draft?.close();
         this.#take(await this.#create(head, state));
         this.#logged = cluster;
       } else {
@@ -167,14 +169,13 @@ export class StateFile implements Saver {
   }
 
   #take(log: StateLog): void {
+    this.#log?.close();
     try {
       log.moveTo(this.#path);
     } catch (error) {
       log.close();
       throw error;
     }
-    this.#log?.close();
-    if (this.#draft !== log) this.#draft?.close();
     this.#log = log;
     this.#draft = undefined;
   }

@@ -1,10 +1,10 @@
 // A file with the state of a cluster: the first batch has everything, and every flush adds a batch with the changes.
-import { closeSync, constants, fdatasync, fstatSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { SavedState } from '../index.ts';
-import { flushDirectory } from './durable-files.ts';
+import { flushDirectory, renameOver } from './durable-files.ts';
 import { encodeBatch, encodeHead, type StateHead } from './state-format.ts';
 import type { LogEnd } from './state-lines.ts';
 
@@ -99,7 +99,7 @@ export class StateLog {
 
   /** Renames the file to `file` and replaces an existing file of that name. */
   moveTo(file: string): void {
-    renameSync(this.#path, file);
+    renameOver(this.#path, file);
     this.#path = file;
     flushDirectory(path.dirname(file));
   }

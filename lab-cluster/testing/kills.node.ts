@@ -1,13 +1,15 @@
 // Kills `kubelab serve --data` and the extension's worker at random instants, damages the ends of their files, and counts lost writes.
 // Arguments: the folder of the build, --kills N (in all), --seed N, --only serve or worker. Prints `N passed, N failed` last.
 import { availableParallelism } from 'node:os';
+import path from 'node:path';
 import { createRng } from '../sim/rng.ts';
 import { KillRun } from './kills/kill-run.ts';
 import { serveTarget, workerTarget } from './kills/targets.ts';
 
 const MEMBERS = [1, 3];
 
-const [dist = '', ...flags] = process.argv.slice(2);
+const [folder = '', ...flags] = process.argv.slice(2);
+const dist = path.resolve(folder);
 const valueOf = (flag: string): string | undefined => (flags.includes(flag) ? (flags[flags.indexOf(flag) + 1] ?? '') : undefined);
 const kills = Number(valueOf('--kills') ?? 1000);
 const seed = Number(valueOf('--seed') ?? 1);

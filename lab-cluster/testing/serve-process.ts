@@ -39,7 +39,8 @@ export function connectionsOf(server: string, kubeconfig: string): () => Client 
   const config = readFileSync(kubeconfig, 'utf8');
   const field = (name: string): Buffer => Buffer.from(new RegExp(`${name}: (.*)`).exec(config)?.[1] ?? '', 'base64');
   const connect = { ca: field('certificate-authority-data'), cert: field('client-certificate-data'), key: field('client-key-data') };
-  return () => new Client(server, { keepAliveTimeout: 600_000, connect });
+  // Wine lacks the socket option for TCP's own keep-alive, which a connection on one computer does not need.
+  return () => new Client(server, { keepAliveTimeout: 600_000, connect: { ...connect, keepAlive: false } });
 }
 
 /** Resolves when the process has ended. */
