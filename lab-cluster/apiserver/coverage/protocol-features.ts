@@ -29,7 +29,7 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   {
     name: "etcd's v3 API over gRPC: keys, transactions, watches, leases, quota, alarms, defragmentation, snapshots",
     simplified: 'There are no users, roles or TLS, and sizes are estimates. See docs/etcdctl.md.',
-    test: 'lab-cluster/serve/etcd/ports.test.ts',
+    test: 'lab-cluster/serve/etcd/ports.slow.test.ts',
   },
   {
     name: 'Backup and restore of etcd with etcdctl and etcdutl on a control-plane node',
