@@ -2,12 +2,13 @@
 import { NotSimulated, raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
 import { bytesMethods } from './methods/bytes.ts';
-import { dictMethods } from './methods/dict.ts';
+import { counterMethods, dictMethods } from './methods/dict.ts';
 import { listMethods } from './methods/list.ts';
 import type { Methods } from './methods/methods.ts';
 import { numberMethods } from './methods/number.ts';
 import { setMethods } from './methods/set.ts';
 import { textMethods } from './methods/text.ts';
+import { checkAttributeIsUnreal } from './missing-parts.ts';
 import { Builtin, Dict, Instance, Method, Module, PyClass, PyFunction, PyIterator, Tuple, type Value } from './values.ts';
 
 const METHODS: Readonly<Record<string, Methods>> = {
@@ -43,6 +44,7 @@ export function getAttribute(run: Interpreter, object: Value, name: string): Val
     if (object.isPartial) throw new NotSimulated(`${object.name}.${name}`);
     return raise('AttributeError', `module '${object.name}' has no attribute '${name}'`);
   }
+  checkAttributeIsUnreal(object, name);
   const owner = object instanceof PyClass ? `type object '${object.name}'` : `'${typeName(object)}' object`;
   return raise('AttributeError', `${owner} has no attribute '${name}'`);
 }
@@ -60,7 +62,7 @@ export function findAttribute(run: Interpreter, object: Value, name: string): Va
     const next = run.builtins.get('next');
     return (name === '__next__' || name === 'send') && next !== undefined ? new Method(object, next) : undefined;
   }
-  const table = METHODS[typeName(object)];
+  const table = object instanceof Dict && object.isCounter ? counterMethods : METHODS[typeName(object)];
   const method = table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
   return method === undefined ? undefined : new Builtin(name, (given, named) => method({ run, given, named }, object));
 }

@@ -82,7 +82,9 @@ function* extreme(call: Call, sign: number, name: string): Task<Value> {
     bestKey = own;
   }
   yield* run.work(1 + (items.length >> 4));
-  return best ?? named.get('default') ?? raise('ValueError', `${name}() iterable argument is empty`);
+  const standard = named.get('default');
+  if (best !== undefined) return best;
+  return standard === undefined ? raise('ValueError', `${name}() iterable argument is empty`) : standard;
 }
 
 /** Whether a value is of a type, or of one in a tuple. */

@@ -13,7 +13,7 @@ import { binary, truthOf } from './operators.ts';
 import { evaluateNow, isQuick } from './quick.ts';
 import type { Expression, Handler, Statement } from './syntax.ts';
 import { isException } from './text.ts';
-import { Dict, END, Instance, Module, PyClass, Scope, Tuple, type Value, plain } from './values.ts';
+import { Dict, END, Instance, LIBRARY_FOLDER, Module, plain, PyClass, Scope, Tuple, type Value } from './values.ts';
 
 type Of<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }>;
 type Jump = 'break' | 'continue' | { readonly returned: Value } | undefined;
@@ -156,6 +156,8 @@ function* makeClass(run: Interpreter, node: Of<'class'>, frame: Frame): Task<PyC
     new Map(scope.names),
     plain(frame.scope.globals.names.get('__name__')),
   );
+  // Programs choose the attributes of these two classes.
+  type.isPartial = frame.file.startsWith(LIBRARY_FOLDER) && node.name !== 'Namespace' && node.name !== 'Record';
   scope.names.set('__class__', type);
   return type;
 }

@@ -5,7 +5,7 @@ import { createException, NotSimulated, PyError } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
 import { parsePython } from './parse.ts';
 import type { Statement } from './syntax.ts';
-import { Module, type Value } from './values.ts';
+import { LIBRARY_FOLDER, Module, type Value } from './values.ts';
 
 export type LoadModule = (run: Interpreter) => Module;
 export type RunModule = (run: Interpreter, name: string, file: string, body: readonly Statement[]) => Task<Module>;
@@ -53,7 +53,7 @@ function* loadModule(run: Interpreter, name: string): Task<Module> {
   const source = Object.hasOwn(library.written, name) ? library.written[name] : undefined;
   yield* run.work(20);
   if (source !== undefined) {
-    const file = `/usr/local/lib/python3/${name.replaceAll('.', '/')}.py`;
+    const file = `${LIBRARY_FOLDER}${name.replaceAll('.', '/')}.py`;
     const { attributes } = yield* library.runModule(run, name, file, parsePython(source));
     return new Module(name, attributes);
   }

@@ -3,6 +3,7 @@ import type { Task, Wait } from '../../sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import type { Child, Process, Signal } from '../program.ts';
 import { createException, NotSimulated, type Place, PyError, raise, typeName } from './errors.ts';
+import { checkOperationIsUnreal, WatchedNames } from './missing-parts.ts';
 import { bindArguments } from './parameters.ts';
 import type { Span, Statement } from './syntax.ts';
 import { isException, type Runtime } from './text.ts';
@@ -71,7 +72,9 @@ export class Interpreter implements Runtime {
   readonly #frames = new Set<Frame>();
   readonly #identities = new WeakMap<object, number>();
   #lastIdentity = 0x5000;
-  readonly isUnbuffered: boolean;
+  isUnbuffered: boolean;
+  /** Whether a thread has ended at something that is not simulated. The program then fails. */
+  isIncomplete = false;
   #output = '';
   #depth = 0;
   /** Above 0: a function runs that must not wait. */
@@ -172,6 +175,11 @@ export class Interpreter implements Runtime {
     if (this.#now === 0 && (this.isUnbuffered || isTerminal || this.#output.length > OUTPUT_BUFFER)) yield* this.flush();
   }
 
+  *reportMissing({ message }: NotSimulated): Task<void> {
+    this.isIncomplete = true;
+    yield* this.process.complain(toBytes(`python3: kubelab does not simulate ${message} in Python\n`));
+  }
+
   *flush(): Task<void> {
     const text = this.#output;
     this.#output = '';
@@ -210,8 +218,10 @@ export class Interpreter implements Runtime {
     if (isException(value)) value.attributes.set('args', new Tuple(given));
     const start = type.find('__init__');
     if (start !== undefined) yield* this.call(start, [value, ...given], named);
-    else if (given.length + named.size > 0 && maker === undefined && !isException(value))
+    else if (given.length + named.size > 0 && maker === undefined && !isException(value)) {
+      checkOperationIsUnreal('arguments', value);
       raise('TypeError', `${type.name}() takes no arguments`);
+    }
     this.hold(48);
     return value;
   }
@@ -282,9 +292,18 @@ export class Interpreter implements Runtime {
   }
 }
 
-function* callBuiltin({ call }: Builtin, given: readonly Value[], named: Named): Task<Value> {
-  const made = callCarefully(() => call(given, named));
-  return isTask(made) ? yield* made : made;
+function* callBuiltin({ name, call }: Builtin, given: readonly Value[], named: Named): Task<Value> {
+  const watched = named.size === 0 ? undefined : new WatchedNames(named);
+  try {
+    const made = callCarefully(() => call(given, watched ?? named));
+    const value = isTask(made) ? yield* made : made;
+    watched?.checkAllRead(name);
+    return value;
+  } catch (error) {
+    // The function may miss a value that it got by name.
+    if (error instanceof PyError && error.value.type.name === 'TypeError') watched?.checkAllRead(name);
+    throw error;
+  }
 }
 
 /** Turns an error of the interpreter's own collections into a Python exception. */

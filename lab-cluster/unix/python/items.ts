@@ -1,5 +1,6 @@
 // Reads and changes the items of Python collections: `list[0]`, `text[1:3]`, `dict[key]`.
 import { raise, typeName } from './errors.ts';
+import { checkOperationIsUnreal } from './missing-parts.ts';
 import { orderOf } from './operators.ts';
 import { type Runtime, special } from './text.ts';
 import { Dict, Instance, PyBytes, Range, Slice, Tuple, type Value } from './values.ts';
@@ -10,7 +11,10 @@ export function getItem(run: Runtime, object: Value, index: Value): Value {
     return value === undefined ? missing(run, object, index) : value;
   }
   if (object instanceof Instance) {
-    return special(run, object, '__getitem__', index) ?? raise('TypeError', `'${object.type.name}' object is not subscriptable`);
+    const item = special(run, object, '__getitem__', index);
+    if (item !== undefined) return item;
+    checkOperationIsUnreal('[]', object);
+    return raise('TypeError', `'${object.type.name}' object is not subscriptable`);
   }
   if (index instanceof Slice) return sliceOf(object, index);
   if (typeof object === 'string') return object[positionOf(index, object.length, 'string')] ?? '';
@@ -22,6 +26,7 @@ export function getItem(run: Runtime, object: Value, index: Value): Value {
 }
 
 function missing(run: Runtime, dict: Dict, index: Value): Value {
+  if (dict.isCounter) return 0n;
   const standard = dict.standard;
   if (standard === undefined) return raise('KeyError', index);
   const value = run.callNow(standard, []);
@@ -90,6 +95,7 @@ export function setItem(run: Runtime, object: Value, index: Value, value: Value)
     // Most programs write zeros, to use memory.
     if (object.data[at] !== byte) object.data = object.data.slice(0, at) + byte + object.data.slice(at + 1);
   } else if (special(run, object, '__setitem__', index, value) === undefined) {
+    checkOperationIsUnreal('[] =', object);
     raise('TypeError', `'${typeName(object)}' object does not support item assignment`);
   }
 }

@@ -2,6 +2,7 @@
 import type { Task } from '../../sim/sim.ts';
 import { PyError, raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
+import { checkOperationIsUnreal } from './missing-parts.ts';
 import { Dict, END, Instance, isTask, PyBytes, PyIterator, PySet, Range, type Step, Tuple, type Value } from './values.ts';
 
 export function* advance(iterator: PyIterator, sent: Value = null): Task<Step> {
@@ -63,6 +64,7 @@ function overObject(run: Interpreter, value: Instance): PyIterator {
     });
   }
   if (start !== undefined) return iterate(run, run.callNow(start, [value]));
+  checkOperationIsUnreal('iteration', value);
   return raise('TypeError', `'${typeName(value)}' object is not iterable`);
 }
 

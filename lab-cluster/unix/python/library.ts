@@ -1,18 +1,19 @@
 // The modules that the interpreter has.
 import type { Task } from '../../sim/sim.ts';
-import { PyError, raise } from './errors.ts';
+import { NotSimulated, PyError, raise } from './errors.ts';
 import type { Library, RunModule } from './imports.ts';
 import type { Interpreter } from './interpreter.ts';
 import * as general from './library/general.ts';
 import * as more from './library/more.ts';
 import * as web from './library/web.ts';
+import { collectionsModule } from './modules/collections.ts';
 import { base64Module, jsonModule, mathModule, randomModule } from './modules/data.ts';
 import { osModule, osPathModule } from './modules/os.ts';
 import { digestModule, patternModule } from './modules/patterns.ts';
 import { requestModule, socketModule } from './modules/socket.ts';
 import { processModule, signalModule, sysModule, threadModule, timeModule } from './modules/system.ts';
 import { defineModule } from './native.ts';
-import { Dict, Instance, type Module } from './values.ts';
+import { Instance, type Module, plain } from './values.ts';
 
 interface LibraryOptions {
   readonly argv: readonly string[];
@@ -27,15 +28,14 @@ const TYPING = 'Any = Callable = Dict = Iterable = Iterator = List = Optional = 
 export function library({ argv, folder, runModule, report }: LibraryOptions): Library {
   return {
     built: {
-      _collections: (run) =>
-        defineModule(run, '_collections', {
-          defaultdict({ given: [standard = null] }) {
-            const dict = new Dict();
-            if (standard !== null) dict.standard = standard;
-            return dict;
+      _collections: collectionsModule,
+      _digest: digestModule,
+      _missing: (run) =>
+        defineModule(run, '_missing', {
+          missing({ given: [what] }) {
+            throw new NotSimulated(plain(what));
           },
         }),
-      _digest: digestModule,
       _process: processModule,
       _re: patternModule,
       _request: requestModule,

@@ -8,8 +8,9 @@ export function lookUp(run: Interpreter, frame: Frame, name: string, at: Span): 
   const own = frame.scope;
   const declared = own.declared?.get(name);
   const found = declared === undefined ? find(own, name) : declared.names.get(name);
-  const value = found ?? run.builtins.get(name);
-  if (found === null || value !== undefined) return value ?? null;
+  // A variable with the value None also hides a built-in name.
+  const value = found === undefined ? run.builtins.get(name) : found;
+  if (value !== undefined) return value;
   frame.at = at;
   frame.mark = undefined;
   if (own.locals?.has(name) === true) {

@@ -24,7 +24,7 @@ export function defineClass(run: Interpreter, name: string, methods: Methods, { 
     key,
     new Builtin(key, ([self = null, ...given], named) => method({ run, given, named }, self)),
   ]);
-  return new PyClass(name, [base], new Map(attributes), module);
+  return Object.assign(new PyClass(name, [base], new Map(attributes), module), { isPartial: true });
 }
 
 export function defineModule(run: Interpreter, name: string, functions: Functions, values: Readonly<Record<string, Value>> = {}): Module {

@@ -1,6 +1,7 @@
 // The operators of Python: arithmetic, comparisons, membership and truth.
 import { NotSimulated, raise, typeName } from './errors.ts';
 import { formatPercent } from './format.ts';
+import { checkOperationIsUnreal } from './missing-parts.ts';
 import { type Runtime, special } from './text.ts';
 import type { Comparison } from './syntax.ts';
 import { Dict, Instance, keyOf, PyBytes, PySet, Range, Tuple, type Value } from './values.ts';
@@ -57,6 +58,7 @@ export function binary(run: Runtime, operator: string, left: Value, right: Value
   const made = ofCollections(run, operator, left, right) ?? ofObjects(run, operator, left, right);
   if (made !== undefined) return made;
   if (operator === '+' && typeof left === 'string') return raise('TypeError', `can only concatenate str (not "${typeName(right)}") to str`);
+  checkOperationIsUnreal(operator, left, right);
   const sign = operator === '**' ? '** or pow()' : operator;
   return raise('TypeError', `unsupported operand type(s) for ${sign}: '${typeName(left)}' and '${typeName(right)}'`);
 }
@@ -290,6 +292,7 @@ export function compare(run: Runtime, operator: Comparison, left: Value, right: 
       if (own !== undefined && !isNotImplemented(own)) return truthOf(run, own);
       const order = orderOf(run, left, right);
       if (order === undefined) {
+        checkOperationIsUnreal(operator, left, right);
         return raise('TypeError', `'${operator}' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`);
       }
       return operator === '<' ? order < 0 : operator === '<=' ? order <= 0 : operator === '>' ? order > 0 : order >= 0;

@@ -1,9 +1,9 @@
 // Gives the arguments of a call to the parameters of a Python function.
-import { raise } from './errors.ts';
-import { Dict, type Named, type PyFunction, Tuple, type Value } from './values.ts';
+import { NotSimulated, raise } from './errors.ts';
+import { Dict, LIBRARY_FOLDER, type Named, type PyFunction, Tuple, type Value } from './values.ts';
 
 export function bindArguments(
-  { syntax, standards, qualifiedName }: PyFunction,
+  { syntax, standards, qualifiedName, file }: PyFunction,
   names: Map<string, Value>,
   given: readonly Value[],
   named: Named,
@@ -14,11 +14,15 @@ export function bindArguments(
   const others = parameters.find(({ stars }) => stars === 2);
   positional.slice(0, given.length).forEach(({ name }, index) => names.set(name, given[index] ?? null));
   const extra = given.slice(positional.length);
+  // The library's functions have only some of their real parameters.
+  const isPartial = file.startsWith(LIBRARY_FOLDER);
   if (rest !== undefined) names.set(rest.name, new Tuple(extra));
+  else if (extra.length > 0 && isPartial) throw new NotSimulated(`so many arguments of ${qualifiedName}()`);
   else if (extra.length > 0) raise('TypeError', tooMany(qualifiedName, positional.length, standards.size, given.length));
   const unknown: [Value, Value][] = [];
   for (const [name, value] of named) {
     if (!parameters.some((parameter) => parameter.name === name && parameter.stars === 0)) {
+      if (others === undefined && isPartial) throw new NotSimulated(`the argument ${name} of ${qualifiedName}()`);
       if (others === undefined) raise('TypeError', `${qualifiedName}() got an unexpected keyword argument '${name}'`);
       unknown.push([name, value]);
     } else if (names.has(name)) raise('TypeError', `${qualifiedName}() got multiple values for argument '${name}'`);

@@ -54,7 +54,7 @@ export function* runPython(process: Process, words: readonly string[]): Task<num
     else if (child.isRunning) process.system.kill(child.pid, 'KILL', process);
   }
   yield* run.flush();
-  return code;
+  return run.isIncomplete ? 1 : code;
 }
 
 function* runToEnd(run: Interpreter, { source, file }: Command, report: (error: PyError) => Task<void>): Task<number> {
@@ -65,8 +65,7 @@ function* runToEnd(run: Interpreter, { source, file }: Command, report: (error: 
   } catch (error) {
     yield* run.flush();
     if (error instanceof SyntaxFailure) yield* process.complain(toBytes(describeSyntaxError(error, file, source)));
-    else if (error instanceof NotSimulated)
-      yield* process.complain(toBytes(`python3: kubelab does not simulate ${error.message} in Python\n`));
+    else if (error instanceof NotSimulated) yield* run.reportMissing(error);
     else if (!(error instanceof PyError)) throw error;
     else if (isExit(error)) {
       const { code, message } = exitOf(run, error.value);

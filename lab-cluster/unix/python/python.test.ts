@@ -52,6 +52,16 @@ test('a program runs from standard input', () => {
   expect(runCommand(['sh', '-c', "python3 <<'EOF'\nfor i in range(2):\n    print(i)\nEOF"], { tools: servers }).stdout).toBe('0\n1\n');
 });
 
+test('subprocess.run ends the program at its timeout, also if a child of it keeps the output open', () => {
+  const code = `import subprocess
+try:
+    subprocess.run('sleep 100; touch /late', shell=True, capture_output=True, timeout=1)
+except subprocess.TimeoutExpired as error:
+    print(error)`;
+  const { stdout, durationMs } = python(code);
+  expect([stdout, Math.floor(durationMs / 1000)]).toEqual(["Command 'sleep 100; touch /late' timed out after 1 seconds\n", 1]);
+});
+
 test('time.sleep waits in virtual time', () => {
   expect(python('import time\ntime.sleep(90)').durationMs).toBeGreaterThanOrEqual(90_000);
 });
@@ -81,6 +91,21 @@ test.each([
   ['import asyncio', 'the module asyncio'],
   ['import os\nos.fork()', 'os.fork'],
   ['eval("1")', 'eval'],
+  [
+    'from datetime import datetime\ndatetime.fromisoformat("2026-01-01T12:00:00+02:00")',
+    "fromisoformat with a time zone other than UTC, or in this form: '2026-01-01T12:00:00+02:00'",
+  ],
+  ['list(zip([1], [2, 3], strict=True))', 'the argument strict of zip()'],
+  ['"ü".encode(encoding="latin-1")', 'the argument encoding of encode()'],
+  ['import subprocess\nsubprocess.run("true", user=1)', 'the argument user of run()'],
+  ['import logging\nlogging.basicConfig(filename="log")', 'the argument filename of basicConfig()'],
+  ['import argparse\nargparse.ArgumentParser().add_argument("-v", action="count")', "action='count' of add_argument()"],
+  ['import collections\ncollections.Counter("a").update("a")', 'Counter.update'],
+  ['import collections\ncollections.deque().rotate()', 'deque.rotate'],
+  ['import threading\nthreading.Thread(target=lambda: eval("1")).start()', 'eval'],
+  ['"a".isascii()', 'str.isascii'],
+  ['import time\ntime.gmtime().tm_year', 'tuple.tm_year'],
+  ['from datetime import date\ndate.today() - date.today()', '- for date'],
   ['try:\n    import sqlite3\nexcept Exception:\n    pass', 'the module sqlite3'],
 ])('%j ends with a message, because the interpreter does not have it', (code, what) => {
   const { exitCode, stderr } = python(code);

@@ -75,8 +75,10 @@ export function repr(run: Runtime, value: Value, depth = 0): string {
   if (Array.isArray(value)) return `[${items(value)}]`;
   if (value instanceof Tuple) return value.items.length === 1 ? `(${items(value.items)},)` : `(${items(value.items)})`;
   if (value instanceof Dict) {
-    const pairs = [...value.entries.values()].map((entry) => `${repr(run, entry.key, depth + 1)}: ${repr(run, entry.value, depth + 1)}`);
-    return `{${pairs.join(', ')}}`;
+    const entries = value.isCounter ? value.mostCommon : [...value.entries.values()];
+    const pairs = entries.map((entry) => `${repr(run, entry.key, depth + 1)}: ${repr(run, entry.value, depth + 1)}`);
+    const text = `{${pairs.join(', ')}}`;
+    return value.isCounter ? `Counter(${pairs.length === 0 ? '' : text})` : text;
   }
   if (value instanceof PySet) {
     const inner = value.items.size === 0 ? '' : `{${items(value.items.values())}}`;

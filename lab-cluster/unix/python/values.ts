@@ -39,6 +39,8 @@ export class Dict {
   readonly entries = new Map<unknown, Entry>();
   /** Makes the value of a missing key, in a defaultdict. */
   standard: Value | undefined;
+  /** In a Counter, a missing key has the value 0. */
+  isCounter = false;
 
   constructor(entries: Iterable<readonly [Value, Value]> = []) {
     for (const [key, value] of entries) this.set(key, value);
@@ -60,6 +62,11 @@ export class Dict {
 
   get keys(): Value[] {
     return [...this.entries.values()].map(({ key }) => key);
+  }
+
+  /** The entries of a Counter, from the highest count down. */
+  get mostCommon(): Entry[] {
+    return [...this.entries.values()].sort((a, b) => Number(b.value) - Number(a.value));
   }
 }
 
@@ -102,6 +109,9 @@ export class Scope {
     this.isClass = isClass;
   }
 }
+
+/** The folder of the modules that are written in Python. */
+export const LIBRARY_FOLDER = '/usr/local/lib/python3/';
 
 export class PyFunction {
   readonly syntax: FunctionSyntax;
@@ -151,6 +161,8 @@ export class PyClass {
   readonly bases: readonly PyClass[];
   readonly attributes: Map<string, Value>;
   readonly module: string;
+  /** The interpreter has only a part of the class. */
+  isPartial = false;
 
   constructor(name: string, bases: readonly PyClass[], attributes = new Map<string, Value>(), module = 'builtins') {
     this.name = name;

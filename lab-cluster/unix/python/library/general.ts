@@ -2,6 +2,7 @@
 
 export const datetime = String.raw`
 import time as _time
+from _missing import missing as _missing
 
 _DAY = 86400
 
@@ -51,6 +52,9 @@ UTC = timezone.utc
 class datetime:
     def __init__(self, year, month, day, hour=0, minute=0, second=0, microsecond=0, tzinfo=None):
         self._set(_time.mktime((year, month, day, hour, minute, second)), microsecond, tzinfo)
+        for name, value in [('second', second), ('minute', minute), ('hour', hour), ('day', day), ('month', month)]:
+            if getattr(self, name) != value:
+                raise ValueError('%s is out of range' % name)
     def _set(self, whole, microsecond, tzinfo):
         self._whole, self.microsecond, self.tzinfo = int(whole), microsecond, tzinfo
         self.year, self.month, self.day, self.hour, self.minute, self.second, self._weekday, _, _ = _time.gmtime(whole)
@@ -71,9 +75,14 @@ class datetime:
         return datetime.now()
     @staticmethod
     def fromisoformat(text):
-        day, _, clock = text.replace('T', ' ').replace('Z', '').partition(' ')
-        clock = clock.partition('+')[0].partition('.')[0]
-        return datetime(*[int(part) for part in day.split('-') + (clock.split(':') if clock else [])])
+        import re
+        found = re.fullmatch(r'(\d{4})-(\d\d)-(\d\d)(?:.(\d\d):(\d\d)(?::(\d\d)(?:\.(\d+))?)?(Z|[+-]00:?00)?)?', text)
+        if found is None:
+            if text[:4].isdigit():
+                _missing('fromisoformat with a time zone other than UTC, or in this form: %r' % text)
+            raise ValueError('Invalid isoformat string: %r' % text)
+        *parts, fraction, zone = found.groups('')
+        return datetime(*[int(part or 0) for part in parts], int(fraction.ljust(6, '0')[:6]), UTC if zone else None)
     def timestamp(self):
         return self._whole + self.microsecond / 1000000
     def weekday(self):
@@ -85,7 +94,8 @@ class datetime:
     def strftime(self, format):
         return _time.strftime(format.replace('%f', '%06d' % self.microsecond), self._whole)
     def isoformat(self, sep='T', timespec='auto'):
-        rest = '.%06d' % self.microsecond if self.microsecond and timespec == 'auto' else ''
+        digits = {'auto': 7 if self.microsecond else 0, 'seconds': 0, 'milliseconds': 4, 'microseconds': 7}.get(timespec)
+        rest = _missing('timespec=%r' % timespec) if digits is None else ('.%06d' % self.microsecond)[:digits]
         return self.strftime('%Y-%m-%d' + sep + '%H:%M:%S') + rest + ('+00:00' if self.tzinfo else '')
     def replace(self, **parts):
         names = ['year', 'month', 'day', 'hour', 'minute', 'second', 'microsecond', 'tzinfo']
@@ -147,13 +157,16 @@ class Lock:
     def __init__(self):
         self._is_held = False
     def acquire(self, blocking=True, timeout=-1):
+        end = time.monotonic() + timeout
         while self._is_held:
-            if not blocking:
+            if not blocking or (timeout >= 0 and time.monotonic() >= end):
                 return False
             time.sleep(0.001)
         self._is_held = True
         return True
     def release(self):
+        if not self._is_held:
+            raise RuntimeError('release unlocked lock')
         self._is_held = False
     def locked(self):
         return self._is_held
@@ -163,7 +176,20 @@ class Lock:
     def __exit__(self, *why):
         self.release()
 
-RLock = Lock
+class RLock(Lock):
+    _owner, _count = None, 0
+    def acquire(self, blocking=True, timeout=-1):
+        if self._owner != _thread.get_ident() and not Lock.acquire(self, blocking, timeout):
+            return False
+        self._owner, self._count = _thread.get_ident(), self._count + 1
+        return True
+    def release(self):
+        if self._owner != _thread.get_ident():
+            raise RuntimeError('cannot release un-acquired lock')
+        self._count -= 1
+        if self._count == 0:
+            self._owner = None
+            Lock.release(self)
 
 class Event:
     def __init__(self):
@@ -182,7 +208,8 @@ class Event:
 `;
 
 export const subprocess = String.raw`
-import _process, sys
+import _process
+from _missing import missing as _missing
 
 PIPE, STDOUT, DEVNULL = -1, -2, -3
 
@@ -196,6 +223,12 @@ class CalledProcessError(SubprocessError):
     def __str__(self):
         return 'Command %r returned non-zero exit status %d.' % (self.cmd, self.returncode)
 
+class TimeoutExpired(SubprocessError):
+    def __init__(self, cmd, timeout):
+        self.cmd, self.timeout = cmd, timeout
+    def __str__(self):
+        return "Command '%s' timed out after %s seconds" % (self.cmd, self.timeout)
+
 class CompletedProcess:
     def __init__(self, args, returncode, stdout, stderr):
         self.args, self.returncode, self.stdout, self.stderr = args, returncode, stdout, stderr
@@ -205,11 +238,17 @@ class CompletedProcess:
 
 def run(args, input=None, capture_output=False, stdout=None, stderr=None, shell=False, cwd=None, env=None, text=False, check=False,
         universal_newlines=False, encoding=None, timeout=None, stdin=None):
-    captures = capture_output or stdout is not None or stderr is not None
-    answer = _process.run(args, shell, input.decode() if isinstance(input, bytes) else input, captures, cwd, env)
-    output = list(answer[1:]) or [None, None]
-    if captures and not (text or universal_newlines or encoding):
-        output = [part.encode() for part in output]
+    if capture_output:
+        stdout = stderr = PIPE
+    if any([stream not in (None, PIPE, STDOUT, DEVNULL) for stream in (stdin, stdout, stderr)]):
+        _missing('files as streams of a subprocess')
+    if input is None and stdin is not None:
+        input = ''
+    answer = _process.run(args, shell, input.decode() if isinstance(input, bytes) else input, stdout, stderr, cwd, env, timeout)
+    if answer is None:
+        raise TimeoutExpired(args, timeout)
+    is_text = text or universal_newlines or encoding
+    output = [None if stream != PIPE else part if is_text else part.encode() for stream, part in zip((stdout, stderr), answer[1:])]
     done = CompletedProcess(args, answer[0], output[0], output[1])
     if check:
         done.check_returncode()
@@ -223,35 +262,38 @@ def check_call(args, **options):
     return 0
 
 def check_output(args, **options):
-    done = run(args, capture_output=True, check=True, **options)
+    done = run(args, stdout=PIPE, check=True, **options)
     return done.stdout
 
 def getoutput(cmd):
-    return run(cmd, shell=True, capture_output=True, text=True).stdout.rstrip('\n')
+    return run(cmd, shell=True, stdout=PIPE, stderr=STDOUT, text=True).stdout.rstrip('\n')
 `;
 
 export const logging = String.raw`
-import sys, time
+import _traceback, sys, time
+from _missing import missing as _missing
 
 DEBUG, INFO, WARNING, ERROR, CRITICAL = 10, 20, 30, 40, 50
 _NAMES = {10: 'DEBUG', 20: 'INFO', 30: 'WARNING', 40: 'ERROR', 50: 'CRITICAL'}
-_settings = {'level': WARNING, 'format': '%(levelname)s:%(name)s:%(message)s', 'stream': None, 'datefmt': None}
+_settings = {'level': WARNING, 'format': '%(levelname)s:%(name)s:%(message)s', 'stream': None, 'datefmt': None, 'least': 0}
 
-def basicConfig(**options):
+def basicConfig(handlers=(), force=False, **options):
     for key, value in options.items():
-        _settings[key] = value
+        _settings[key] = value if key in _settings else _missing('the argument %s of basicConfig()' % key)
+    for handler in handlers:
+        _root.addHandler(handler)
 
 class StreamHandler:
     def __init__(self, stream=None):
         self.stream = stream
     def setFormatter(self, formatter):
-        _settings['format'] = formatter.format
+        _settings['format'], _settings['datefmt'] = formatter.format, formatter.datefmt
     def setLevel(self, level):
-        pass
+        _settings['least'] = _number(level)
 
 class Formatter:
     def __init__(self, fmt='%(message)s', datefmt=None):
-        self.format = fmt
+        self.format, self.datefmt = fmt, datefmt
 
 def _number(level):
     for number, name in _NAMES.items():
@@ -269,7 +311,7 @@ class Logger:
     def isEnabledFor(self, level):
         return level >= (self.level or _number(_settings['level']))
     def log(self, level, message, *args, exc_info=False):
-        if not self.isEnabledFor(level):
+        if not self.isEnabledFor(level) or level < _settings['least']:
             return
         now = time.time()
         date = time.strftime(_settings['datefmt'], now) if _settings['datefmt'] else time.strftime('%Y-%m-%d %H:%M:%S', now) + ',%03d' % (now * 1000 % 1000)
@@ -277,6 +319,8 @@ class Logger:
         line = _settings['format'] % {'levelname': _NAMES.get(level, str(level)), 'name': self.name, 'message': text, 'asctime': date,
             'process': 1, 'threadName': 'MainThread', 'module': '__main__', 'filename': '', 'lineno': 0, 'funcName': ''}
         (_settings['stream'] or sys.stderr).write(line + '\n')
+        if exc_info:
+            _traceback.print_exc()
     def debug(self, message, *args, **options):
         self.log(DEBUG, message, *args, **options)
     def info(self, message, *args, **options):
@@ -287,8 +331,8 @@ class Logger:
         self.log(ERROR, message, *args, **options)
     def critical(self, message, *args, **options):
         self.log(CRITICAL, message, *args, **options)
-    def exception(self, message, *args, **options):
-        self.log(ERROR, message, *args, **options)
+    def exception(self, message, *args, exc_info=True):
+        self.log(ERROR, message, *args, exc_info=exc_info)
 
 _loggers = {}
 
@@ -302,15 +346,9 @@ debug, info, warning, error, critical, exception = _root.debug, _root.info, _roo
 `;
 
 export const collections = String.raw`
-from _collections import defaultdict
+from _collections import Counter, defaultdict
 
 OrderedDict = dict
-
-def Counter(items=()):
-    counts = defaultdict(int)
-    for item in items:
-        counts[item] += 1
-    return counts
 
 def namedtuple(name, fields):
     names = fields.replace(',', ' ').split() if isinstance(fields, str) else fields
@@ -337,6 +375,8 @@ class deque:
             self._items.pop(0)
     def appendleft(self, item):
         self._items.insert(0, item)
+        if self.maxlen is not None and len(self._items) > self.maxlen:
+            self._items.pop()
     def pop(self):
         return self._items.pop()
     def popleft(self):
@@ -403,10 +443,11 @@ def chain(*parts):
 
 def islice(items, *limits):
     start, stop = (0, limits[0]) if len(limits) == 1 else limits[:2]
+    step = limits[2] if len(limits) > 2 else 1
     for index, item in enumerate(items):
         if stop is not None and index >= stop:
             return
-        if index >= start:
+        if index >= start and (index - start) % step == 0:
             yield item
         if stop is not None and index + 1 >= stop:
             return

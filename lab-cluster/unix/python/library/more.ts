@@ -124,16 +124,21 @@ def sha256(data=b''):
 
 export const argparse = String.raw`
 import sys
+from _missing import missing as _missing
 
 class Namespace:
     def __repr__(self):
         return 'Namespace(' + ', '.join(['%s=%r' % pair for pair in vars(self).items()]) + ')'
 
 class ArgumentParser:
-    def __init__(self, prog=None, description=None, **others):
+    def __init__(self, prog=None, description=None, epilog=None, usage=None, add_help=True):
         self.prog = prog or sys.argv[0].split('/')[-1]
         self._options, self._operands = [], []
     def add_argument(self, *names, **settings):
+        allowed = {'action': ['store', 'store_true'], 'nargs': [] if names[0].startswith('-') else ['?', '*', '+']}
+        for key, value in settings.items():
+            if key not in ('default', 'dest', 'help', 'metavar', 'required', 'type', 'choices') and value not in allowed.get(key, []):
+                _missing('%s=%r of add_argument()' % (key, value))
         long = [name for name in names if name.startswith('--')]
         name = (long or list(names))[0].lstrip('-').replace('-', '_')
         settings['name'] = settings.get('dest', name)
@@ -144,9 +149,12 @@ class ArgumentParser:
         sys.exit(2)
     def _value(self, settings, text):
         try:
-            return settings['type'](text) if 'type' in settings else text
+            value = settings['type'](text) if 'type' in settings else text
         except ValueError:
             self.error('argument %s: invalid %s value: %r' % ('/'.join(settings['names']), settings['type'].__name__, text))
+        if value not in settings.get('choices', [value]):
+            self.error('argument %s: invalid choice: %r' % ('/'.join(settings['names']), value))
+        return value
     def parse_args(self, args=None):
         found, operands, words = Namespace(), [], list(sys.argv[1:] if args is None else args)
         for settings in self._options + self._operands:
@@ -158,6 +166,8 @@ class ArgumentParser:
             name, equals, value = word.partition('=')
             match = [settings for settings in self._options if name in settings['names']]
             if not match:
+                if word in ('-h', '--help'):
+                    _missing('the help text of argparse')
                 if word.startswith('-') and len(word) > 1 and not word[1:].replace('.', '').isdigit():
                     self.error('unrecognized arguments: ' + word)
                 operands.append(word)
@@ -242,8 +252,12 @@ class suppress:
 `;
 
 export const copy = String.raw`
+from _missing import missing as _missing
+
 def copy(value):
-    return type(value)(value) if isinstance(value, (list, dict, set)) else value
+    if hasattr(value, '__dict__'):
+        _missing('copies of objects')
+    return type(value)(value) if isinstance(value, (list, dict, set, bytearray)) else value
 
 def deepcopy(value):
     if isinstance(value, list):
@@ -252,7 +266,7 @@ def deepcopy(value):
         return tuple([deepcopy(item) for item in value])
     if isinstance(value, dict):
         return {key: deepcopy(item) for key, item in value.items()}
-    return value
+    return copy(value)
 `;
 
 export const io = String.raw`
@@ -285,6 +299,11 @@ def copy(source, target):
 copyfile = copy2 = copy
 
 def rmtree(path, ignore_errors=False):
+    if ignore_errors:
+        try:
+            return rmtree(path)
+        except OSError:
+            return
     for name in os.listdir(path):
         inner = os.path.join(path, name)
         rmtree(inner) if os.path.isdir(inner) else os.remove(inner)
@@ -302,7 +321,7 @@ class _Field:
     def __init__(self, default, default_factory):
         self.default, self.factory = default, default_factory
 
-def field(default=_Missing, default_factory=None, **others):
+def field(default=_Missing, default_factory=None):
     return _Field(default, default_factory)
 
 def _names(cls):
@@ -312,7 +331,7 @@ def _names(cls):
     own = cls.__dict__.get('__annotations__', {})
     return names + [name for name in own if name not in names]
 
-def dataclass(cls=None, **settings):
+def dataclass(cls=None):
     if cls is None:
         return lambda other: dataclass(other)
     names = _names(cls)
@@ -347,6 +366,8 @@ def asdict(value):
 `;
 
 export const ssl = String.raw`
+from _missing import missing as _missing
+
 CERT_NONE, CERT_REQUIRED = 0, 2
 PROTOCOL_TLS, PROTOCOL_TLSv1_2, PROTOCOL_TLS_CLIENT, PROTOCOL_TLS_SERVER = 2, 5, 16, 17
 
@@ -359,9 +380,9 @@ class SSLContext:
     def load_cert_chain(self, certfile, keyfile=None, password=None):
         open(certfile).close()
         open(keyfile or certfile).close()
-    def wrap_socket(self, sock, server_side=False, **options):
+    def wrap_socket(self, sock, server_side=False, server_hostname=None):
         if not server_side:
-            raise NotImplementedError('kubelab simulates wrap_socket only for servers')
+            _missing('wrap_socket for clients')
         return sock._require_tls()
     def load_verify_locations(self, cafile=None):
         self._cafile = cafile

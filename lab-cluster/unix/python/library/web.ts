@@ -130,7 +130,9 @@ class HTTPResponse:
         return False
 
 def urlopen(url, data=None, timeout=None, context=None):
-    request = url if isinstance(url, Request) else Request(url, data)
+    request = url if isinstance(url, Request) else Request(url)
+    if data is not None:
+        request.data = data
     headers = {'User-Agent': 'Python-urllib/3.14'}
     if request.data is not None:
         headers['Content-Type'] = 'application/x-www-form-urlencoded'

@@ -2,7 +2,7 @@
 import { raise } from '../errors.ts';
 import { itemsOf } from '../iteration.ts';
 import { Dict, Tuple, type Value } from '../values.ts';
-import type { Methods } from './methods.ts';
+import { type Methods, numberArgument } from './methods.ts';
 
 function dict(self: Value): Dict {
   return self instanceof Dict ? self : raise('TypeError', 'descriptor requires a dict');
@@ -58,4 +58,15 @@ export const dictMethods: Methods = {
     return null;
   },
   values: (_, self) => [...dict(self).entries.values()].map(({ value }) => value),
+};
+
+/** Those of dict, without the ones that a Counter has in another form. */
+export const counterMethods: Methods = {
+  ...Object.fromEntries(Object.entries(dictMethods).filter(([name]) => !['copy', 'fromkeys', 'update'].includes(name))),
+  most_common(call, self) {
+    const count = Math.max(0, numberArgument(call, 0, 'n', Number.POSITIVE_INFINITY));
+    return dict(self)
+      .mostCommon.slice(0, count)
+      .map(({ key, value }) => new Tuple([key, value]));
+  },
 };

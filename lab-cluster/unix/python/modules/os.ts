@@ -172,7 +172,7 @@ function run256({ run }: Call, size: number, next: () => number): Value {
 }
 
 function record(name: string, fields: Readonly<Record<string, Value>>): Instance {
-  const made = new Instance(new PyClass(name, [objectClass], new Map(), 'os'));
+  const made = new Instance(Object.assign(new PyClass(name, [objectClass], new Map(), 'os'), { isPartial: true }));
   for (const [key, value] of Object.entries(fields)) made.attributes.set(key, value);
   return made;
 }

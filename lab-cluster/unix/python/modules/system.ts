@@ -1,10 +1,10 @@
 // The modules sys, time, signal, threading and subprocess.
 import type { Task } from '../../../sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
-import type { OpenFile, Process } from '../../program.ts';
+import type { Child, OpenFile, Process } from '../../program.ts';
 import { readAll } from '../../read-all.ts';
 import { formatTime } from '../../tools/shared/time-text.ts';
-import { createException, PyError, raise } from '../errors.ts';
+import { createException, NotSimulated, PyError, raise } from '../errors.ts';
 import { createFile } from '../file-object.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { itemsOf } from '../iteration.ts';
@@ -38,7 +38,11 @@ export function sysModule(run: Interpreter, argv: readonly string[]): Module {
         if (!isError) yield* run.flush();
         return null;
       },
-      reconfigure: () => null,
+      reconfigure({ named }) {
+        const isPrompt = [named.get('line_buffering'), named.get('write_through')].includes(true);
+        if (isPrompt && !isError) run.isUnbuffered = true;
+        return null;
+      },
       isatty: () => run.process.descriptors.get(isError ? 2 : 1)?.isTerminal === true,
     });
     return new Instance(type);
@@ -159,13 +163,20 @@ function* asThread(run: Interpreter, thread: Process, task: Task<Value>): Task<n
   }
 }
 
+function* waitWhile(run: Interpreter, holds: () => boolean, seconds: number): Task<void> {
+  const { clock } = run.process.system;
+  const endUs = clock.nowUs + seconds * 1e6;
+  while (holds() && clock.nowUs < endUs) yield* run.sleep(0.01);
+}
+
 export function threadModule(run: Interpreter, report: (error: PyError) => Task<unknown>): Module {
   const attempt = function* (target: Value, given: readonly Value[], named: ReadonlyMap<string, Value>): Task<Value> {
     try {
       return yield* run.call(target, given, named);
     } catch (error) {
-      if (!(error instanceof PyError)) throw error;
-      yield* report(error);
+      if (error instanceof NotSimulated) yield* run.reportMissing(error);
+      else if (error instanceof PyError) yield* report(error);
+      else throw error;
       return null;
     }
   };
@@ -179,21 +190,42 @@ export function threadModule(run: Interpreter, report: (error: PyError) => Task<
     },
     *join({ given: [index = null, seconds = null] }) {
       const thread = run.threads[Number(index)]?.child;
-      const { clock } = run.process.system;
-      const endUs = seconds === null ? Number.POSITIVE_INFINITY : clock.nowUs + Number(seconds) * 1e6;
       if (seconds === null) yield* thread?.wait() ?? run.work();
-      else while (thread?.isRunning === true && clock.nowUs < endUs) yield* run.sleep(0.01);
+      else yield* waitWhile(run, () => thread?.isRunning === true, Number(seconds));
       return null;
     },
+    get_ident: () => BigInt(run.process.pid),
     is_alive: ({ given: [index = null] }) => run.threads[Number(index)]?.child.isRunning === true,
   });
 }
 
-/** The part of `subprocess` that starts programs. */
+/** Kills the program if it is too slow. Its children may keep the pipes open after that, so a thread reads them. */
+function* endsInTime(run: Interpreter, program: Child, communicate: (reader: Process) => Task<number>, seconds: number): Task<boolean> {
+  const reader = run.process.fork(communicate, { isThread: true });
+  const isRunning = (): boolean => reader.isRunning || program.isRunning;
+  yield* waitWhile(run, isRunning, seconds);
+  if (!isRunning()) return true;
+  run.threads.push({ child: reader, isDaemon: true });
+  if (program.isRunning) run.process.system.kill(program.pid, 'KILL', run.process);
+  return false;
+}
+
+const STDOUT = -2n;
+
+/** The part of `subprocess` that starts programs. Its `run` returns None after a timeout. */
 export function processModule(run: Interpreter): Module {
   const functions = defineFunctions(run, {
     *run(call) {
-      const [command = null, isShell = false, input = null, captures = false, folder = null, environment = null] = call.given;
+      const [
+        command = null,
+        isShell = false,
+        input = null,
+        stdout = null,
+        stderr = null,
+        folder = null,
+        environment = null,
+        seconds = null,
+      ] = call.given;
       const argv =
         typeof command === 'string'
           ? truthOf(run, isShell)
@@ -205,7 +237,9 @@ export function processModule(run: Interpreter): Module {
       const pipes = [process.system.createPipe(), process.system.createPipe(), process.system.createPipe()] as const;
       const descriptors = new Map<number, OpenFile>();
       if (input !== null) descriptors.set(0, pipes[0].reader);
-      if (truthOf(run, captures)) descriptors.set(1, pipes[1].writer).set(2, pipes[2].writer);
+      if (stdout !== null) descriptors.set(1, pipes[1].writer);
+      if (stderr !== null)
+        descriptors.set(2, stderr === STDOUT ? (descriptors.get(1) ?? process.descriptors.get(1) ?? EMPTY) : pipes[2].writer);
       const variables =
         environment instanceof Dict
           ? {
@@ -218,11 +252,20 @@ export function processModule(run: Interpreter): Module {
         ...(folder === null ? {} : { folder: toBytes(plain(folder)) }),
       });
       if (!started.ok) throw systemError(started.error, argv[0]);
-      if (input !== null) {
-        yield* pipes[0].writer.write(toBytes(plain(input)));
-        pipes[0].writer.release?.();
-      }
-      const output = truthOf(run, captures) ? [yield* readAll(process, pipes[1].reader), yield* readAll(process, pipes[2].reader)] : [];
+      const output = ['', ''];
+      const communicate = function* (reader: Process): Task<number> {
+        if (input !== null) {
+          // As in Python, the program need not read its input.
+          reader.onSignal('PIPE', 'ignore');
+          yield* pipes[0].writer.write(toBytes(plain(input)));
+          pipes[0].writer.release?.();
+        }
+        if (stdout !== null) output[0] = yield* readAll(reader, pipes[1].reader);
+        if (stderr !== null && stderr !== STDOUT) output[1] = yield* readAll(reader, pipes[2].reader);
+        return 0;
+      };
+      if (seconds === null) yield* communicate(process);
+      else if (!(yield* endsInTime(run, started.value, communicate, Number(seconds)))) return null;
       const code = yield* started.value.wait();
       return new Tuple([BigInt(code > 128 ? 128 - code : code), ...output.map(toText)]);
     },
