@@ -1,0 +1,74 @@
+// Tests a cluster from the session file of another person: the warning about its keys, and its calls to this computer.
+import { once } from 'node:events';
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import path from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import type { Step } from './step.ts';
+import { chooseInMenu, clickLens, openFile, openSideBar, runCommand, treeRow, until } from './workbench-actions.ts';
+
+const sample = 'lab-cluster/testing/testdata/saved-by-0.1.0/session.kubelab';
+
+export const sharedSession: readonly Step[] = [
+  {
+    name: 'a served cluster from a session file warns about its keys, and replaces them',
+    async act({ page, folder, screenshots }) {
+      copyFileSync(sample, path.join(folder, 'shared.kubelab'));
+      await openSideBar(page, 'Explorer');
+      await chooseInMenu(page, treeRow(page, 'shared.kubelab'), 'Open a Session File');
+      await notice(page, 'A bookmark keeps the cluster that ran before').waitFor();
+      await runCommand(page, 'Serve the Cluster to kubectl');
+      const warning = notice(page, 'The keys of this cluster are in a session file');
+      await warning.waitFor();
+      await page.screenshot({ path: path.join(screenshots, 'shared-keys.png') });
+      await warning.getByRole('button', { name: 'Replace Keys' }).click();
+      await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Replace Keys' }).click();
+      await notice(page, 'The cluster has new secret keys').waitFor();
+    },
+  },
+  {
+    name: 'that cluster calls a webhook on this computer only after the user has allowed its port',
+    async act({ page, folder, screenshots }) {
+      let connections = 0;
+      const program = createServer((socket) => {
+        connections++;
+        socket.destroy();
+      });
+      await once(program.listen(0, '127.0.0.1'), 'listening');
+      try {
+        const { port } = program.address() as AddressInfo;
+        writeFileSync(path.join(folder, 'hook.yaml'), webhookText(port));
+        const question = notice(page, `wants to call port ${port}`);
+        await openFile(page, 'hook.yaml');
+        await clickLens(page, 'Apply', (timeout) => question.waitFor({ timeout }));
+        await page.screenshot({ path: path.join(screenshots, 'refused-call.png') });
+        if (connections > 0) throw new Error('the port was called before the user allowed it');
+        await question.getByRole('button', { name: `Allow Port ${port}` }).click();
+        const count = (): Promise<number> => Promise.resolve(connections);
+        await until('a call to the port', count, (calls) => calls > 0);
+      } finally {
+        program.close();
+      }
+    },
+  },
+];
+
+function notice(page: Page, text: string): Locator {
+  return page.locator('.notification-toast').filter({ hasText: text }).first();
+}
+
+/** The nodes renew their Leases every ten seconds, so the webhook is called again and again. */
+function webhookText(port: number): string {
+  return `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: local
+webhooks:
+  - name: local.example.com
+    clientConfig: { url: "https://127.0.0.1:${port}/" }
+    rules: [{ operations: [UPDATE], apiGroups: [coordination.k8s.io], apiVersions: [v1], resources: [leases] }]
+    failurePolicy: Ignore
+    sideEffects: None
+    admissionReviewVersions: [v1]
+`;
+}
