@@ -12,7 +12,8 @@ export type {
   Output,
 } from './lab/cluster-types.ts';
 export { type KeyRisk, withKeys } from './lab/cluster-keys.ts';
-export { type ReplyInput, savedAllowedPorts } from './lab/computer-calls.ts';
+export type { ReplyInput } from './lab/computer-calls.ts';
+export { savedAllowedPorts } from './lab/saved-ports.ts';
 export {
   type DialAnswer,
   type DialRequest,

@@ -1,6 +1,5 @@
 // The secret from which a cluster derives the keys for its tokens, certificates and front proxy, and its place in a saved state.
 import { isPlainObject } from '../api/shared/object/plain-object.ts';
-import type { ClusterOptions } from './cluster-types.ts';
 import type { SavedState } from './saved-state.ts';
 
 /** Their names among the saved files. */
@@ -8,13 +7,21 @@ const SECRET = 'key secret';
 const SHARED = 'shared keys';
 const AUTHENTICATION_MAP = '/registry/configmaps/kube-system/extension-apiserver-authentication';
 
-export type ClusterKeys = Pick<ClusterOptions, 'keySecret' | 'hasSharedKeys'>;
+export interface ClusterKeys {
+  /**
+   * The keys for tokens, certificates and the front proxy follow from this text. Without it they follow from the seed, so a cluster with a
+   * real port needs one.
+   */
+  readonly keySecret?: string;
+  /** The keys are those of a session file. It changes no history. */
+  readonly hasSharedKeys?: boolean;
+}
 
 /** `guessable`: the keys follow from the seed. `shared`: every reader of a session file has them. */
 export type KeyRisk = 'guessable' | 'shared';
 
 /** A saved cluster keeps its own keys, whatever the options say. */
-export function keysOf({ resume, ...options }: ClusterOptions): ClusterKeys {
+export function keysOf({ resume, ...options }: ClusterKeys & { readonly resume?: SavedState }): ClusterKeys {
   const keySecret = resume === undefined ? options.keySecret : resume.files[SECRET];
   const hasSharedKeys = resume === undefined ? options.hasSharedKeys === true : SHARED in resume.files;
   return { ...(keySecret !== undefined && { keySecret }), ...(hasSharedKeys && { hasSharedKeys }) };

@@ -11,7 +11,7 @@ import type { ContainerProcesses } from '../node/runtime/container-processes.ts'
 import type { Context, Micros, NetFault, Sim, SpanId } from '../sim/sim.ts';
 import type { ClusterPicture, Episode, Explanation, PacketOrder, PacketWalk, SpanRow } from '../view/picture-types.ts';
 import type { FaultBoard, FaultInput } from '../faults/board.ts';
-import type { KeyRisk } from './cluster-keys.ts';
+import type { ClusterKeys, KeyRisk } from './cluster-keys.ts';
 import type { ComputerCalls, ReplyInput } from './computer-calls.ts';
 import type { ControlPlaneChange } from './control-plane-changes.ts';
 import type { Why } from '../view/why/why.ts';
@@ -22,7 +22,7 @@ import type { Login } from './logins.ts';
 import type { Extent, SavedState } from './saved-state.ts';
 import type { AnyVisit } from './visits.ts';
 
-export interface ClusterOptions {
+export interface ClusterOptions extends ClusterKeys {
   /** Seed of all random numbers. Default 1. */
   readonly seed?: number;
   /** The date at virtual instant 0, in milliseconds since 1970. Default: 1 January 2026. */
@@ -73,13 +73,6 @@ export interface ClusterOptions {
    * cluster get it in `ca.crt`. Default: the authority that signs CertificateSigningRequests.
    */
   readonly rootCertificate?: string;
-  /**
-   * The keys for tokens, certificates and the front proxy follow from this text. Without it they follow from the seed, so a cluster with a
-   * real port needs one. A saved cluster keeps its own.
-   */
-  readonly keySecret?: string;
-  /** The keys are those of a session file. It changes no history. */
-  readonly hasSharedKeys?: boolean;
   /** Container images that the user described, in addition to the built-in ones. */
   readonly images?: readonly ImageDefinition[];
   /** What runs in the containers of a machine, if not the programs that the images describe. For tests of sessions. */

@@ -6,7 +6,6 @@ import { type DialAnswer, type DialRequest, hostWithPort } from '../apiserver/we
 import type { Kernel } from '../sim/kernel.ts';
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { Promised, sleep } from '../sim/task.ts';
-import type { SavedState } from './saved-state.ts';
 
 /** The calls of a cluster are numbered from 1. If an answer `isOpen`, the parts of its body follow. An empty part ends it. */
 export type ReplyInput = { readonly type: 'reply'; readonly call: number } & (
@@ -29,18 +28,6 @@ export type ComputerCaller = (call: number, request: DialRequest) => boolean | s
 const WAY_MS = 0.2;
 const NOT_CALLED =
   'kubelab calls servers on this computer only from "kubelab serve" and from the desktop editor with a trusted folder, outside lessons';
-
-/** The name among the saved files. */
-const ALLOWED_PORTS = 'allowed ports';
-
-/** Undefined if the saved cluster may call every port. */
-export function savedAllowedPorts(state: SavedState | undefined): readonly number[] | undefined {
-  return state?.files[ALLOWED_PORTS]?.split(' ').filter(Boolean).map(Number);
-}
-
-export function withAllowedPorts(state: SavedState, ports: ReadonlySet<number> | undefined): SavedState {
-  return ports === undefined ? state : { ...state, files: { ...state.files, [ALLOWED_PORTS]: [...ports].join(' ') } };
-}
 
 export class ComputerCalls {
   /** The only ports that the host calls, if it has such a list. The cluster only saves it. */

@@ -91,6 +91,20 @@ test('with three control-plane nodes, new keys replace those of every API server
   expect([await user.usersOf(before), await user.usersOf(after)]).toEqual([REJECTED, ACCEPTED]);
 });
 
+test('names a binding that gives rights to clients without credentials, because new keys do not end it', async () => {
+  const data = ['--nodes', '1', '--data', path.join(root, 'anonymous')];
+  const first = await start(...data);
+  const apiGroup = 'rbac.authorization.k8s.io';
+  await first.user.call('POST', `/apis/${apiGroup}/v1/clusterrolebindings`, {
+    metadata: { name: 'open' },
+    subjects: [{ apiGroup, kind: 'User', name: 'system:anonymous' }],
+    roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
+  });
+  await first.command.end();
+  const { command } = await start(...data, '--new-keys');
+  expect(command.err).toEqual([expect.stringMatching(/^warning: every user .* without credentials, through ClusterRoleBinding open$/)]);
+});
+
 test.skipIf(process.platform === 'win32')('warns if other users can read or replace the keys in the data directory', async () => {
   const dir = path.join(root, 'modes');
   const warnings = async (): Promise<string> => {

@@ -5,9 +5,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { AuditEvent, KubeObject, ObjectList } from '../index.ts';
+import { type Ready, ServedCommand, serveArgumentsOf } from '../testing/served-command.ts';
 import { ask } from '../testing/served-lab.ts';
 import { AuditFile } from './audit-file.ts';
-import { parseArguments, type ServeArguments } from './arguments.ts';
+import { parseArguments } from './arguments.ts';
 import { serve } from './serve.ts';
 
 let folder = '';
@@ -16,58 +17,13 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-interface Ready {
-  readonly ready: boolean;
-  readonly server: string;
-  readonly kubeconfig: string;
-  readonly pid: number;
-}
-
-class Served {
-  readonly out: string[] = [];
-  readonly err: string[] = [];
-  readonly code: Promise<number>;
-  readonly #ready: Promise<void>;
-  #end: () => void = () => {};
-
-  constructor(...flags: readonly string[]) {
-    let isReady = (): void => {};
-    this.#ready = new Promise((resolve) => {
-      isReady = resolve;
-    });
-    const output = {
-      out: (line: string): void => {
-        this.out.push(line);
-        isReady();
-      },
-      err: (line: string): void => void this.err.push(line),
-    };
-    const signals = {
-      onEnd: (act: () => void) => {
-        this.#end = act;
-        return () => {};
-      },
-    };
-    this.code = serve(argumentsOf(flags), output, signals);
-    void this.code.then(isReady);
-  }
-
-  async ready(): Promise<Ready> {
-    await this.#ready;
+/** A start must print no warning. */
+class Served extends ServedCommand {
+  override async ready(): Promise<Ready> {
+    const ready = await super.ready();
     expect(this.err).toEqual([]);
-    return JSON.parse(this.out[0] ?? '') as Ready;
+    return ready;
   }
-
-  end(): Promise<number> {
-    this.#end();
-    return this.code;
-  }
-}
-
-function argumentsOf(flags: readonly string[]): ServeArguments {
-  const args = parseArguments(['serve', ...flags]);
-  if (args.command !== 'serve') throw new Error(JSON.stringify(args));
-  return args;
 }
 
 /** Another connection on this computer may use the port for a moment after it was released, so this tries again. */
@@ -162,7 +118,7 @@ describe('kubelab serve', () => {
       expect(existsSync(kubeconfig)).toBe(true);
       process.emit('SIGHUP');
     };
-    expect(await serve(argumentsOf(['--nodes', '1']), { out, err: (line) => expect.unreachable(line) })).toBe(0);
+    expect(await serve(serveArgumentsOf(['--nodes', '1']), { out, err: (line) => expect.unreachable(line) })).toBe(0);
     expect(existsSync(path.dirname(kubeconfig))).toBe(false);
   });
 
@@ -173,7 +129,7 @@ describe('kubelab serve', () => {
       process.emit('SIGINT');
       listeners.push(process.listenerCount('SIGINT'));
     };
-    expect(await serve(argumentsOf(['--nodes', '1']), { out, err: (line) => expect.unreachable(line) })).toBe(0);
+    expect(await serve(serveArgumentsOf(['--nodes', '1']), { out, err: (line) => expect.unreachable(line) })).toBe(0);
     expect([...listeners, process.listenerCount('SIGINT')]).toEqual([before + 1, before]);
   });
 

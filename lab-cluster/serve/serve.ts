@@ -142,7 +142,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       await useStartFiles(lab);
       if (args.hasNewKeys) await lab.call('replaceKeys', null);
       if (state !== undefined) await firstSave(state, stateFile);
-      if (lab.keyRisk !== undefined) complain(keyWarning(lab.keyRisk));
+      for (const warning of await lab.accessWarnings()) complain(warning);
       await lab.call('reachServices', { on: true });
       const etcdEndpoints = await etcdPorts?.urls();
       output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, etcd, etcdEndpoints }));
@@ -226,8 +226,10 @@ class Lab {
     this.#calls = new LabCalls((call) => void host.receive(call));
   }
 
-  get keyRisk(): Cluster['keyRisk'] {
-    return this.#cluster?.keyRisk;
+  async accessWarnings(): Promise<readonly string[]> {
+    const risk = this.#cluster?.keyRisk;
+    const anonymous = await this.call('anonymousAccess', null);
+    return [...(risk === undefined ? [] : [keyWarning(risk)]), ...(anonymous === null ? [] : [anonymous])];
   }
 
   /** Closes the ports and pauses the cluster, so that no timer keeps the process alive. */

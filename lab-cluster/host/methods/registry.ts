@@ -10,6 +10,7 @@ import { openSession } from './open-session.ts';
 import { sendToSession } from './send-to-session.ts';
 import { allowHost } from './allow-host.ts';
 import { allowPort } from './allow-port.ts';
+import { anonymousAccess } from './anonymous-access.ts';
 import { answerQuestion } from './answer-question.ts';
 import { checkLesson } from './check-lesson.ts';
 import { draftLesson } from './draft-lesson.ts';
@@ -133,6 +134,7 @@ export const methods = [
   allowPort,
   allowHost,
   replaceKeys,
+  anonymousAccess,
   kill,
   restart,
   changeControlPlane,

@@ -10,9 +10,18 @@ const MAX_FRAME_BYTES = 16_384;
 /** The first bytes of a header whose name is :authority and whose value follows. */
 const AUTHORITY = [0x41, 0x01, 0x11];
 
-const HUFFMAN: Readonly<Record<string, string>> = { h: '100111', t: '01001', p: '101011', ':': '1011100', '/': '011000', '-': '010110' };
+const HUFFMAN: Readonly<Record<string, string>> = {
+  1: '00001',
+  s: '01000',
+  h: '100111',
+  t: '01001',
+  p: '101011',
+  ':': '1011100',
+  '/': '011000',
+  '-': '010110',
+};
 
-/** The first five bytes of the text in HPACK's Huffman code. The last bit of `/` and `-` is the same. */
+/** The whole bytes of the text in HPACK's Huffman code. The last bit of `/` and `-` is the same. */
 function huffman(text: string): Buffer {
   const bits = text.replace(/./g, (sign) => HUFFMAN[sign] ?? '');
   return Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)));
@@ -21,6 +30,8 @@ function huffman(text: string): Buffer {
 const REPLACEMENTS = [
   [huffman('http://'), huffman('http:--')],
   [Buffer.from('http://'), Buffer.from('http:--')],
+  [huffman('https://1'), huffman('https:--1')],
+  [Buffer.from('https://'), Buffer.from('https:--')],
 ] as const;
 
 export class AuthorityRepair extends Transform {
