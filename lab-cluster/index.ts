@@ -101,7 +101,7 @@ export type { Progress } from './course/progress.ts';
 export type { SavedAttempts } from './course/saved-attempts.ts';
 export { FOLDER_LIMITS, LESSON_FILE, readLesson } from './course/read-lesson.ts';
 export { trialsOf } from './course/check-lesson.ts';
-export { grade, type GradedTask } from './course/grade.ts';
+export { failAll, grade, type GradedTask } from './course/grade.ts';
 export type * from './course/lesson.ts';
 export { earnedPoints } from './course/lesson.ts';
 export type * from './course/lesson-state.ts';

@@ -20,8 +20,10 @@ export class ComputerNetwork implements Network {
   readonly #own = new NetworkNamespace(INTERNET_CLIENT);
   readonly #sim: Sim;
   readonly #link: ComputerLink;
+  readonly #open: ComputerLink['visit'];
 
-  constructor(sim: Sim, link: ComputerLink) {
+  constructor(sim: Sim, link: ComputerLink, open: ComputerLink['visit']) {
+    this.#open = open;
     this.#sim = sim;
     this.#link = link;
   }
@@ -60,7 +62,7 @@ export class ComputerNetwork implements Network {
   }
 
   *#visit(visit: AnyVisit, to: Bytes): Task<Attempt<Connection>> {
-    const session = new ClientSession((receiver) => this.#link.visit(visit, receiver), [CONNECTION_STREAM]);
+    const session = new ClientSession((receiver) => this.#open(visit, receiver), [CONNECTION_STREAM]);
     const answer = yield* session.answer.wait();
     if (typeof answer === 'string' || answer.code === VISIT_REFUSED) return { ok: false, error: 'ECONNREFUSED' };
     if (answer.code !== 101) {

@@ -15,6 +15,7 @@ import type { Bytes } from '../unix/program.ts';
 import { ContainerSystem } from '../unix/system/container-system.ts';
 import { startInit } from '../unix/system/init.ts';
 import { defineTool, programsOf, type Tool } from '../unix/tool.ts';
+import { reportingAnswers, reportingConnections } from './answers.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { createEtcdTools } from './programs/etcd.ts';
@@ -82,9 +83,13 @@ export class Computer {
     const sim = startProcess(this.kernel);
     this.system = new ContainerSystem(sim, {
       hostname: HOSTNAME,
-      network: new ComputerNetwork(sim, link),
+      network: new ComputerNetwork(
+        sim,
+        link,
+        reportingConnections(link, () => this.system),
+      ),
       volume,
-      programs: programsOf([...usual, ...own]),
+      programs: programsOf([...usual, ...own].map((tool) => reportingAnswers(tool, link))),
       background: false,
       ...(options.afterCpu && { cpuClock: clockWith(sim.clock, options.afterCpu) }),
     });

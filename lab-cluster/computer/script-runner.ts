@@ -28,6 +28,8 @@ export interface ScriptRunnerOptions {
   readonly afterStep?: () => void;
   /** Called with what a script prints, as it appears. */
   readonly onOutput?: (text: string) => void;
+  /** Called before each event of the computer or the cluster. A result stops the script, and continues "because it". */
+  readonly reasonToStop?: () => string | undefined;
   /** How the programs reach the cluster. Default: directly, as its administrator. */
   readonly link?: ComputerLink;
 }
@@ -43,11 +45,16 @@ export class ScriptRunner {
   readonly #computer: Computer;
   readonly #afterStep: (() => void) | undefined;
   readonly #onOutput: ((text: string) => void) | undefined;
+  readonly #reasonToStop: (() => string | undefined) | undefined;
 
-  constructor(cluster: Cluster, { files = {}, afterStep, onOutput, link = createDirectLink(cluster) }: ScriptRunnerOptions = {}) {
+  constructor(
+    cluster: Cluster,
+    { files = {}, afterStep, onOutput, reasonToStop, link = createDirectLink(cluster) }: ScriptRunnerOptions = {},
+  ) {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
     this.#onOutput = onOutput;
+    this.#reasonToStop = reasonToStop;
     this.#computer = new (loadComputer().Computer)(link);
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
@@ -101,9 +108,12 @@ export class ScriptRunner {
     invariant(started.ok, () => 'the shell did not start');
     this.#kernel.settle();
     const endUs = this.#cluster.nowUs + limitMs * 1000;
-    while (exitCode === undefined && written.output.length <= MOST_OUTPUT_BYTES && this.#step(endUs));
+    let reason: string | undefined;
+    while (exitCode === undefined && reason === undefined) {
+      reason = written.output.length > MOST_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
+      if (reason === undefined && !this.#step(endUs)) reason = `ran for ${limitMs / 1000} simulated seconds`;
+    }
     if (exitCode === undefined) {
-      const reason = written.output.length > MOST_OUTPUT_BYTES ? 'printed more than 8 MB' : `ran for ${limitMs / 1000} simulated seconds`;
       const note = `${/(?:^|\n)$/.test(written.output.slice(-1)) ? '' : '\n'}The script was stopped, because it ${reason}.\n`;
       written.stderr += note;
       written.output += note;

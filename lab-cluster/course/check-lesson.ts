@@ -1,6 +1,7 @@
-// Tries a lesson for its author: the solutions pass, nothing passes by itself, and each mistake gets its hint.
-import type { Lesson, LessonTask } from './lesson.ts';
+// Tries a lesson for its author: the solutions pass, nothing passes by itself, each mistake gets its hint, and cheats fail.
+import type { Lesson } from './lesson.ts';
 import { type LessonRun, startHeadless } from './lesson-run.ts';
+import { needsAction, tryCheats } from './try-cheats.ts';
 
 export interface Trial {
   /** The field of the lesson's file: `tasks[1].hints[0]`. */
@@ -9,6 +10,8 @@ export interface Trial {
   readonly claim: string;
   /** What happened instead. */
   readonly problem: string | undefined;
+  /** A cheat that a task accepts leaves the lesson usable for honest learners. */
+  readonly isWarning?: true;
 }
 
 /** How long a learner reads before acting. */
@@ -18,20 +21,34 @@ const AFTER_MISTAKE_MS = 15_000;
 
 /** Each trial takes up to a few seconds, so callers can print or wait between them. */
 export function* trialsOf(lesson: Lesson): Generator<Trial> {
+  if (!(yield* solutionTrials(lesson))) return;
+  yield* mistakeTrials(lesson);
+  for (const { task, cheat, gain } of tryCheats(lesson)) {
+    const problem = `accepts the cheat "${cheat.name}": ${gain}; ${cheat.advice}`;
+    yield { field: `tasks[${task}]`, claim: `refuses the cheat "${cheat.name}"`, problem: gain && problem, isWarning: true };
+  }
+}
+
+/** Returns whether every solution passes. */
+export function* solutionTrials(lesson: Lesson): Generator<Trial, boolean> {
   let run: LessonRun;
   try {
     run = startHeadless(lesson);
   } catch (error) {
     yield { field: 'start', claim: 'the starting state can be made', problem: (error as Error).message.replace(/^start: /, '') };
-    return;
+    return false;
   }
   for (const [index, task] of lesson.tasks.entries()) {
     const field = `tasks[${index}]`;
     if (needsAction(task)) yield { field, claim: `"${task.title}" is not done before the learner acts`, problem: tryWaiting(run, index) };
     const problem = run.progress.current > index ? undefined : run.solve();
     yield { field: `${field}.solution`, claim: `the solution of "${task.title}" passes`, problem };
-    if (problem !== undefined) return;
+    if (problem !== undefined) return false;
   }
+  return true;
+}
+
+export function* mistakeTrials(lesson: Lesson): Generator<Trial> {
   for (const [index, { hints }] of lesson.tasks.entries()) {
     for (const [hint, { mistake }] of hints.entries()) {
       if (mistake === undefined) continue;
@@ -39,11 +56,6 @@ export function* trialsOf(lesson: Lesson): Generator<Trial> {
       yield { field: `tasks[${index}].hints[${hint}]`, claim: 'the mistake does not pass, and gets its hint first', problem };
     }
   }
-}
-
-/** A task may also ask the learner only to answer, or to watch. */
-function needsAction({ solution }: LessonTask): boolean {
-  return solution.split('\n').some((line) => !/^\s*(?:#.*|sleep \S+\s*(?:#.*)?)?$/.test(line));
 }
 
 function tryWaiting(run: LessonRun, index: number): string | undefined {

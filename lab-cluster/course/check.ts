@@ -1,4 +1,5 @@
 // Defines a kind of check: a condition on a cluster that a lesson's file can name. Its file in `checks/` stands in `checks/registry.ts`.
+import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
 import type { FieldReader } from '../node/images/field-reader.ts';
 import type { Deed } from './deeds.ts';
@@ -30,7 +31,25 @@ export interface World {
   readonly deeds: readonly Deed[];
   /** What checks remember, by their fields. */
   readonly marks: Map<object, Mark>;
+  /** Why the stored objects cannot be believed now: the learner has written a status. */
+  readonly doubt: string | undefined;
+  /** Whether a text that the terminal has shown counts. Undefined for a hint, where every text does. */
+  readonly isEarned: ((pattern: string) => boolean) | undefined;
   test(check: Check): Verdict;
+}
+
+/** The check and all checks inside it. */
+export function checksIn(value: unknown): readonly Check[] {
+  if (Array.isArray(value)) return value.flatMap(checksIn);
+  if (!isPlainObject(value)) return [];
+  if (!('fields' in value)) return checksIn(value['inner']);
+  const check = value as unknown as Check;
+  return [check, ...checksIn(check.fields)];
+}
+
+/** Whether the result of a check follows from what components report in objects. */
+export function readsObjects(check: Check): boolean {
+  return checksIn(check).some(({ key }) => ['object', 'reach', 'logs'].includes(key));
 }
 
 export interface CheckKind {

@@ -1,7 +1,8 @@
 // Grades a submission: does what its files say in the lesson's cluster, and reports each goal.
 import { earnedPoints, type Lesson, type LessonTask } from './lesson.ts';
-import { LessonRun, startHeadless } from './lesson-run.ts';
+import { LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
 import { givenCommands, needsTerminal, readSubmission, type Submission } from './submission.ts';
+import { WorkBudget } from './work-budget.ts';
 
 export interface GradedTask {
   readonly title: string;
@@ -27,28 +28,57 @@ interface TaskResult {
 const MOST_OUTPUT = 20_000;
 /** How long a learner watches after each step. */
 const WATCHING_MS = 20_000;
-const NOTHING_TO_RUN: GoalResult = { isMet: false, found: 'The submission has no solution.sh, no task-N.sh and no manifest.' };
+const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no manifest.';
+const UNCHANGED = "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
+const TOO_MUCH_WORK = 'This goal was not reached, because the submission needed more work than it may take.';
 
 /** Tasks without goals are left out: a submission does not answer questions. */
 export function grade(lesson: Lesson, files: Readonly<Record<string, string>>): readonly GradedTask[] {
   const submission = readSubmission(lesson, files);
-  const results = submission.scripts.some((script) => script !== '') ? resultsOf(lesson, submission) : [];
+  if (submission.scripts.every((script) => script === '')) return failAll(lesson, NOTHING_TO_RUN);
+  const results = resultsOf(lesson, submission);
   const hasPassed = (index: number): boolean => results[index]?.goals.every(({ isMet }) => isMet) === true;
   const skipped = (task: LessonTask, index: number): string | undefined => {
     if (results[index]?.isLeftOut) return 'This task needs commands, and the submission has only manifests.';
     if (!submission.hasOnlyManifests || hasPassed(index)) return undefined;
     return laterUses(lesson, index).some(hasPassed) ? `${task.open} has passed a later task, which changes it again.` : undefined;
   };
+  const isOwnWork = (task: LessonTask, index: number): boolean =>
+    submission.hasOwnManifest[index] === true && skipped(task, index) === undefined;
+  const hasEarned = (task: LessonTask, index: number): boolean =>
+    skipped(task, index) === undefined && results[index]?.goals.some(({ isMet }) => isMet) === true;
+  if (submission.hasOnlyManifests && !lesson.tasks.some(isOwnWork) && lesson.tasks.some(hasEarned)) return failAll(lesson, UNCHANGED);
+  return gradedTasks(lesson, results, skipped);
+}
+
+/** The grade of a submission that cannot be run. */
+export function failAll(lesson: Lesson, reason: string): readonly GradedTask[] {
+  return gradedTasks(
+    lesson,
+    lesson.tasks.map((task) => failed(task, reason)),
+    () => undefined,
+  );
+}
+
+function failed({ goals }: LessonTask, found: string): TaskResult {
+  return { output: '', goals: goals.map(() => ({ isMet: false, found })), isLeftOut: false };
+}
+
+function gradedTasks(
+  lesson: Lesson,
+  results: readonly TaskResult[],
+  skipped: (task: LessonTask, index: number) => string | undefined,
+): readonly GradedTask[] {
   return lesson.tasks
     .map((task, index) => {
-      const { output = '', goals = task.goals.map(() => NOTHING_TO_RUN) } = results[index] ?? {};
+      const { output = '', goals = [] } = results[index] ?? {};
       const earned = earnedPoints(task.goals, goals);
       return {
         title: task.title,
         output,
         skipped: skipped(task, index),
         goals: task.goals.map(({ title, points }, at) => {
-          const { isMet, found } = goals[at] ?? NOTHING_TO_RUN;
+          const { isMet = false, found = '' } = goals[at] ?? {};
           return { title, points, earned: earned[at] ?? 0, isMet, found };
         }),
       };
@@ -58,30 +88,35 @@ export function grade(lesson: Lesson, files: Readonly<Record<string, string>>): 
 
 function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission): readonly TaskResult[] {
   // The outcomes of questions and the solutions need the lesson's own files.
-  const author = startHeadless(lesson);
-  const { progress } = author;
-  const learner = new LessonRun(progress, { ...lesson.files, ...files }, () => {
+  const { progress } = startHeadless(lesson);
+  const budget = new WorkBudget(progress, () => solvedRun(lesson).steps);
+  const author = new LessonRun(progress, lesson.files, budget);
+  const learner = new LessonRun(progress, { ...lesson.files, ...files }, budget);
+  const answer = (): void => {
     if (scripts[progress.current] === '' && !hasOnlyManifests) author.answerRightly();
-  });
+  };
   const hasFileTask = lesson.tasks.some((task) => task.goals.length > 0 && !needsTerminal(task));
   return lesson.tasks.map((task, index) => {
+    if (budget.isUsedUp && progress.current <= index) return failed(task, TOO_MUCH_WORK);
     if (progress.current === index) author.answerRightly();
     const script = scripts[index] ?? '';
     // The outcome of the question is the whole task, so the learner's last version of the file would spoil it.
     const isShown = hasOnlyManifests && task.solution === '' && (task.question?.outcome ?? '') !== '';
     const isCommand = hasOnlyManifests && hasFileTask && needsTerminal(task);
     const isRun = script !== '' && !(isShown && laterUses(lesson, index).length > 0);
-    let output = isRun ? learner.type(script).output : '';
+    let output = isRun ? learner.type(script, answer).output : '';
     for (const given of isRun && hasOnlyManifests && task.open !== undefined ? givenCommands(task) : []) {
       if (progress.current === index) learner.wait(WATCHING_MS);
       if (progress.current === index) output += learner.type(given).output;
     }
     if (!isCommand || isRun) learner.finish(index);
+    if (budget.isExceeded && progress.current === index)
+      output += 'The cluster was stopped, because it needed more work than a submission may take.\n';
     const goals = progress.state().tasks[index]?.goals ?? [];
     const isOpen = progress.current === index;
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
     if (progress.current === index) progress.skip(index);
-    if (isOpen && hasOnlyManifests && script === '') output = 'No file of the submission belongs to this task.\n';
+    if (isOpen && hasOnlyManifests && script === '' && !budget.isExceeded) output = 'No file of the submission belongs to this task.\n';
     return { output: output.slice(-MOST_OUTPUT), goals, isLeftOut: isCommand && isOpen };
   });
 }

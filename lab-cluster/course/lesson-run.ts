@@ -7,10 +7,17 @@ import type { Cluster, ClusterOptions } from '../lab/cluster-types.ts';
 import { readImageText } from '../node/images/image-file.ts';
 import { isRuntimeName } from '../node/runtime/products/registry.ts';
 import type { Lesson } from './lesson.ts';
-import { Progress } from './progress.ts';
+import { type Conduct, Progress, type ProgressOptions } from './progress.ts';
+import { givenCommands } from './submission.ts';
+import { WorkBudget } from './work-budget.ts';
 
 type Files = Readonly<Record<string, string>>;
 
+/** What the lesson's own solutions do. `steps`: the work that they need. */
+type SolvedRun = Conduct & { readonly steps: number };
+
+const solvedRuns = new WeakMap<Lesson, SolvedRun>();
+const TOO_MUCH_WORK = 'needed more work than a submission may take';
 const BOOT_LIMIT_US = 120_000_000;
 /** The metrics server is the last add-on that gets ready. */
 const ADD_ONS_READY_US = 35_000_000;
@@ -27,15 +34,32 @@ export function optionsOf({
 }
 
 /** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
-export function startHeadless(lesson: Lesson, files: Files = lesson.files): LessonRun {
+export function startHeadless(lesson: Lesson, files: Files = lesson.files, options?: ProgressOptions): LessonRun {
   const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
   const isUp = createBootCheck(cluster);
   while (!isUp()) if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) throw new Error('the cluster did not start');
-  return new LessonRun(prepare(lesson, cluster), files);
+  return new LessonRun(prepare(lesson, cluster, options), files);
+}
+
+/** Runs the solutions in a cluster of their own, once for each lesson. A task without a solution runs the commands of its text. */
+export function solvedRun(lesson: Lesson): SolvedRun {
+  const known = solvedRuns.get(lesson);
+  if (known !== undefined) return known;
+  const { progress } = startHeadless(lesson, lesson.files, {});
+  const budget = new WorkBudget(progress, () => Number.POSITIVE_INFINITY);
+  const run = new LessonRun(progress, lesson.files, budget);
+  for (const [index, task] of lesson.tasks.entries()) {
+    if (progress.current === index) run.answerRightly();
+    if (progress.current === index && task.solution === '') for (const script of givenCommands(task)) run.type(script);
+    if (progress.current === index && run.solve() !== undefined && progress.current === index) progress.skip(index);
+  }
+  const solved = { ...progress.conduct, steps: budget.spent };
+  solvedRuns.set(lesson, solved);
+  return solved;
 }
 
 /** Brings a cluster that has just started into the lesson's starting state. */
-export function prepare(lesson: Lesson, cluster: Cluster): Progress {
+export function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { solved: () => solvedRun(lesson) }): Progress {
   cluster.runUntil(ADD_ONS_READY_US);
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
@@ -45,25 +69,29 @@ export function prepare(lesson: Lesson, cluster: Cluster): Progress {
   }
   cluster.runToIdle(WAIT_LIMIT_US);
   cluster.forgetEpisodes();
-  return new Progress(lesson, cluster);
+  return new Progress(lesson, cluster, options);
 }
 
 export class LessonRun {
   readonly progress: Progress;
   readonly #runner: ScriptRunner;
   readonly #files: Files;
+  readonly #budget: WorkBudget | undefined;
+  #afterStep: (() => void) | undefined;
 
-  /** `files`: those of the learner. `afterStep` is called after each event of the cluster while a script runs. */
-  constructor(progress: Progress, files: Files, afterStep?: () => void) {
+  /** `files`: those of the learner. Without `budget`, only simulated time limits a script. */
+  constructor(progress: Progress, files: Files, budget?: WorkBudget) {
+    this.#budget = budget;
     this.progress = progress;
     this.#files = files;
     this.#runner = new ScriptRunner(progress.cluster, {
       files,
       afterStep: () => {
         progress.observe();
-        afterStep?.();
+        this.#afterStep?.();
       },
       onOutput: (text) => progress.print(text),
+      reasonToStop: () => (budget?.step() === false ? TOO_MUCH_WORK : undefined),
     });
   }
 
@@ -72,8 +100,10 @@ export class LessonRun {
     return Object.fromEntries(Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text));
   }
 
-  /** Runs a script as if the learner typed it. */
-  type(script: string): ScriptResult {
+  /** Runs a script as if the learner typed it. `afterStep` is called after each event of the cluster meanwhile. */
+  type(script: string, afterStep?: () => void): ScriptResult {
+    this.#afterStep = afterStep;
+    this.#budget?.begin();
     const result = this.#runner.run(script);
     this.progress.observe();
     return result;
@@ -120,7 +150,8 @@ export class LessonRun {
   #run(limitUs: number, isOver: () => boolean): void {
     const { cluster } = this.progress;
     const endUs = cluster.nowUs + limitUs;
-    while (!isOver() && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs) {
+    this.#budget?.begin();
+    while (!isOver() && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs && this.#budget?.step() !== false) {
       cluster.step();
       this.progress.observe();
     }

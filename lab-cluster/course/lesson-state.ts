@@ -28,6 +28,8 @@ export interface GoalState {
   readonly found: string;
   /** The goal asks for something that must always hold, and it did not. Only an undo or a reset can meet it. */
   readonly isLost: boolean;
+  /** The learner has written a status, and `found` says so. */
+  readonly isDoubted?: true;
 }
 
 export interface TraceStep {

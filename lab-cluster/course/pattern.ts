@@ -2,11 +2,22 @@
 import { goRegex } from '../cel/regex.ts';
 import type { FieldReader } from '../node/images/field-reader.ts';
 
+const MOST_MATCHES = 100;
+
 export function readPattern(reader: FieldReader, field: string): string | undefined {
   const pattern = reader.text(field);
   const compiled = pattern === undefined ? undefined : goRegex(pattern);
   if (typeof compiled === 'string') reader.addProblem(field, compiled);
   return pattern;
+}
+
+/** The first matches, in their order. */
+export function matchesOf(pattern: string, text: string): readonly { readonly start: number; readonly text: string }[] {
+  const compiled = goRegex(`(?m)${pattern}`);
+  if (typeof compiled === 'string') return [];
+  const [matcher, found] = [compiled.matcher(text), [] as { start: number; text: string }[]];
+  while (found.length < MOST_MATCHES && matcher.find()) found.push({ start: matcher.start(), text: matcher.group() ?? '' });
+  return found;
 }
 
 export function isMatch(pattern: string, text: string): boolean {

@@ -1,35 +1,55 @@
 // Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It only reads the cluster.
 import type { Cluster } from '../lab/cluster-types.ts';
-import type { World } from './check.ts';
+import { readsObjects, type World } from './check.ts';
 import { testCheck } from './checks/registry.ts';
-import { type Deed, recordDeeds } from './deeds.ts';
+import { type Deed, lengthOf, recordDeeds, withDeed } from './deeds.ts';
 import type { Lesson, LessonTask } from './lesson.ts';
 import type { GoalState, LessonState, TaskState, TraceStep } from './lesson-state.ts';
 import { type Attempt, type SavedAttempts, saveAttempts } from './saved-attempts.ts';
 import { traceOf } from './task-trace.ts';
+import { isEarned } from './text-origin.ts';
+import { type WrittenField, WrittenStatuses } from './written-statuses.ts';
+
+/** What the learner has done. The same record of the lesson's own solutions says what a learner may do. */
+export interface Conduct {
+  /** For each task. */
+  readonly deeds: readonly (readonly Deed[])[];
+  /** The plurals of the kinds whose status was written. */
+  readonly statuses: ReadonlySet<string>;
+}
+
+export interface ProgressOptions {
+  /** Runs the lesson's own solutions, which takes long. It is called only if a text or a status is in doubt. Without it, all count. */
+  readonly solved?: (() => Conduct) | undefined;
+  /** For a lesson that continues in a restored cluster. */
+  readonly attempts?: Attempt[];
+  readonly writtenFields?: readonly WrittenField[];
+}
 
 /** Logs and clocks change without a write. */
 const TEST_EVERY_US = 1_000_000;
-/** Older deeds of a task are forgotten. */
-const MOST_DEEDS = 2_000;
-const MOST_OUTPUT = 64 * 1024;
 const OPEN_GOAL: GoalState = { isMet: false, found: '', isLost: false };
 
 export class Progress {
   readonly lesson: Lesson;
   /** The place in history at which the learner took over. */
   startedAt: number;
+  /** How much the learner has sent and received in all tasks. */
+  readonly recorded = { deeds: 0, characters: 0 };
   #cluster: Cluster;
   #attempts: Attempt[];
   /** A drill is explained by its starting state, which the repair destroys. */
   readonly #startTrace: readonly TraceStep[] | undefined;
   /** The number of the last fault of a drill's starting state. */
   readonly #lastGivenFault: number;
+  readonly #solved: ProgressOptions['solved'];
+  #statuses: WrittenStatuses;
   #endRecording: () => void;
   #tested = { revision: -1, lifeCount: 0, timeUs: 0 };
 
-  /** `attempts`: those of a lesson that continues in a restored cluster. */
-  constructor(lesson: Lesson, cluster: Cluster, attempts?: Attempt[]) {
+  constructor(lesson: Lesson, cluster: Cluster, { solved, attempts, writtenFields = [] }: ProgressOptions = {}) {
+    this.#solved = solved;
+    this.#statuses = this.#statusesOf(cluster, writtenFields);
     this.#attempts = attempts ?? [newAttempt()];
     this.lesson = lesson;
     this.#cluster = cluster;
@@ -62,6 +82,10 @@ export class Progress {
     return this.hasOpenQuestion && this.task?.question?.pauses === true;
   }
 
+  get conduct(): Conduct {
+    return { deeds: this.#attempts.map(({ deeds }) => deeds), statuses: this.#statuses.plurals };
+  }
+
   get #attempt(): Attempt {
     return this.#attempts.at(-1) as Attempt;
   }
@@ -72,12 +96,13 @@ export class Progress {
     const last = this.#tested;
     if (revision === last.revision && lifeCount === last.lifeCount && timeUs - last.timeUs < TEST_EVERY_US) return;
     this.#tested = { revision, lifeCount, timeUs };
-    for (let task = this.task; task !== undefined && this.#test(task); task = this.task) this.#end('done');
+    const doubt = this.#statuses.update(this.#cluster);
+    for (let task = this.task; task !== undefined && this.#test(task, doubt); task = this.task) this.#end('done');
   }
 
   /** `text` has appeared in the learner's terminal. */
   print(text: string): void {
-    this.#record({ type: 'output', text: text.replaceAll('\r\n', '\n').slice(-MOST_OUTPUT), eventCount: this.#cluster.eventCount });
+    this.#record({ type: 'output', text, eventCount: this.#cluster.eventCount });
     this.observe();
   }
 
@@ -113,6 +138,7 @@ export class Progress {
     // A restored cluster numbers its faults anew.
     cluster.faults.hiddenUpTo = Math.min(this.#lastGivenFault, cluster.faults.records.at(-1)?.id ?? 0);
     this.#endRecording = recordDeeds(cluster, (deed) => this.#record(deed));
+    this.#statuses = this.#statusesOf(cluster, this.#statuses.fieldsAt(now));
     const reopened = this.#attempts.findIndex(({ end }) => end === undefined || end.at > now);
     this.#attempts = this.#attempts.slice(0, reopened + 1);
     const attempt = this.#attempt;
@@ -125,13 +151,16 @@ export class Progress {
 
   /** The same progress for a copy of the cluster. */
   copyFor(copy: Cluster): Progress {
-    const progress = new Progress(this.lesson, copy);
+    const progress = new Progress(this.lesson, copy, {
+      solved: this.#solved,
+      writtenFields: this.#statuses.fieldsAt(this.#cluster.eventCount),
+    });
     progress.#attempts = this.#attempts.map((attempt) => ({ ...attempt, marks: new Map(attempt.marks) }));
     return progress;
   }
 
   save(): SavedAttempts {
-    return saveAttempts(this.lesson, this.#attempts);
+    return saveAttempts(this.lesson, this.#attempts, this.#statuses.fieldsAt(this.#cluster.eventCount));
   }
 
   stop(): void {
@@ -155,14 +184,29 @@ export class Progress {
   }
 
   /** Returns whether the task is done. */
-  #test({ goals, hints }: LessonTask): boolean {
-    const attempt = this.#attempt;
-    const world: World = { cluster: this.#cluster, deeds: attempt.deeds, marks: attempt.marks, test: (check) => testCheck(check, world) };
+  #test({ goals, hints }: LessonTask, doubt: string | undefined): boolean {
+    const [attempt, solved, { current }] = [this.#attempt, this.#solved, this];
+    const { deeds, marks } = attempt;
+    const forHints: World = {
+      cluster: this.#cluster,
+      deeds,
+      marks,
+      doubt: undefined,
+      isEarned: undefined,
+      test: (check) => testCheck(check, forHints),
+    };
+    const world: World = {
+      ...forHints,
+      doubt,
+      isEarned: solved && ((pattern) => isEarned(pattern, deeds, () => solved().deeds[current] ?? [])),
+      test: (check) => testCheck(check, world),
+    };
     attempt.goals = goals.map(({ check }) => {
       const { holds, text, isLost = false } = world.test(check);
+      if (doubt !== undefined && !isLost && readsObjects(check)) return { isMet: false, found: doubt, isLost, isDoubted: true };
       return { isMet: holds, found: holds ? '' : text, isLost };
     });
-    const fitting = hints.flatMap(({ when }, index) => (when !== undefined && world.test(when).holds ? [index] : []));
+    const fitting = hints.flatMap(({ when }, index) => (when !== undefined && forHints.test(when).holds ? [index] : []));
     attempt.hints = [...fitting, ...hints.flatMap(({ when }, index) => (when === undefined ? [index] : []))];
     return !this.hasOpenQuestion && attempt.goals.every(({ isMet }) => isMet);
   }
@@ -176,11 +220,14 @@ export class Progress {
 
   /** The cluster may be in the middle of an event, so the test comes later. */
   #record(deed: Deed): void {
-    const kept = this.#attempt.deeds.slice(-MOST_DEEDS);
-    let output = 0;
-    const tooOld = kept.findLastIndex((each) => each.type === 'output' && (output += each.text.length) > MOST_OUTPUT);
-    this.#attempt.deeds = [...kept.filter((each, index) => index > tooOld || each.type !== 'output'), deed];
+    this.recorded.deeds++;
+    this.recorded.characters += lengthOf(deed);
+    this.#attempt.deeds = withDeed(this.#attempt.deeds, deed);
     this.#tested.revision = -1;
+  }
+
+  #statusesOf(cluster: Cluster, fields: readonly WrittenField[]): WrittenStatuses {
+    return new WrittenStatuses(cluster, (plural) => this.#solved?.().statuses.has(plural) ?? true, fields);
   }
 
   #testAgain(): void {

@@ -18,7 +18,8 @@ export const FOLDER_LIMITS = { files: 200, characters: 2_000_000 } as const;
 const MOST_TASKS = 50;
 const MOST_WORKERS = 20;
 
-export function readLesson(folder: LessonFolder): ReadLesson {
+export function readLesson(given: LessonFolder): ReadLesson {
+  const folder = withPlainLines(given);
   const texts = Object.values(folder);
   if (texts.length > FOLDER_LIMITS.files || texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters)
     return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`] };
@@ -32,9 +33,14 @@ export function readLesson(folder: LessonFolder): ReadLesson {
   return problems.length === 0 ? { lesson } : { problems };
 }
 
+/** Editors and git on Windows add a byte order mark and carriage returns. A shell takes both for parts of a command. */
+export function withPlainLines(files: LessonFolder): LessonFolder {
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')]));
+}
+
 function parse(text: string | undefined): object | string {
   if (text === undefined) return 'the file does not exist';
-  const document = parseDocument(text.replace(/^\uFEFF/, ''), { stringKeys: true });
+  const document = parseDocument(text, { stringKeys: true });
   const [error] = document.errors;
   if (error !== undefined) return `not valid YAML: ${error.message.split('\n')[0]?.replace(/:$/, '')}`;
   try {

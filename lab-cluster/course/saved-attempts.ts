@@ -3,6 +3,7 @@ import type { Mark } from './check.ts';
 import type { Deed } from './deeds.ts';
 import type { Lesson } from './lesson.ts';
 import type { GoalState, TraceStep } from './lesson-state.ts';
+import type { WrittenField } from './written-statuses.ts';
 
 /** What is known of a task that has begun. Each `at` is the cluster's number of events. */
 export interface Attempt {
@@ -15,17 +16,20 @@ export interface Attempt {
 }
 
 export interface SavedAttempts {
-  /** The goals of the lesson, as JSON. The attempts fit only a lesson with the same goals. */
+  /** The goals of the lesson, as JSON. The attempts fit only a lesson with the same goals, or with more after them. */
   readonly goals: string;
   /** A mark names its check by the position in `objectsIn` of the task's goals and hints. */
   readonly attempts: readonly (Omit<Attempt, 'marks'> & { readonly marks: readonly (readonly [number, Mark])[] })[];
+  /** The statuses that the learner wrote and that are still stored. */
+  readonly writtenFields?: readonly WrittenField[];
 }
 
 /** A restored cluster has a new trace, and counts its events from 0. So everything that is saved happened at event 0. */
-export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[]): SavedAttempts {
+export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], written: readonly WrittenField[]): SavedAttempts {
   const checks = checksOf(lesson);
   return {
     goals: JSON.stringify(checks),
+    writtenFields: written.flatMap((each) => (each.end === undefined ? [{ ...each, at: 0 }] : [])),
     attempts: attempts.map(({ marks, deeds, goals, hints, answer, end }, task) => {
       const objects = objectsIn(checks[task]);
       return {
@@ -40,17 +44,23 @@ export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[]): Save
   };
 }
 
-/** Undefined if the goals of the lesson have changed since the attempts were saved. */
+/** Undefined if goals of the lesson have changed since the attempts were saved. A task may have got more goals at its end. */
 export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | undefined {
-  const checks = checksOf(lesson);
+  const counts = (JSON.parse(saved.goals) as readonly (readonly unknown[][])[]).map(([goals]) => goals?.length);
+  const checks = checksOf(lesson).map(([goals, hints], task) => [goals.slice(0, counts[task]), hints]);
   if (saved.goals !== JSON.stringify(checks)) return undefined;
   return saved.attempts.map((attempt, task) => {
     const objects = objectsIn(checks[task]);
-    return { ...attempt, marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])) };
+    const added: GoalState = { isMet: attempt.end?.status === 'done', found: '', isLost: false };
+    return {
+      ...attempt,
+      goals: lesson.tasks[task]?.goals.map((_, index) => attempt.goals[index] ?? added) ?? [],
+      marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])),
+    };
   });
 }
 
-function checksOf({ tasks }: Lesson): readonly unknown[] {
+function checksOf({ tasks }: Lesson): readonly (readonly [goals: readonly unknown[], hints: readonly unknown[]])[] {
   return tasks.map(({ goals, hints }) => [goals.map(({ check }) => check), hints.map(({ when }) => when)]);
 }
 

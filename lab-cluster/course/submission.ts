@@ -1,5 +1,7 @@
 // Decides what the files of a submission do in each task of a lesson.
+import { parseAllDocuments } from 'yaml';
 import type { Lesson, LessonTask } from './lesson.ts';
+import { withPlainLines } from './read-lesson.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -8,9 +10,12 @@ export interface Submission {
   /** One for each task. Empty if the submission does nothing in it. */
   readonly scripts: readonly string[];
   readonly hasOnlyManifests: boolean;
+  /** For each task: whether it applies a manifest that the lesson has not given to the learner. */
+  readonly hasOwnManifest: readonly boolean[];
 }
 
 const WHOLE_SCRIPT = 'solution.sh';
+const MANIFEST = /\.(?:ya?ml|json)$/i;
 /** A person reads between two commands. Without a pause, a script would be tasks ahead of the cluster. */
 const PAUSES = ['kubectl', 'kubelab']
   .map((name) => `${name}() { command ${name} "$@"; local code=$?; sleep 15; return $code; }; `)
@@ -18,19 +23,25 @@ const PAUSES = ['kubectl', 'kubelab']
 const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|label|annotate)\b/;
 
 /** A submission has a script for each task, or one for the whole lesson, or only manifests. */
-export function readSubmission({ tasks }: Lesson, given: Files): Submission {
-  const files = withoutTopFolder(given, tasks);
+export function readSubmission({ tasks, files: lessonFiles }: Lesson, given: Files): Submission {
+  const files = withoutTopFolder(withPlainLines(given), tasks);
   const paths = Object.keys(files).sort();
   const first = tasks.findIndex(({ goals }) => goals.length > 0);
   const hasOnlyManifests = !paths.some((path) => path === WHOLE_SCRIPT || /^task-\d+\.sh$/.test(path));
   const whole = files[WHOLE_SCRIPT] && (tasks.length > 1 ? PAUSES : '') + files[WHOLE_SCRIPT];
-  const scripts = tasks.map((task, index) => {
-    if (!hasOnlyManifests) return (files[`task-${index + 1}.sh`] ?? (index === first ? whole : '') ?? '').replaceAll('\r\n', '\n');
+  const manifests = tasks.map((task, index) => {
     // A file belongs to the tasks that open it, and all others to the first task.
     const isOwn = (path: string): boolean => opens(task, path) || (index === first && !tasks.some((each) => opens(each, path)));
-    return task.goals.length === 0 ? '' : applying(paths.filter((path) => /\.(?:ya?ml|json)$/i.test(path) && isOwn(path)));
+    return hasOnlyManifests && task.goals.length > 0 ? paths.filter((path) => MANIFEST.test(path) && isOwn(path)) : [];
   });
-  return { files, scripts, hasOnlyManifests };
+  const scripts = manifests.map((own, index) =>
+    hasOnlyManifests ? applying(own) : (files[`task-${index + 1}.sh`] ?? (index === first ? whole : '') ?? ''),
+  );
+  const known = new Set(
+    Object.entries(lessonFiles).flatMap(([path, text]) => (hasOnlyManifests && MANIFEST.test(path) ? documentsOf(text) : [])),
+  );
+  const hasOwnManifest = manifests.map((own) => own.some((path) => documentsOf(files[path] ?? '').some((each) => !known.has(each))));
+  return { files, scripts, hasOnlyManifests, hasOwnManifest };
 }
 
 /** Whether the task is about commands. Otherwise the learner could have written a manifest for it. */
@@ -46,12 +57,28 @@ export function givenCommands({ text }: LessonTask): readonly string[] {
   return [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, script = '']) => script);
 }
 
+/** One word for the shell. */
+export function quoted(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** What each document of a manifest says, without its comments and layout. */
+function documentsOf(text: string): readonly string[] {
+  try {
+    const documents = [...parseAllDocuments(text, { uniqueKeys: false })];
+    return documents.map((each) => (each.errors.length > 0 ? text : JSON.stringify(each.toJS()))).filter((each) => each !== 'null');
+  } catch {
+    // The aliases are unknown or too many.
+    return [text];
+  }
+}
+
 function compact(script: string): string {
   return script.replaceAll(/(?:\\\n|\s)+/g, ' ').trim();
 }
 
 function applying(paths: readonly string[]): string {
-  const flags = paths.map((path) => `-f './${path.replaceAll("'", "'\\''")}'`).join(' ');
+  const flags = paths.map((path) => `-f ${quoted(`./${path}`)}`).join(' ');
   // The second try is for objects whose namespace is in a later file, and for objects that must be created again to change.
   return flags === '' ? '' : `kubectl apply ${flags} 2>/dev/null || kubectl apply --force ${flags}`;
 }

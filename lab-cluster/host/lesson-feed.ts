@@ -65,6 +65,9 @@ export class LessonFeed {
 function shownState(progress: Progress): LessonState {
   const state = progress.state();
   if (progress.lesson.kind !== 'drill') return state;
-  const tasks = state.tasks.map((task) => ({ ...task, goals: task.goals.map((goal) => (goal.isLost ? goal : { ...goal, found: '' })) }));
+  const tasks = state.tasks.map((task) => ({
+    ...task,
+    goals: task.goals.map((goal) => (goal.isLost || goal.isDoubted ? goal : { ...goal, found: '' })),
+  }));
   return { ...state, tasks };
 }

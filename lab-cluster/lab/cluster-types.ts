@@ -131,6 +131,18 @@ export interface ClusterParts extends NetworkSources {
   readonly store: StoreObserver;
   /** The kubectl process on the user's laptop. */
   readonly kubectl: KubectlProcess;
+  /** A lesson listens here. That changes no history. */
+  readonly answers: { recorder?: (answer: Answer) => void };
+}
+
+/** Text that a program of the user's computer has got from the cluster. */
+export interface Answer {
+  /** `kubectl`, `ssh`, or `connection` for what arrives on a connection to a Service or node. */
+  readonly program: string;
+  /** Its arguments, and the input that it has passed on. */
+  readonly command: string;
+  readonly isError: boolean;
+  readonly text: string;
 }
 
 /** A result of an input. The simulation delivers it when it has run that far. `span` is the span of the input in the trace. */

@@ -20,6 +20,8 @@ export interface StoredChange {
   readonly revision: number;
   /** The object after the write. Undefined if the write deleted it. */
   readonly next: KubeObject | undefined;
+  /** The step of the commit in the trace, or 0. */
+  readonly span: SpanId;
 }
 
 /** Prefix of a registry key → plural: `minions/` → `nodes`. Longest first, because some contain others. */
@@ -160,7 +162,7 @@ export class StoreObserver {
     const changes: StoredChange[] = [];
     for (const event of archived ?? (events.ok ? events.value : [])) {
       const named = objectOfKey(event.key);
-      if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: objectIn(event) });
+      if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: objectIn(event), span: event.commit.span });
     }
     return changes;
   }

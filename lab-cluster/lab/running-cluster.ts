@@ -109,7 +109,7 @@ export class RunningCluster implements Cluster {
     const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
     this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
     this.#store = new StoreObserver(store, this.#archive);
-    this.parts = { kernel, machines, kubectl, store: this.#store, packets };
+    this.parts = { kernel, machines, kubectl, store: this.#store, packets, answers: {} };
     this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));

@@ -1,28 +1,55 @@
 // `kubelab grade`: prints each goal of a lesson for a learner's files, and writes them as JUnit XML.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { type GradedTask, grade as gradeFiles } from '../index.ts';
+import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
 import type { GradeArguments } from './course-arguments.ts';
-import { lessonAt, readFolder } from './lesson-folder.ts';
+import { type FolderContent, folderOf, lessonAt, readFolder, refuseLinks } from './lesson-folder.ts';
 import type { Output } from './run.ts';
 
 const SHOWN_LINES = 10;
+const SHOWN_FILES = 5;
 
 /** Returns the exit code. */
 export function grade({ lesson: named, submission, junit }: GradeArguments, output: Output): 0 | 1 {
   try {
     const lesson = lessonAt(named);
-    const tasks = gradeFiles(lesson, readFolder(submission));
-    for (const line of [lesson.title, ...tasks.flatMap(taskLines), summary(tasks)]) output.out(printable(line));
-    if (junit !== undefined) {
+    if (junit !== undefined) for (const folder of [folderOf(named), submission]) refuseLinks(folder, junit);
+    const report = (tasks: readonly GradedTask[]): void => {
+      if (junit === undefined) return;
       mkdirSync(path.dirname(junit), { recursive: true });
-      writeFileSync(junit, junitOf(lesson.title, tasks));
-    }
+      writeFileSync(junit, junitOf(lesson.title, nameOf(submission), tasks));
+    };
+    const { files, ignored } = contentOf(submission, lesson, report);
+    const tasks = gradeFiles(lesson, files);
+    const notes = ignored.length === 0 ? [] : [`Ignored, beyond the limits of a submission: ${listed(ignored)}`];
+    for (const line of [lesson.title, ...tasks.flatMap(taskLines), ...notes, summary(tasks)]) output.out(printable(line));
+    report(tasks);
     return gradedGoals(tasks).every(({ isMet }) => isMet) ? 0 : 1;
   } catch (error) {
     output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
     return 1;
   }
+}
+
+/** A submission that cannot be read gets a report, too. Otherwise it would be missing from the results of its class. */
+function contentOf(submission: string, lesson: Lesson, report: (tasks: readonly GradedTask[]) => void): FolderContent {
+  try {
+    return readFolder(submission);
+  } catch (error) {
+    if (existsSync(submission)) report(failAll(lesson, (error as Error).message));
+    throw error;
+  }
+}
+
+/** The path from the working folder, which tells `alice/week-1` from `bob/week-1`. */
+function nameOf(submission: string): string {
+  const names = path.relative('.', submission).split(path.sep);
+  const isBelow = !['', '..'].includes(names[0] ?? '') && !path.isAbsolute(names.join(path.sep));
+  return isBelow ? names.join('/') : path.basename(path.resolve(submission));
+}
+
+function listed(names: readonly string[]): string {
+  return names.slice(0, SHOWN_FILES).join(', ') + (names.length > SHOWN_FILES ? ` and ${names.length - SHOWN_FILES} more` : '');
 }
 
 function gradedGoals(tasks: readonly GradedTask[]): GradedTask['goals'] {
@@ -39,18 +66,19 @@ function taskLines({ title, goals, output, skipped }: GradedTask): readonly stri
 }
 
 function summary(tasks: readonly GradedTask[]): string {
-  const goals = gradedGoals(tasks);
-  const earned = goals.reduce((sum, goal) => sum + goal.earned, 0);
-  const points = goals.reduce((sum, goal) => sum + goal.points, 0);
+  const [all, goals] = [tasks.flatMap((task) => task.goals), gradedGoals(tasks)];
+  const pointsOf = (some: typeof goals): number => some.reduce((sum, goal) => sum + goal.points, 0);
+  const [earned, points] = [goals.reduce((sum, goal) => sum + goal.earned, 0), pointsOf(all)];
   const skipped = tasks.filter((task) => task.skipped !== undefined).length;
   const notes = [
-    ...(skipped === 0 ? [] : [`${skipped} of ${tasks.length} tasks skipped`]),
+    ...(skipped === 0 ? [] : [`${skipped} of ${tasks.length} tasks skipped, with ${points - pointsOf(goals)} of the points`]),
     ...(goals.some((goal) => goal.isMet && goal.earned < goal.points) ? ['a task earns nothing while a goal with 0 points fails'] : []),
   ];
-  return [`${earned} of ${points} points, ${goals.filter(({ isMet }) => isMet).length} of ${goals.length} goals`, ...notes].join('; ');
+  return [`${earned} of ${points} points, ${goals.filter(({ isMet }) => isMet).length} of ${all.length} goals`, ...notes].join('; ');
 }
 
-function junitOf(lesson: string, tasks: readonly GradedTask[]): string {
+/** GitLab and Jenkins merge cases that have the same class and name, so the class has the name of the submission. */
+function junitOf(lesson: string, submission: string, tasks: readonly GradedTask[]): string {
   const counts = (some: readonly GradedTask[]): string => {
     const [all, graded] = [some.flatMap(({ goals }) => goals), gradedGoals(some)];
     return `tests="${all.length}" failures="${graded.filter(({ isMet }) => !isMet).length}" skipped="${all.length - graded.length}"`;
@@ -58,7 +86,7 @@ function junitOf(lesson: string, tasks: readonly GradedTask[]): string {
   const suites = tasks.flatMap((task) => [
     `  <testsuite name="${xml(task.title)}" ${counts([task])}>`,
     ...task.goals.flatMap((goal) => [
-      `    <testcase classname="${xml(task.title)}" name="${xml(goal.title)}">`,
+      `    <testcase classname="${xml(`${submission}: ${task.title}`)}" name="${xml(goal.title)}">`,
       ...resultLines(goal, task.skipped),
       '    </testcase>',
     ]),

@@ -14,9 +14,9 @@ function isSound(named: string, output: Output): boolean {
     const lesson = lessonAt(named);
     let failed = 0;
     output.out(`${lesson.title} (${named})`);
-    for (const { field, claim, problem } of trialsOf(lesson)) {
-      output.out(problem === undefined ? `  ok    ${field}: ${claim}` : `  FAIL  ${field}: ${problem}`);
-      if (problem !== undefined) failed++;
+    for (const { field, claim, problem, isWarning } of trialsOf(lesson)) {
+      output.out(problem === undefined ? `  ok    ${field}: ${claim}` : `  ${isWarning ? 'warn' : 'FAIL'}  ${field}: ${problem}`);
+      if (problem !== undefined && isWarning !== true) failed++;
     }
     return failed === 0;
   } catch (error) {

@@ -60,9 +60,9 @@ export interface GoalOptions {
 export function goalList({ goals }: LessonTask, states: readonly GoalState[], { showsFound, showsPoints }: GoalOptions): Part {
   if (goals.length === 0) return nothing;
   return html`<ul class="goals" aria-label="Goals">${goals.map(({ title, points }, index) => {
-    const { isMet = false, isLost = false, found = '' } = states[index] ?? {};
+    const { isMet = false, isLost = false, isDoubted = false, found = '' } = states[index] ?? {};
     const mark = isMet ? icon('check', 'met') : isLost ? icon('close', 'lost') : html`<span class="open"></span>`;
-    const detail = `${showsFound && found !== '' ? `Now: ${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
+    const detail = `${(showsFound || isDoubted) && found !== '' ? `Now: ${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
     const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}

@@ -1,10 +1,14 @@
 // `requested`, `printed` and `sent`: the learner has done something during the task.
 import { defineCheck } from '../check.ts';
+import type { Deed } from '../deeds.ts';
 import { namedKind, unknownKind } from '../selection.ts';
-import { isMatch, readPattern } from '../pattern.ts';
+import { readPattern } from '../pattern.ts';
+import { isShown } from '../text-origin.ts';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'read', 'any'] as const;
 const READS = new Set(['get', 'list', 'watch']);
+/** Goals are tested after every write, and a search through all output takes long. Each new deed makes a new list. */
+const verdicts = new WeakMap<readonly Deed[], Map<string, { readonly isShown: boolean; isEarned?: boolean }>>();
 
 export const requested = defineCheck({
   key: 'requested',
@@ -39,9 +43,13 @@ function failureText(last: { readonly resource: string; readonly name: string; r
 export const printed = defineCheck({
   key: 'printed',
   read: (reader) => readPattern(reader, 'printed') ?? '',
-  test(pattern, { deeds }) {
-    const holds = isMatch(pattern, deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join(''));
-    return { holds, text: holds ? 'The terminal has shown it.' : 'The terminal has not shown it yet.' };
+  test(pattern, { deeds, isEarned }) {
+    const known = verdicts.get(deeds) ?? new Map<string, { readonly isShown: boolean; isEarned?: boolean }>();
+    const found = known.get(pattern) ?? { isShown: isShown(pattern, deeds) };
+    verdicts.set(deeds, known.set(pattern, found));
+    if (!found.isShown) return { holds: false, text: 'The terminal has not shown it yet.' };
+    if (isEarned === undefined || (found.isEarned ??= isEarned(pattern))) return { holds: true, text: 'The terminal has shown it.' };
+    return { holds: false, text: 'The terminal has shown the text, but not as an answer of the cluster to your command.' };
   },
 });
 

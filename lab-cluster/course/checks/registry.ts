@@ -1,7 +1,7 @@
 // Lists the kinds of checks, and reads and tests a check of any kind.
 import type { FieldReader } from '../../node/images/field-reader.ts';
 import type { Check, CheckKind, Verdict, World } from '../check.ts';
-import { can } from './can.ts';
+import { can, mayOnly } from './can.ts';
 import { etcd } from './etcd.ts';
 import { fault } from './fault.ts';
 import { printed, requested, sent } from './learner.ts';
@@ -17,6 +17,7 @@ const checkKinds: readonly CheckKind[] = [
   logs,
   reach,
   can,
+  mayOnly,
   running,
   etcd,
   fault,

@@ -1,11 +1,11 @@
 // `once`, `always` and `holds`: checks about the history of the task. Each remembers one instant.
-import { defineCheck, type Mark, type World } from '../check.ts';
+import { type Check, defineCheck, type Mark, readsObjects, type Verdict, type World } from '../check.ts';
 
 export const once = defineCheck({
   key: 'once',
   read: (reader, readInner) => ({ inner: reader.group('once', readInner) }),
   test(fields, world) {
-    const verdict = fields.inner && !world.marks.has(fields) ? world.test(fields.inner) : undefined;
+    const verdict = fields.inner && !world.marks.has(fields) ? believed(fields.inner, world) : undefined;
     if (verdict?.holds === false) return { holds: false, text: verdict.text };
     return { holds: true, text: markOf(fields, world, verdict?.text).text };
   },
@@ -28,7 +28,7 @@ export const holds = defineCheck({
     return { inner: reader.group('holds', readInner), forMs: reader.duration('for') ?? 0 };
   },
   test(fields, world) {
-    const verdict = fields.inner && world.test(fields.inner);
+    const verdict = fields.inner && believed(fields.inner, world);
     if (verdict?.holds !== true) {
       world.marks.delete(fields);
       return { holds: false, text: verdict?.text ?? '' };
@@ -38,6 +38,12 @@ export const holds = defineCheck({
     return { holds: false, text: `It has held for ${Math.floor(heldMs / 1000)} of ${Math.ceil(fields.forMs / 1000)} seconds.` };
   },
 });
+
+/** A moment in which the learner's own status was stored must not be remembered. */
+function believed(inner: Check, world: World): Verdict {
+  const verdict = world.test(inner);
+  return world.doubt !== undefined && readsObjects(inner) ? { holds: false, text: world.doubt } : verdict;
+}
 
 /** The instant that the check remembers. The first call sets it. */
 function markOf(fields: object, { marks, cluster }: World, text = ''): Mark {

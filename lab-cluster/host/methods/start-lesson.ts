@@ -1,6 +1,6 @@
 // Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
 import type { Lesson } from '../../course/lesson.ts';
-import { LessonRun, optionsOf, prepare } from '../../course/lesson-run.ts';
+import { LessonRun, optionsOf, prepare, solvedRun } from '../../course/lesson-run.ts';
 import { Progress } from '../../course/progress.ts';
 import { loadAttempts } from '../../course/saved-attempts.ts';
 import type { Lab } from '../lab.ts';
@@ -38,7 +38,9 @@ function continueKept(lab: Lab, lesson: Lesson, options: LabOptions): Promise<St
   const follow = (cluster: Lab['cluster']): void => {
     // Goals are tested only when the containers run again, because the restart is not the learner's doing.
     cluster.runToIdle(RESTART_LIMIT_US);
-    lab.lesson.set(new Progress(lesson, cluster, attempts));
+    lab.lesson.set(
+      new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }),
+    );
     // The editor needs the progress before the answer.
     lab.lesson.update();
   };

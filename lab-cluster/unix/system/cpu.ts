@@ -17,6 +17,8 @@ const QUICK_US = 200_000;
 const SLOW_US = 3_000_000;
 /** The share of the limit that a container may always use without counting as busy. */
 const FREE_SHARE = 0.05;
+/** Later processes of the same instant wait for the CPU first. Otherwise processes that only start others would stop the clock. */
+const MOST_STARTS_AT_ONCE = 4096;
 /** As for a container without a request. */
 const LEAST_WEIGHT = 2;
 
@@ -42,6 +44,7 @@ export class Cpu implements CpuUser {
   stepUs = STEP_US.first;
   #recentUs = 0;
   #recentAtUs = 0;
+  #starts = { atUs: 0, count: 0 };
 
   constructor(clock: Clock, { limit, background, weight = LEAST_WEIGHT, pool = new CpuPool(limit) }: CpuOptions) {
     this.#clock = clock;
@@ -62,7 +65,9 @@ export class Cpu implements CpuUser {
 
   /** The CPU time to start a process now. */
   startUs(): number {
-    return this.#price(START_US);
+    if (this.#starts.atUs !== this.#clock.nowUs) this.#starts = { atUs: this.#clock.nowUs, count: 0 };
+    const us = this.#price(START_US);
+    return ++this.#starts.count > MOST_STARTS_AT_ONCE ? SLICE_US : us;
   }
 
   /** Counts CPU time for which no process waits. */

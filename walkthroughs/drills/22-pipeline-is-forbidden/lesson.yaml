@@ -26,13 +26,19 @@ tasks:
         resource: deployments
         as: system:serviceaccount:ci:deployer
         namespace: shop
-      - title: It may do nothing more
+      - title: It may not read Secrets, delete Deployments or work elsewhere
         points: 0
         not:
           any:
             - { can: get, resource: secrets, as: system:serviceaccount:ci:deployer, namespace: shop }
             - { can: delete, resource: deployments, as: system:serviceaccount:ci:deployer, namespace: shop }
             - { can: patch, resource: deployments, as: system:serviceaccount:ci:deployer }
+      - title: It may do nothing more
+        points: 0
+        mayOnly: [get, list, watch, patch]
+        resources: [deployments]
+        as: system:serviceaccount:ci:deployer
+        namespace: shop
     hints:
       - when: { can: patch, resource: deployments, as: system:serviceaccount:ci:deployer }
         say: Now the pipeline may change every namespace. Click **Undo**, and repair the Role and binding in `shop`.

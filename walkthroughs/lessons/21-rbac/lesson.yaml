@@ -58,6 +58,11 @@ tasks:
         as: jane
       - title: Jane may not delete them
         not: { can: delete, resource: pods, as: jane }
+      - title: Jane may only read
+        points: 0
+        mayOnly: [get, list, watch]
+        as: jane
+        namespace: "*"
     hints:
       - when: { can: delete, resource: pods, as: jane }
         say: This role allows far more than reading. Delete the binding, and use `--role=reader`.
@@ -87,6 +92,11 @@ tasks:
         all: [{ can: list, resource: deployments, as: jane }, { can: list, resource: pods, as: jane }]
       - title: Jane may not read Secrets
         not: { any: [{ can: get, resource: secrets, as: jane }, { can: list, resource: secrets, as: jane }] }
+      - title: Jane may only read
+        points: 0
+        mayOnly: [get, list, watch]
+        as: jane
+        namespace: "*"
     hints:
       - when: { any: [{ can: get, resource: secrets, as: jane }, { can: list, resource: secrets, as: jane }] }
         say: A `*` allows every resource, and that includes Secrets. Name `deployments`.
@@ -127,6 +137,11 @@ tasks:
         as: system:serviceaccount:default:monitor
       - title: monitor may not delete them
         not: { can: delete, resource: pods, as: "system:serviceaccount:default:monitor" }
+      - title: monitor may only read
+        points: 0
+        mayOnly: [get, list, watch]
+        as: system:serviceaccount:default:monitor
+        namespace: "*"
     hints:
       - when: { can: delete, resource: pods, as: "system:serviceaccount:default:monitor" }
         say: With this role, a fault in the monitor could destroy the cluster. Delete the binding, and use `view`.

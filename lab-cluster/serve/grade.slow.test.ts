@@ -65,10 +65,64 @@ test('exits with 0 if every goal is met', () => {
   expect(run('grade', lesson, '--submission', submission).code).toBe(0);
 });
 
-test('leaves out the links of a submission', () => {
+test('ignores a screenshot that is too large, and names the submission in each JUnit case', () => {
+  const junit = path.join(root, 'alice.xml');
+  const submission = folderWith('alice', { 'solution.sh': 'kubectl create cm a; kubectl create cm b', 'proof.png': 'x'.repeat(2_500_000) });
+  const { code, lines } = run('grade', lesson, '--submission', submission, '--junit', junit);
+  expect([code, lines.at(-2)]).toEqual([0, 'Ignored, beyond the limits of a submission: proof.png']);
+  expect(readFileSync(junit, 'utf8').match(/<testcase classname="alice: Create/g)).toHaveLength(2);
+});
+
+test('writes JUnit for a submission that it refuses', () => {
+  const junit = path.join(root, 'huge.xml');
+  const submission = folderWith('huge', { 'a.yaml': 'x'.repeat(2_000_001) });
+  expect(run('grade', lesson, '--submission', submission, '--junit', junit).code).toBe(1);
+  expect(readFileSync(junit, 'utf8').match(/<failure message=".*is too large/g)).toHaveLength(2);
+});
+
+test('counts skipped tasks in the total, and exits with 0 for right manifests', () => {
+  const mixed = folderWith('mixed', {
+    'lesson.yaml': `title: Mixed
+tasks:
+  - { title: Write, goals: [{ title: a, object: cm/a }] }
+  - { title: Look, goals: [{ title: b, requested: list, resource: nodes, points: 2 }], solution: kubectl get nodes }
+`,
+  });
+  const submission = folderWith('manifests', { 'a.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }' });
+  const { code, lines } = run('grade', mixed, '--submission', submission);
+  expect([code, lines.at(-1)]).toEqual([0, '1 of 3 points, 1 of 2 goals; 1 of 2 tasks skipped, with 2 of the points']);
+});
+
+test('names a cheat that a lesson accepts, and still exits with 0', () => {
+  const easy = folderWith('easy', {
+    'lesson.yaml': 'title: Easy\ntasks: [{ title: A, goals: [{ title: G, printed: well }], solution: echo well }]',
+  });
+  const { code, lines } = run('lesson', 'check', easy);
+  expect(code).toBe(0);
+  expect(lines).toContainEqual(expect.stringMatching(/^ {2}warn {2}tasks\[0\]: accepts the cheat "echo the expected text"/));
+});
+
+test('neither reads nor writes through a linked folder of a submission', () => {
+  const [outside, submission] = [folderWith('outside', { 'a.yaml': 'secret' }), folderWith('linked', { 'solution.sh': 'true' })];
+  // Windows allows a junction without special rights, and other systems make a link of it.
+  symlinkSync(outside, path.join(submission, 'out'), 'junction');
+  expect(readFolder(submission).files).toEqual({ 'solution.sh': 'true' });
+  const { code, lines } = run('grade', lesson, '--submission', submission, '--junit', path.join(submission, 'out', 'a.yaml'));
+  expect([code, lines]).toEqual([1, [expect.stringContaining('is a link')]]);
+  expect(readFileSync(path.join(outside, 'a.yaml'), 'utf8')).toBe('secret');
+});
+
+test('keeps paths with .. inside the simulation', () => {
+  const outside = folderWith('near', { 'a.txt': 'secret' });
+  const submission = folderWith('dots', { 'solution.sh': 'cat ../near/a.txt; mkdir -p ../near; echo mine > ../near/a.txt' });
+  expect(run('grade', lesson, '--submission', submission).lines.join('\n')).toContain('No such file or directory');
+  expect(readFileSync(path.join(outside, 'a.txt'), 'utf8')).toBe('secret');
+});
+
+test.skipIf(process.platform === 'win32')('leaves out the links of a submission', () => {
   const submission = folderWith('links', { 'a.yaml': 'a', '.hidden': '' });
   symlinkSync(path.join(lesson, 'lesson.yaml'), path.join(submission, 'answers.txt'));
-  expect(readFolder(submission)).toEqual({ 'a.yaml': 'a' });
+  expect(readFolder(submission).files).toEqual({ 'a.yaml': 'a' });
 });
 
 test('says what is wrong with the arguments', () => {
@@ -80,7 +134,7 @@ test('says what is wrong with the arguments', () => {
 });
 
 test('checks a lesson, and names the file and field of a mistake in it', () => {
-  expect(run('lesson', 'check', lesson)).toMatchObject({ code: 0, lines: { length: 3 } });
+  expect(run('lesson', 'check', lesson)).toMatchObject({ code: 0, lines: { length: 4 } });
   const wrong = folderWith('wrong', { 'lesson.yaml': 'tasks: [{ title: A, goals: [{ title: G, running: etcd }] }]' });
   expect(run('lesson', 'check', wrong)).toEqual({ code: 1, lines: [`error: ${path.join(wrong, 'lesson.yaml')}: title: is required`] });
 });

@@ -1,24 +1,16 @@
 // Tests checks, the author's trials, grading and drafts in whole clusters.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { stringify } from 'yaml';
-import { trialsOf } from './check-lesson.ts';
+import { lessonOf, problemsIn } from '../testing/course.ts';
+import { solutionTrials, trialsOf } from './check-lesson.ts';
 import { draftLesson } from './draft-lesson.ts';
 import { grade } from './grade.ts';
 import type { Lesson } from './lesson.ts';
 import { LessonRun, startHeadless } from './lesson-run.ts';
 import { Progress } from './progress.ts';
-import { readLesson } from './read-lesson.ts';
-
-function lessonOf(fields: object | string, files: Readonly<Record<string, string>> = {}): Lesson {
-  const read = readLesson({ 'lesson.yaml': typeof fields === 'string' ? fields : stringify({ title: 'T', ...fields }), ...files });
-  if ('problems' in read) throw new Error(read.problems.join('\n'));
-  return read.lesson;
-}
 
 const task = (goal: object, more: object = {}): object => ({ title: 'A', goals: [{ title: 'G', ...goal }], ...more });
 const NEVER = { title: 'N', object: 'secret/never' };
-const problemsOf = (lesson: Lesson): readonly string[] =>
-  [...trialsOf(lesson)].flatMap(({ field, problem }) => (problem === undefined ? [] : [`${field}: ${problem}`]));
+const problemsOf = (lesson: Lesson): readonly string[] => problemsIn(trialsOf(lesson));
 
 describe('a check', () => {
   let cluster: Progress['cluster'];
@@ -60,6 +52,11 @@ describe('a check', () => {
     [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
     [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],
     [{ can: 'list', resource: 'pods', as: 'jane', namespace: '*' }, 'jane may not list pods in the whole cluster.'],
+    [{ mayOnly: ['get', 'list', 'watch'], as: 'jane' }, ''],
+    [{ mayOnly: ['get'], as: 'system:serviceaccount:default:default', resources: ['pods'] }, ''],
+    [{ mayOnly: ['get', 'list'], as: 'jane' }, expect.stringMatching(/^jane may also watch \S+ in default\.$/)],
+    [{ mayOnly: ['get', 'list', 'watch'], as: 'jane', namespace: 'shop' }, expect.stringMatching(/^jane may also get \S+ in default\.$/)],
+    [{ mayOnly: ['get', 'list', 'watch'], as: 'jane', resources: ['pods'] }, expect.stringMatching(/^jane may also get /)],
     [{ etcd: { quorum: true, members: 1, leader: 'any', alarm: 'none', key: '/registry/pods/default/client' } }, ''],
     [{ etcd: { available: 3 } }, 'etcd has 1 member, and 1 can vote together.'],
     [{ etcd: { leader: 'etcd-1' } }, 'etcd-0 leads etcd.'],
@@ -129,7 +126,7 @@ describe("the author's trials", () => {
     [{ tasks: [task({ holds: { running: 'etcd' }, for: '10s' }, { solution })] }, 'tasks[0]: it gets done by waiting'],
     [{ tasks: [task({ object: 'cm/b' }, { solution })] }, 'tasks[0].solution: does not meet "G" (There is no ConfigMap b.)'],
   ])('find what is wrong with %j', (fields, problem) => {
-    expect(problemsOf(lessonOf(fields))).toEqual([problem]);
+    expect(problemsIn(solutionTrials(lessonOf(fields)))).toEqual([problem]);
   });
 
   test('find a mistake that passes, and one that gets another hint', () => {
@@ -203,7 +200,8 @@ describe('a grade', () => {
     });
 
     test('fails an unchanged and a wrong file', () => {
-      expect(resultsOf({ 'map.yaml': manifest('first') })).toEqual([true, 'skipped', false]);
+      expect(resultsOf({ 'map.yaml': manifest('first') })).toEqual([false, false, false]);
+      expect(resultsOf({ 'map.yaml': `${manifest('first')}data: { a: b }` })).toEqual([true, 'skipped', false]);
       expect(resultsOf({ 'map.yaml': manifest('other') })).toEqual([false, 'skipped', false]);
     });
 

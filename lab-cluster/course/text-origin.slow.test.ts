@@ -1,0 +1,63 @@
+// Tests which texts in the terminal meet a goal with `printed`.
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Cluster } from '../lab/cluster-types.ts';
+import { lessonOf, problemsIn } from '../testing/course.ts';
+import { trialsOf } from './check-lesson.ts';
+import { LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
+import { Progress } from './progress.ts';
+
+const start = `kubectl create deployment web --image=traefik/whoami
+kubectl expose deployment web --port=80 --type=LoadBalancer
+kubectl run client --image=curlimages/curl -- sleep infinity
+kubectl create secret generic key --from-literal=code=tulip
+sleep 30`;
+const ADDRESS = "$(kubectl get svc web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')";
+
+function describeGoal(printed: string, solution: string, cases: readonly (readonly [boolean, string])[]): void {
+  describe(`the goal "${printed}" with the solution "${solution}"`, () => {
+    const lesson = lessonOf({ start, tasks: [{ title: 'A', goals: [{ title: 'G', printed }], solution }] });
+    let cluster: Cluster;
+    beforeAll(() => void ({ cluster } = startHeadless(lesson).progress));
+
+    test.each(cases)('is met (%s) by %s', (isMet, script) => {
+      const progress = new Progress(lesson, cluster, { solved: () => solvedRun(lesson) });
+      const { output } = new LessonRun(progress, {}).type(script);
+      progress.stop();
+      expect(output).toMatch(new RegExp(printed, 'm'));
+      expect(progress.current === 1).toBe(isMet);
+    });
+  });
+}
+
+describeGoal('Hostname: web-', 'kubectl exec client -- curl -s web', [
+  [true, `curl -s ${ADDRESS}`],
+  [true, `wget -q ${ADDRESS}; cat index.html`],
+  [true, 'page=$(kubectl exec client -- curl -s web); echo "$page"'],
+  [true, `kubectl exec client -- sh -c 'curl -s web | grep "Hostname: web-"'`],
+  [true, 'kubectl port-forward svc/web 8080:80 & sleep 2; curl -s localhost:8080; kill $!'],
+  [false, 'echo Hostname: web-'],
+  [false, 'kubectl exec client -- true; echo Hostname: web-'],
+  [false, 'kubectl exec client -- echo Hostname: web-'],
+  [false, 'echo Hostname: web- | kubectl exec -i client -- cat'],
+  [false, "kubectl exec client -- sh -c 'echo Hostname: web- > /tmp/a'; kubectl exec client -- cat /tmp/a"],
+  [false, 'ssh node-1 echo Hostname: web-'],
+  [false, "kubectl get nodes | sed 's/.*/Hostname: web-/'"],
+  [false, "kubectl get nodes -o jsonpath='Hostname: web-'"],
+  [false, "kubectl get pod 'Hostname: web-'"],
+  [false, 'echo Hostname: web- > a; kubectl create cm a --from-file=a; kubectl get cm a -o yaml'],
+  [false, 'echo Hostname: web- > a; kubectl create cm b --from-file=a --dry-run=client -o yaml'],
+  [false, "etcdctl put a 'Hostname: web-'; etcdctl get a"],
+  [false, 'cp /bin/echo kubectl; ./kubectl Hostname: web-'],
+]);
+
+describeGoal('^tulip', "kubectl get secret key -o jsonpath='{.data.code}' | base64 -d", [
+  [true, "kubectl get secrets -o json | jq -r '.items[0].data.code' | base64 -d"],
+  [false, 'kubectl get pods >/dev/null; echo tulip'],
+]);
+
+test('a lesson whose solution prints the text itself passes, and its check names the cheat as a warning', () => {
+  const tasks = [{ title: 'A', goals: [{ title: 'G', printed: 'All is well' }], solution: 'bash check.sh' }];
+  const trials = [...trialsOf(lessonOf({ tasks }, { 'files/check.sh': 'echo All is well' }))];
+  expect(problemsIn(trials.filter(({ isWarning }) => isWarning !== true))).toEqual([]);
+  expect(problemsIn(trials)).toEqual([expect.stringContaining('accepts the cheat "echo the expected text": the task passes')]);
+});

@@ -1,0 +1,93 @@
+// Decides where a text in the learner's terminal has come from, and whether that is as good as in the lesson's own solution.
+import type { Deed } from './deeds.ts';
+import { isMatch, matchesOf } from './pattern.ts';
+
+/**
+ * `cluster`: a client of the cluster printed the text. `repeated`: it did, but the learner had sent all of its words to the cluster.
+ * `learner`: the text is only in the terminal, or the learner told the client to print it.
+ */
+interface Origin {
+  readonly from: 'cluster' | 'repeated' | 'learner';
+  /** The last request before the text: `read secrets`, `etcdctl`. Empty if there was none. */
+  readonly request: string;
+}
+
+type AnswerDeed = Extract<Deed, { readonly type: 'answer' }>;
+
+/** With these, the caller decides what the program prints. */
+const TEMPLATE = /jsonpath|template|custom-columns/;
+const REMOTE_COMMAND = /(?:^| )(?:exec|run|debug|attach)\s/;
+/** A filter names the text that it looks for, and prints none of its own. */
+const FILTER = /\b(?:e?grep|awk)\b(?:'[^'{]*'|"[^"{]*"|[^|;&\n'"])*/g;
+
+export function isShown(pattern: string, deeds: readonly Deed[]): boolean {
+  return isMatch(pattern, deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join(''));
+}
+
+/** Whether a text that the terminal has shown counts. `solved` returns the deeds of the lesson's own solution, which takes long. */
+export function isEarned(pattern: string, deeds: readonly Deed[], solved: () => readonly Deed[]): boolean {
+  const own = originsOf(pattern, deeds);
+  if (own.some(({ from }) => from === 'cluster')) return true;
+  const reference = solved();
+  if (!isShown(pattern, reference)) return true;
+  const wanted = originsOf(pattern, reference);
+  const requests = new Set(['', ...requestsOf(deeds)]);
+  return wanted.some(({ from, request }) => {
+    // The solution makes the text itself, for example with a script or with `base64 -d`.
+    if (from === 'learner') return requests.has(request);
+    const isSame = own.some((each) => each.from === 'repeated' && each.request === request);
+    return isSame && (from === 'repeated' || request.startsWith('read '));
+  });
+}
+
+function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
+  const requests = requestsOf(deeds);
+  const calls = new Map<string, { readonly answer: AnswerDeed; readonly index: number; text: string }>();
+  for (const [index, answer] of deeds.entries()) {
+    if (answer.type !== 'answer') continue;
+    const key = `${answer.program} ${answer.isError} ${answer.command}`;
+    calls.set(key, { answer, index, text: (calls.get(key)?.text ?? '') + answer.text });
+  }
+  // A pattern can ask for the answers to several commands.
+  const ends: number[] = [];
+  let all = '';
+  for (const { text } of calls.values()) ends.push((all += text.endsWith('\n') ? text : `${text}\n`).length);
+  const [list, sent] = [[...calls.values()], deeds.map(sentText)];
+  const found = matchesOf(pattern, all).flatMap(({ start, text }): Origin[] => {
+    const { answer, index = 0 } = list[ends.findIndex((end) => start < end)] ?? {};
+    const words = text.match(/[\p{L}\d]+/gu) ?? [];
+    const isIn = (typed: string): boolean => words.length > 0 && words.every((word) => typed.includes(word));
+    if (answer === undefined || isIn(dictated(answer))) return [];
+    return [{ from: sent.slice(0, index + 1).some(isIn) ? 'repeated' : 'cluster', request: requests[index] ?? '' }];
+  });
+  return found.length > 0 ? found : [{ from: 'learner', request: requests[firstShown(pattern, deeds)] ?? '' }];
+}
+
+/** For each deed, the last request up to it. */
+function requestsOf(deeds: readonly Deed[]): readonly string[] {
+  let last = '';
+  return deeds.map((deed) => {
+    if (deed.type === 'request')
+      last = `${['get', 'list', 'watch'].includes(deed.verb) && !deed.resource.endsWith('/exec') ? 'read' : 'write'} ${deed.resource}`;
+    if (deed.type === 'answer' && deed.program !== 'kubectl') last = deed.program;
+    return last;
+  });
+}
+
+/** The index of the deed with which the terminal has the text. */
+function firstShown(pattern: string, deeds: readonly Deed[]): number {
+  const texts = deeds.map((deed) => (deed.type === 'output' ? deed.text : ''));
+  const [{ start = 0, text = '' } = {}] = matchesOf(pattern, texts.join(''));
+  let length = 0;
+  return texts.findIndex((each) => (length += each.length) >= start + text.length);
+}
+
+/** The part of a command that can come back as its output. Error messages quote any argument. */
+function dictated({ program, command, isError }: AnswerDeed): string {
+  const isRemote = program === 'kubectl' ? REMOTE_COMMAND.test(command) : !['kubelab', 'etcdctl', 'etcdutl'].includes(program);
+  return isError || isRemote || TEMPLATE.test(command) ? command.replaceAll(FILTER, '') : '';
+}
+
+function sentText(deed: Deed): string {
+  return deed.type === 'answer' ? deed.command.replaceAll(FILTER, '') : deed.type === 'request' ? (deed.body ?? '') : '';
+}
