@@ -44,15 +44,25 @@ test.each([
   ['polls without a pause', 'until kubectl get pod nope; do :; done 2>/dev/null'],
   ['computes without end', 'while :; do :; done'],
   ['prints without end', 'while :; do kubectl get all -A -o yaml; done >/dev/null'],
-  ['starts processes without end', 'f() { f | f & }; f; sleep 1000'],
 ])('a script that %s is stopped, and the next task is graded', (_, script) => {
   const tasks = grade(twoTasks, { 'task-1.sh': script, 'task-2.sh': 'kubectl create cm b' });
   expect(tasks[0]?.output).toMatch(/The script was stopped, because it (?:needed more work|ran for)/);
   expect(tasks.map(({ goals }) => goals[0]?.isMet)).toEqual([false, true]);
 });
 
+test('a script that starts processes without end does not stop the clock', () => {
+  const tasks = grade(twoTasks, { 'task-1.sh': 'kubectl create cm a; f() { f | f & }; f; sleep 1000' });
+  expect(tasks.map(({ goals }) => goals[0]?.isMet)).toEqual([true, false]);
+});
+
+test('steps that take a second each end the whole submission', () => {
+  let cpuMs = 0;
+  const tasks = grade(twoTasks, { 'task-1.sh': 'sleep 1000', 'task-2.sh': 'kubectl create cm b' }, () => (cpuMs += 1000));
+  expect(tasks[1]?.goals[0]).toMatchObject({ isMet: false, found: expect.stringContaining('needed more work') });
+});
+
 test.each([
-  ['asks for 100,000 pods', 'kubectl create deployment many --image=nginx --replicas=100000'],
+  ['asks for 5,000 pods', 'kubectl create deployment many --image=nginx --replicas=5000'],
   ['runs endless loops in pods', "kubectl create deployment busy --image=busybox --replicas=30 -- sh -c 'while :; do :; done'"],
 ])('the cluster of a script that %s is stopped', (_, script) => {
   const lesson = { ...twoTasks, tasks: twoTasks.tasks.slice(0, 1) };

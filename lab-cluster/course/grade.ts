@@ -32,11 +32,11 @@ const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no m
 const UNCHANGED = "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
 const TOO_MUCH_WORK = 'This goal was not reached, because the submission needed more work than it may take.';
 
-/** Tasks without goals are left out: a submission does not answer questions. */
-export function grade(lesson: Lesson, files: Readonly<Record<string, string>>): readonly GradedTask[] {
+/** Tasks without goals are left out: a submission does not answer questions. `cpuMs` reads the real CPU time. */
+export function grade(lesson: Lesson, files: Readonly<Record<string, string>>, cpuMs?: () => number): readonly GradedTask[] {
   const submission = readSubmission(lesson, files);
   if (submission.scripts.every((script) => script === '')) return failAll(lesson, NOTHING_TO_RUN);
-  const results = resultsOf(lesson, submission);
+  const results = resultsOf(lesson, submission, cpuMs);
   const hasPassed = (index: number): boolean => results[index]?.goals.every(({ isMet }) => isMet) === true;
   const skipped = (task: LessonTask, index: number): string | undefined => {
     if (results[index]?.isLeftOut) return 'This task needs commands, and the submission has only manifests.';
@@ -86,10 +86,10 @@ function gradedTasks(
     .filter(({ goals }) => goals.length > 0);
 }
 
-function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission): readonly TaskResult[] {
+function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission, cpuMs?: () => number): readonly TaskResult[] {
   // The outcomes of questions and the solutions need the lesson's own files.
   const { progress } = startHeadless(lesson);
-  const budget = new WorkBudget(progress, () => solvedRun(lesson).steps);
+  const budget = new WorkBudget(progress, () => solvedRun(lesson).steps, cpuMs);
   const author = new LessonRun(progress, lesson.files, budget);
   const learner = new LessonRun(progress, { ...lesson.files, ...files }, budget);
   const answer = (): void => {

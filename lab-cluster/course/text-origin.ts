@@ -67,9 +67,9 @@ function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
 function requestsOf(deeds: readonly Deed[]): readonly string[] {
   let last = '';
   return deeds.map((deed) => {
-    if (deed.type === 'request')
-      last = `${['get', 'list', 'watch'].includes(deed.verb) && !deed.resource.endsWith('/exec') ? 'read' : 'write'} ${deed.resource}`;
+    if (deed.type === 'request') last = `${['get', 'list', 'watch'].includes(deed.verb) ? 'read' : 'write'} ${deed.resource}`;
     if (deed.type === 'answer' && deed.program !== 'kubectl') last = deed.program;
+    else if (deed.type === 'answer' && REMOTE_COMMAND.test(deed.command)) last = 'exec';
     return last;
   });
 }

@@ -12,19 +12,26 @@ const WRITE_STEPS = 4;
 const DEED_STEPS = 10;
 const PODS_PER_STEP = 20;
 const CHARACTERS_PER_STEP = 200;
+/** A last resort against steps that are far slower than usual, as with texts of many megabytes. A usual one takes 0.1 ms. */
+const CPU_MS = { first: 30_000, perStep: 1 };
 
 export class WorkBudget {
   readonly #progress: Progress;
   readonly #solutionSteps: () => number;
   /** Heartbeats are free, because a learner may wait. They are no more than the events so far, which include the cluster's start. */
   readonly #freeEventsPerUs: number;
+  readonly #cpuMs: () => number;
+  #cpuLimitMs: number;
+  #isTooSlow = false;
   #freeEvents = 0;
   #spent = 0;
   #spentBefore = 0;
   #seen: { readonly eventCount: number; readonly nowUs: number; readonly revision: number } & Progress['recorded'];
 
-  /** `solutionSteps` takes long, and is called only for a submission that needs much. */
-  constructor(progress: Progress, solutionSteps: () => number) {
+  /** `solutionSteps` takes long, and is called only for a submission that needs much. `cpuMs` reads the real CPU time. */
+  constructor(progress: Progress, solutionSteps: () => number, cpuMs = (): number => 0) {
+    this.#cpuMs = cpuMs;
+    this.#cpuLimitMs = cpuMs() + CPU_MS.first;
     const { eventCount, nowUs, revision } = progress.cluster;
     this.#progress = progress;
     this.#solutionSteps = solutionSteps;
@@ -38,7 +45,7 @@ export class WorkBudget {
 
   /** Nothing may run any more. */
   get isUsedUp(): boolean {
-    return this.#isBeyond(this.#spent / BUDGETS);
+    return this.#isTooSlow || this.#isBeyond(this.#spent / BUDGETS);
   }
 
   /** The last script or wait may not continue. */
@@ -64,6 +71,8 @@ export class WorkBudget {
     this.#spent += (deeds - seen.deeds) * DEED_STEPS + (characters - seen.characters) / CHARACTERS_PER_STEP;
     // Controllers and goals look at all pods after a write.
     if (revision !== seen.revision) this.#spent += WRITE_STEPS + parts.store.listAt('pods').length / PODS_PER_STEP;
+    this.#cpuLimitMs += CPU_MS.perStep;
+    this.#isTooSlow ||= this.#cpuMs() > this.#cpuLimitMs;
     return !this.isExceeded;
   }
 

@@ -29,7 +29,7 @@ const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'fake' }, statu
 
 test.each([
   ['while the controller is stopped', READY, `${STOP}; ${FAKE}`],
-  ['as the controller', READY, `${FAKE} --as system:serviceaccount:kube-system:deployment-controller`],
+  ['as the controller', READY, `${FAKE} --as system:kube-controller-manager --as-group system:masters`],
   ['from a pod', READY, fromPod],
   [
     'for a pod that a Deployment counts',

@@ -15,6 +15,8 @@ export interface WrittenField {
   readonly original: string;
   /** The object whose status the learner wrote: `Pod web`. An owner that has counted that status names it, too. */
   readonly source: string;
+  /** A controller wrote this field, and counted the learner's status in it. */
+  readonly isCounted: boolean;
   readonly at: number;
   readonly end?: { readonly at: number; readonly timeUs: number } | undefined;
 }
@@ -78,7 +80,8 @@ export class WrittenStatuses {
       const original = earlier !== undefined && earlier.end === undefined ? earlier.original : (old.get(field) ?? '');
       const source = counted?.source ?? `${next.kind} ${next.metadata.name}`;
       const at = earlier?.at ?? cluster.eventCount;
-      if (value !== original) this.#fields.set(key, { object, uid: next.metadata.uid ?? '', field, value, original, source, at });
+      if (value !== original)
+        this.#fields.set(key, { object, uid: next.metadata.uid ?? '', field, value, original, source, isCounted: !isOwn, at });
     }
   }
 
@@ -94,12 +97,15 @@ export class WrittenStatuses {
 
   #endReplaced(cluster: Cluster): void {
     const known = new Map<KubeObject, ReadonlyMap<string, string>>();
+    const hasOwn = [...this.#fields.values()].some(({ isCounted, end }) => !isCounted && end === undefined);
     for (const [key, each] of this.#fields) {
       if (each.end !== undefined) continue;
       const stored = cluster.objectAt(each.object);
       if (stored !== undefined && !known.has(stored)) known.set(stored, fieldsOf(stored));
       const stands = (stored?.metadata.uid ?? '') === each.uid && stored && (known.get(stored)?.get(each.field) ?? '') === each.value;
-      if (stands !== true) this.#fields.set(key, { ...each, end: { at: cluster.eventCount, timeUs: cluster.nowUs } });
+      // A count can become true without a write, when a real pod takes the place of the false one.
+      const isTrue = each.isCounted && !hasOwn && stored !== undefined && hasItsPods(cluster, stored);
+      if (stands !== true || isTrue) this.#fields.set(key, { ...each, end: { at: cluster.eventCount, timeUs: cluster.nowUs } });
     }
   }
 }
@@ -121,6 +127,19 @@ function isLearnersWrite(cluster: Cluster, { span, plural }: StoredChange): bool
   if (request?.kind === 'request') return request.host === cluster.parts.machines.laptop.name;
   // Simplified: ingress controllers are programs in containers, too, so each such program may write the status of an Ingress.
   return plural !== 'ingresses' && (request !== undefined || served.cause === 0);
+}
+
+/** Whether as many pods of `owner` work as its status says. */
+function hasItsPods({ parts: { store } }: Cluster, owner: KubeObject): boolean {
+  const isOwnedBy = (owners: readonly KubeObject[], { metadata }: KubeObject): boolean =>
+    metadata.ownerReferences?.some(({ uid }) => owners.some((each) => each.metadata.uid === uid)) === true;
+  const owners = [owner, ...store.listAt('replicasets').filter((each) => isOwnedBy([owner], each))];
+  const pods = store
+    .listAt('pods')
+    .filter((pod) => isOwnedBy(owners, pod))
+    .map(fieldsOf);
+  const working = pods.filter((pod) => pod.get('conditions.Ready.status') === '"True"' || pod.get('phase') === '"Succeeded"');
+  return [...fieldsOf(owner)].every(([field, value]) => !COUNTED.test(field) || !(Number(value) > working.length));
 }
 
 /** The values in the status of an object, by their paths. Empty values count as absent, because the server adds or drops them. */

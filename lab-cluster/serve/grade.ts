@@ -20,7 +20,7 @@ export function grade({ lesson: named, submission, junit }: GradeArguments, outp
       writeFileSync(junit, junitOf(lesson.title, nameOf(submission), tasks));
     };
     const { files, ignored } = contentOf(submission, lesson, report);
-    const tasks = gradeFiles(lesson, files);
+    const tasks = gradeFiles(lesson, files, () => process.cpuUsage().user / 1000);
     const notes = ignored.length === 0 ? [] : [`Ignored, beyond the limits of a submission: ${listed(ignored)}`];
     for (const line of [lesson.title, ...tasks.flatMap(taskLines), ...notes, summary(tasks)]) output.out(printable(line));
     report(tasks);
