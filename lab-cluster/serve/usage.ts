@@ -129,14 +129,15 @@ Starts the lesson in a new simulated cluster, does what the submission says, and
                      all. Without scripts, its manifests are applied. Scripts run in the simulation, never on this computer
   --junit FILE       also write the result as JUnit XML, with one test case for each goal
 
-Exits with 0 if every goal is met, otherwise with 1.`;
+Exits with 0 if every goal is met, otherwise with 1. Tasks that manifests alone cannot show are skipped, and earn no points.`;
 
 const LESSON_USAGE = `kubelab lesson check FOLDER…
 
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
-mistake gets its hint. docs/teachers.md describes the format.
+mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
+docs/teachers.md describes the format.
 
-Exits with 0 if all of that holds, otherwise with 1.`;
+Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
 
 const ETCD_USAGE = `kubelab etcd snapshot status FILE [-w table|json|fields]
 kubelab etcd snapshot restore FILE --data-dir DIR [--bump-revision N --mark-compacted] [--skip-hash-check]
