@@ -130,12 +130,15 @@ class LensProvider implements vscode.CodeLensProvider {
     const uri = document.uri.toString();
     this.#requests.noteRequest(uri);
     const isOneOfSeveral = outlines.length > 1;
+    const hasFileLens = isOneOfSeveral && !outlines.some(({ isTemplate }) => isTemplate);
     const lenses = outlines.flatMap((outline) => {
       const position = document.positionAt(outline.start);
       const range = new vscode.Range(position, position);
       // The note and the address have a separate line, because behind the other CodeLenses they would often be outside the window.
       const below = Math.min(position.line + 1, document.lineCount - 1);
       const noteRange = new vscode.Range(below, 0, below, 0);
+      // The CodeLens of the file takes the room of the state.
+      const stateRange = hasFileLens && position.line === 0 ? noteRange : range;
       const ref = withState ? this.#refOf(outline) : undefined;
       const answer = this.#picture.hidesCauses ? undefined : this.#answerFor(ref);
       const slots = slotsOf(outline, { state: ref !== undefined, why: answer !== undefined, open: this.#localAddress(ref) !== undefined });
@@ -144,7 +147,7 @@ class LensProvider implements vscode.CodeLensProvider {
         .map(
           (slot) =>
             new vscode.CodeLens(
-              slot === 'note' || slot === 'open' || slot === 'why' ? noteRange : range,
+              slot === 'note' || slot === 'open' || slot === 'why' ? noteRange : slot === 'state' ? stateRange : range,
               slot === 'state'
                 ? this.#state(outline)
                 : slot === 'open'
@@ -155,7 +158,6 @@ class LensProvider implements vscode.CodeLensProvider {
             ),
         );
     });
-    const hasFileLens = isOneOfSeveral && !outlines.some(({ isTemplate }) => isTemplate);
     return hasFileLens ? [fileLens(document, outlines), ...lenses] : lenses;
   }
 

@@ -22,7 +22,7 @@ export interface KubeApi {
 /** The cluster view shows all writes that are sent through the result as one request. */
 export function apiForFile(api: KubeApi, file: FileMark): KubeApi {
   return {
-    request: (request) => api.request(request.method === 'GET' || file.objects < 2 ? request : withFileMark(request, file)),
+    request: (request) => api.request(withFileMark(request, file)),
     watch: (path, listener) => api.watch(path, listener),
   };
 }

@@ -13,9 +13,9 @@ export interface SentFile extends FileMark {
 /** This many times the limit of steps is searched for the most telling writes. */
 const SEARCH_FACTOR = 20;
 
-/** For example "apply shop.yaml, 35 objects". */
-export function fileTitle({ verb }: SpanRow, { name, objects }: FileMark): string {
-  return `${verb} ${name}, ${objects} objects`;
+/** For example "apply shop.yaml". */
+export function fileTitle({ verb }: SpanRow, { name }: FileMark): string {
+  return `${verb} ${name}`;
 }
 
 /**

@@ -1,4 +1,4 @@
-# Three web servers and one address in front of them.
+# Three web servers behind one address.
 # Click "Apply all 2 objects" above.
 apiVersion: apps/v1
 kind: Deployment

@@ -47,9 +47,9 @@ describe('a file with several objects', () => {
       ...names('settings', 11).map(configMap),
       ...names('shop', 12).flatMap((name) => [service(name), deployment(name)]),
     ]);
-    expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['apply shop.yaml, 35 objects', 'apply web.yaml, 2 objects']);
+    expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['apply shop.yaml', 'apply web.yaml']);
     const view = viewOf(cluster, 500);
-    expect(view.trace).toMatchObject({ title: 'apply shop.yaml, 35 objects', truncated: true });
+    expect(view.trace).toMatchObject({ title: 'apply shop.yaml', truncated: true });
     expect(view.trace?.spanCount).toBeLessThanOrEqual(500);
     const steps = shownSteps(view).map(stepText);
     expect(steps[0]).toBe('**You** applied Deployment shop-0, one of 35 objects in shop.yaml.');
@@ -64,6 +64,6 @@ describe('a file with several objects', () => {
 
   it('is a new request each time, and is named by its object if only one has changed', () => {
     applyFile('mixed.yaml', [configMap('bad')], 8);
-    expect(cluster.episodes(2).map(({ title }) => title)).toEqual(['apply ConfigMap bad', 'apply mixed.yaml, 8 objects']);
+    expect(cluster.episodes(2).map(({ title }) => title)).toEqual(['apply ConfigMap bad', 'apply mixed.yaml']);
   });
 });

@@ -31,7 +31,7 @@ export const firstApply: readonly Step[] = [
       );
       await codeLens(page, '3/3 ready').first().waitFor();
       await codeLens(page, 'From this computer').first().waitFor();
-      await (await clusterPage(page)).getByText('apply first-app.yaml, 2 objects').first().waitFor();
+      await (await clusterPage(page)).getByText('apply first-app.yaml').first().waitFor();
     },
   },
 ];

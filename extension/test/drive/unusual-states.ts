@@ -90,7 +90,7 @@ export const unusualStates: readonly Step[] = [
       await page.screenshot({ path: path.join(context.screenshots, '23-file-replay-dark.png') });
       await returnToLive(frame);
       await frame.locator('kl-inspector').getByText('All 12 workloads are ready').waitFor();
-      await frame.getByText('apply shop.yaml, 35 objects').first().waitFor();
+      await frame.getByText('apply shop.yaml').first().waitFor();
       await takeScreenshots(context, '24-file');
     },
   },

@@ -1,6 +1,7 @@
 // What a running kubectl command uses: its streams, its namespace and the API server. All texts here are Unicode, not bytes.
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { type FileMark, withFileMark } from '../../api/shared/requests/file-mark.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ServerMessage } from '../../api/shared/requests/session.ts';
@@ -40,6 +41,8 @@ export const extendingLinks: WeakSet<ClusterLink> = new WeakSet();
 export class Context {
   readonly process: Process;
   readonly link: ClusterLink;
+  /** While this is set, the cluster view shows all writes as one request. */
+  file: FileMark | undefined;
   readonly globals: GlobalFlags;
   /** `kubectl create secret`. */
   readonly commandPath: string;
@@ -104,7 +107,7 @@ export class Context {
 
   /** Returns any response, also a refusal, and prints its warnings. Fails only if no response arrives. */
   *send(request: ApiRequest): Task<ApiResponse> {
-    return yield* this.#exchange(request, (whole, done) => this.link.send(whole, done));
+    return yield* this.#exchange(request, (whole, done) => this.link.send(withFileMark(whole, this.file), done));
   }
 
   /** Returns the body of the response. Fails if the server refuses. */

@@ -13,13 +13,26 @@ spec:
     metadata: { labels: { app: web } }
     spec: { containers: [{ name: web, image: nginx }] }
 `;
-const runner = new ScriptRunner(bootedCluster(), { files: { 'web.yaml': web } });
+const cluster = bootedCluster();
+const runner = new ScriptRunner(cluster, { files: { 'web.yaml': web } });
 const output = (script: string): string => runner.run(script).output;
 
 test('apply creates an object, leaves it unchanged, and then changes it', () => {
   expect(output('kubectl apply -f web.yaml; kubectl apply -f .; sed s/nginx/httpd/ web.yaml | kubectl apply -f -')).toBe(
     'deployment.apps/web created\ndeployment.apps/web unchanged\ndeployment.apps/web configured\n',
   );
+});
+
+test('each apply of a file with several objects is one request for the cluster view', () => {
+  const write = (value: number): string =>
+    `for name in a b; do echo ---; kubectl create configmap $name --from-literal=n=${value} --dry-run=client -o yaml; done > both.yaml`;
+  output(`${write(1)}; kubectl apply -f both.yaml; ${write(2)}; kubectl apply -f - < both.yaml; kubectl delete -f both.yaml`);
+  expect(cluster.episodes(4).map(({ title }) => title)).toEqual([
+    'delete ConfigMap b',
+    'delete ConfigMap a',
+    'apply standard input',
+    'apply both.yaml',
+  ]);
 });
 
 test('create names the file of an object that exists', () => {

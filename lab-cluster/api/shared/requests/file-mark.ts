@@ -1,4 +1,5 @@
-// The header with which the editor says that several requests come from one file. It is for the cluster view, and reaches no API server.
+// The header with which the editor and our kubectl say that several requests come from one file.
+// It is for the cluster view, and reaches no API server.
 import type { ApiRequest } from './request.ts';
 
 const HEADER = 'kubelab-file';
@@ -11,7 +12,10 @@ export interface FileMark {
   readonly name: string;
 }
 
-export function withFileMark(request: ApiRequest, { id, objects, name }: FileMark): ApiRequest {
+/** Reads and files with one object need no mark. */
+export function withFileMark(request: ApiRequest, file: FileMark | undefined): ApiRequest {
+  if (file === undefined || file.objects < 2 || request.method === 'GET') return request;
+  const { id, objects, name } = file;
   return { ...request, headers: { ...request.headers, [HEADER]: `${id} ${objects} ${name}` } };
 }
 
