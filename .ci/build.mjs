@@ -1,4 +1,5 @@
 // Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
+// It also renews THIRD-PARTY-NOTICES.md.
 // --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
 // --partly continues when one part does not build.
 import { readFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { gzipSync } from 'node:zlib';
 import { courseIndex } from './lib/course-index.mjs';
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { lazyBundles } from './lib/lazy-bundles.mjs';
+import { bundledPackages, writeNotices } from './lib/notices.mjs';
 import { dist, out, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
@@ -82,6 +84,9 @@ for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(
   }
 }
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
+if (!flags.has('--command') && broken.length === 0) {
+  writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
+}
 await saveCompiledCode('serve/program');
 if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);
@@ -103,7 +108,9 @@ async function build({ entry, file, shipped, options }) {
     bundle: true,
     minify: !file.startsWith('test/') && !flags.has('--dev'),
     sourcemap: flags.has('--dev') ? 'linked' : false,
+    // THIRD-PARTY-NOTICES.md has the licences.
     legalComments: 'none',
+    metafile: true,
     logLevel: 'silent',
     plugins: options.platform === 'node' ? [sharedDescriptions, ...lazyBundles.map(({ loader }) => loader)] : [],
     ...options,
@@ -111,7 +118,14 @@ async function build({ entry, file, shipped, options }) {
   for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);
   if (options.banner) await chmod(outfile, 0o755);
   const code = readFileSync(outfile);
-  return { file, shipped, bytes: code.length, gzipped: gzipSync(code).length, ms: performance.now() - started };
+  return {
+    file,
+    shipped,
+    packages: bundledPackages(result.metafile),
+    bytes: code.length,
+    gzipped: gzipSync(code).length,
+    ms: performance.now() - started,
+  };
 }
 
 /** Starts the program once and saves V8's compiled code. Without it the command works but starts more slowly. */

@@ -9,6 +9,7 @@ import { cleanEnv, duration, mustRun } from './exec.mjs';
 import { root, samples, vsixFile } from './paths.mjs';
 
 const MAX_BYTES = 3_000_000;
+const NOTICES = ['NOTICE', 'THIRD-PARTY-NOTICES.md'];
 
 /** Needs the shell, which the command loads from a file of its own. */
 const POD_WITH_SHELL = `
@@ -63,6 +64,7 @@ async function installAndRun(folder, source, env) {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'package.json'), '{ "private": true }\n');
   await mustRun('npm', ['install', source], { cwd: folder, env });
+  expectFiles(path.join(folder, 'node_modules/kubelab'), ['LICENSE', ...NOTICES]);
   const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
   if (!/^trace hash: [0-9a-f]{16}$/m.test(output)) throw new Error(`kubelab run did not print a history:\n${output}`);
   if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/program.v8'))) throw new Error('kubelab run saved no compiled code');
@@ -88,10 +90,15 @@ async function checkExtension() {
     const { output } = await mustRun(codeServerNode, [codeServerEntry, ...places, '--list-extensions'], { env: cleanEnv() });
     if (!/^kubelab\.kubelab$/m.test(output)) throw new Error(`VS Code lists other extensions:\n${output}`);
     const installed = readdirSync(profile.extensions).find((name) => name.startsWith('kubelab.'));
-    for (const file of ['host/node.cjs', 'unix/programs.cjs', 'computer/computers.cjs', 'api/descriptions.json']) {
-      if (!existsSync(path.join(profile.extensions, installed, 'dist', file))) throw new Error(`the extension has no ${file}`);
-    }
+    const extension = path.join(profile.extensions, installed);
+    expectFiles(path.join(extension, 'dist'), ['host/node.cjs', 'unix/programs.cjs', 'computer/computers.cjs', 'api/descriptions.json']);
+    expectFiles(extension, ['LICENSE.txt', ...NOTICES]);
   } finally {
     removeProfile(profile);
   }
+}
+
+function expectFiles(folder, files) {
+  const missing = files.filter((file) => !existsSync(path.join(folder, file)));
+  if (missing.length > 0) throw new Error(`${folder} has no ${missing.join(', ')}`);
 }

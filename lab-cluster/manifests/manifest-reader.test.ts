@@ -31,9 +31,7 @@ describe('reading manifests', () => {
     expect(problems.map((problem) => problem.message).join('\n')).toMatch(
       /protocol: Unsupported value: "http": supported values: "SCTP", "TCP", "UDP"/,
     );
-    expect(fixed(text, problems[0])).toContain(
-      'kind: Namespace          #Hi K8s, I need a new environment( Namespace object )\nmetadata:\n name: my-project-dev',
-    );
+    expect(fixed(text, problems[0])).toContain('kind: Namespace # a namespace for the application\nmetadata:\n name: my-project-dev');
   });
 
   test('finds no problem in the valid samples', () => {

@@ -1,5 +1,6 @@
 # An ingress controller: it routes requests from outside to Services, as the cluster's Ingresses say.
 # This is a short form of ingress-nginx. Its own manifest works too.
+# Adapted from github.com/kubernetes/ingress-nginx (The Kubernetes Authors, Apache-2.0).
 apiVersion: v1
 kind: Namespace
 metadata:

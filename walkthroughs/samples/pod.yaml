@@ -1,4 +1,4 @@
-# "I want a Pod named myapp that runs nginx."
+# One pod that runs nginx.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,5 +1,6 @@
 # Creates volumes in a folder of the node where a pod runs, in clusters without a cloud provider. Its StorageClass is the default one.
 # For a cluster with the preset kubeadm: kubectl apply -f local-path-storage.yaml
+# Adapted and shortened from github.com/rancher/local-path-provisioner (its authors, Apache-2.0).
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,6 @@
 # MetalLB gives Services of type LoadBalancer an address in clusters without a cloud provider.
 # For a cluster with the preset kubeadm: kubectl apply -f metallb.yaml
+# Adapted and shortened from github.com/metallb/metallb (the MetalLB authors, Apache-2.0).
 apiVersion: v1
 kind: Namespace
 metadata:
