@@ -104,6 +104,12 @@ describe('files', () => {
     expect(leaks).toEqual([]);
   });
 
+  test('steps in VS Code wait for a state, never for a time', () => {
+    const steps = sources.filter(({ file }) => file.startsWith('extension/test/drive/'));
+    expect(steps.filter(({ text }) => text.includes('waitForTimeout(')).map(({ file }) => file)).toEqual([]);
+    expect(steps.length).toBeGreaterThan(10);
+  });
+
   test('one file shows all notifications, so that no text becomes a link', () => {
     const showing = product.filter(({ text }) => /\bshow(Information|Warning|Error)Message\b/.test(text));
     expect(showing.map(({ file }) => file)).toEqual(['extension/notifications.ts']);
@@ -123,7 +129,7 @@ describe('files', () => {
     const here = `${isCommonFolder ? root : parent}/`;
     const named: string[] = [];
     for (const file of files) {
-      if (file === 'package-lock.json' || file === 'LICENSE' || /\.(png|svg|gif|ico|woff2?)$/.test(file)) continue;
+      if (['package-lock.json', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].includes(file) || /\.(png|svg|gif|ico|woff2?)$/.test(file)) continue;
       const text = readFileSync(path.join(root, file), 'utf8');
       if (here.length > 2 && text.includes(here)) named.push(`${file}: ${here}`);
       for (const [, host] of text.matchAll(/https?:\/\/([a-z0-9.-]*[a-z0-9])/gi)) {
