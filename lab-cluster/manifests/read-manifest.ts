@@ -1,6 +1,6 @@
 // Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the document.
 import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
-import { simplificationOf } from '../index.ts';
+import { type ManifestProblem, simplificationOf } from '../index.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import { isTemplate, isTooDense, parseYaml, readDocument, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { offsetOfLine, startOfLine } from '../kubectl/yaml-text.ts';
@@ -155,7 +155,7 @@ function contentProblems(
     return typeProblems(text, document(), value);
   const isList = kind.endsWith('List') && Array.isArray(value['items']);
   // `DeploymentList` and similar kinds are checked like `List`: item by item.
-  const all = check(isList ? { ...value, kind: 'List' } : value, catalogFor);
+  const all = [...check(isList ? { ...value, kind: 'List' } : value, catalogFor), ...(isList ? [] : sizeFindings(text, value))];
   if (all.some((finding) => finding.severity === 'error' && hasPlaceholder(value, finding.path))) return 'template';
   if (isDense || all.length === 0) return unplacedProblems(all);
   // There is no advice for unknown kinds.
@@ -169,6 +169,15 @@ function contentProblems(
   );
   const missing = advice.problems.filter((problem) => !misspelt.has(problem.code));
   return [...missing, ...findingProblems(text, document(), findings, catalogFor)];
+}
+
+const MAX_REQUEST_BYTES = 3 * 1024 * 1024;
+
+/** Only a long document is measured. */
+function sizeFindings(text: string, value: JsonMap): readonly ManifestProblem[] {
+  if (text.length < MAX_REQUEST_BYTES / 4 || JSON.stringify(value).length <= MAX_REQUEST_BYTES) return [];
+  const message = `Request entity too large: limit is ${MAX_REQUEST_BYTES}`;
+  return [{ path: [], field: '', message, severity: 'error', reason: 'RequestEntityTooLarge' }];
 }
 
 function hasPlaceholder(value: JsonMap, path: readonly (string | number)[]): boolean {

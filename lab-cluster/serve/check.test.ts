@@ -94,6 +94,7 @@ describe('input that is not checked', () => {
   test.each<readonly [string, string | Uint8Array, string]>([
     ['a file of more than 2 MB', `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`, ':3512:1: error: unknown field "dta"'],
     ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '"dta"'],
+    ['an object too large for the API server', `${good}metadata: {name: a, generateName: ${'a'.repeat(3_200_000)}}\n`, 'entity too large'],
     ['UTF-16 without a byte order mark', Buffer.from(good, 'utf16le'), 'is not text in UTF-8'],
     ['a template', template, 'Render it first'],
     ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'Render it first'],

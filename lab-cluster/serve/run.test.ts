@@ -110,7 +110,8 @@ describe('kubelab run', () => {
       ['resource type "deployment.batch"', '--until', 'deployment.batch/web:ready'],
       ['at most 24h', '--until', '25h'],
       ['--seed takes a whole number', '--seed', '-1'],
-      ['--nodes takes 1 to 5000', '--nodes', '0'],
+      ['--nodes takes 1 to 1900', '--nodes', '0'],
+      ['--nodes takes 1 to 1900, not "2100". A simulated cluster with more nodes', '--nodes', '2100'],
       ['unknown flag: --fast', '--fast'],
       ['flag needs an argument: --until', '--until'],
     ];

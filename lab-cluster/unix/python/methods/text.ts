@@ -86,7 +86,7 @@ export const textMethods: Methods = {
   encode: (_, self) => new PyBytes(toBytes(text(self))),
   endswith: (call, self) => affixes(call).some((end) => text(self).endsWith(end)),
   find: (call, self) => BigInt(find(call, self, false)),
-  format: ({ run, given, named }, self) => formatBraces(run, text(self), given, named, (value, path) => follow(run, value, path)),
+  format: ({ run, given, named }, self) => formatBraces(run, text(self), given, new Map(named), (value, path) => follow(run, value, path)),
   index(call, self) {
     const at = find(call, self, false);
     return at < 0 ? raise('ValueError', 'substring not found') : BigInt(at);

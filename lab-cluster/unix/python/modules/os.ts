@@ -102,7 +102,9 @@ const functions: Functions = {
   cpu_count: ({ run }) => BigInt(Math.max(1, Math.ceil(run.process.system.cpus))),
   getcwd: ({ run }) => toText(run.process.folder),
   getegid: ({ run }) => BigInt(run.process.gid),
-  getenv({ run, given: [name = null, standard = null] }) {
+  getenv(call) {
+    const { run } = call;
+    const [name, standard] = [argument(call, 0, 'key') ?? null, argument(call, 1, 'default') ?? null];
     const environment = run.modules.get('os')?.attributes.get('environ');
     return (environment instanceof Dict ? environment.get(name) : undefined) ?? standard;
   },

@@ -9,7 +9,7 @@ import { keepSocket, openConnection } from '../../sockets/descriptors.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { acceptTls, askForCertificate } from '../../sockets/tls.ts';
-import { createException, exceptions, PyError, raise } from '../errors.ts';
+import { createException, exceptions, NotSimulated, PyError, raise } from '../errors.ts';
 import { createFile } from '../file-object.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { type Call, type Methods, numberArgument, textArgument } from '../methods/methods.ts';
@@ -168,7 +168,11 @@ export function socketModule(run: Interpreter): Module {
     run,
     'socket',
     {
-      socket: create,
+      socket(call) {
+        const isTcp = numberArgument(call, 0, 'family', 2) === 2 && numberArgument(call, 1, 'type', 1) === 1;
+        if (!isTcp) throw new NotSimulated('sockets other than TCP over IPv4');
+        return create();
+      },
       *create_connection(call) {
         const socket = create();
         const seconds = call.given[1] ?? call.named.get('timeout') ?? null;
