@@ -1,6 +1,7 @@
 // Lists the steps of a window that is reloaded, and whose cluster is debugged.
 import { debugging } from './debugging.ts';
 import { keptCluster, keptLesson, keptPast } from './kept-cluster.ts';
+import { sharedSession } from './shared-session.ts';
 import type { Step } from './step.ts';
 
-export const keepAndDebug: readonly Step[] = [...keptCluster, ...debugging, ...keptLesson, ...keptPast];
+export const keepAndDebug: readonly Step[] = [...keptCluster, ...debugging, ...keptLesson, ...keptPast, ...sharedSession];
