@@ -115,6 +115,8 @@ test('a browser that uses a foreign host name is rejected, other programs may us
   expect((await get(localOf('web'), { host: 'evil.example:80', ...browser })).status).toBe(421);
   expect((await get(localOf('web'), { host: 'localhost', ...browser })).status).toBe(200);
   expect((await get(localOf('web'), { host: 'shop.example' })).status).toBe(200);
+  await calls.call('allowHost', { host: 'editor.example' });
+  expect((await get(localOf('web'), { host: 'editor.example', ...browser })).status).toBe(200);
 }, 60_000);
 
 test('a port that another program uses is replaced by one that depends on the name of the Service', async () => {

@@ -13,7 +13,8 @@ export const anonymousAccess = defineMethod({
   run({ cluster }) {
     // The role of every new cluster allows only paths such as /version.
     const reachesObjects = ({ roleRef }: RoleBinding): boolean => {
-      const role: ClusterRole | undefined = roleRef?.kind === 'ClusterRole' ? cluster.objectAt(`clusterroles/${roleRef.name}`) : undefined;
+      const role =
+        roleRef?.kind === 'ClusterRole' ? (cluster.objectAt(`clusterroles/${roleRef.name}`) as ClusterRole | undefined) : undefined;
       return role === undefined || (role.rules ?? []).some(({ resources }) => (resources?.length ?? 0) > 0);
     };
     const names = ['clusterrolebindings', 'rolebindings']
