@@ -12,6 +12,7 @@ import { copySamples } from './lib/workspace.mjs';
 
 const say = (line) => console.log(line);
 const sample = 'first-app.yaml';
+const TEMPORARY = 'The workspace and your progress are then deleted. To keep them, install the extension (see README.md).';
 
 await ensurePackages(say);
 say('building …');
@@ -35,7 +36,7 @@ async function openDesktop(command) {
   const profile = makeProfile();
   const folder = copySamples(profile.folder);
   say(`opening VS Code with a new profile in ${folder}`);
-  say('close the window, or press Ctrl-C here, to end');
+  say(`Close the window, or press Ctrl-C here, to end. ${TEMPORARY}`);
   const flags = ['--new-window', '--wait', '--disable-workspace-trust', `--extensionDevelopmentPath=${root}`];
   const places = ['--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
   const result = await run(command, [...flags, ...places, folder, path.join(folder, sample)], { show: true });
@@ -45,7 +46,7 @@ async function openDesktop(command) {
 
 async function openBrowser() {
   const obstacle = codeServerObstacle();
-  if (obstacle !== '') return withoutEditor(obstacle);
+  if (obstacle !== '') return withoutEditor(`the command \`code\` of a desktop VS Code was not found. ${obstacle}`);
   if (!isCodeServerInstalled()) {
     say('No desktop VS Code with a display was found, so VS Code opens in your browser.');
     say('The first start downloads about 0.8 GB into .cache/code-server.');
@@ -63,7 +64,7 @@ async function openBrowser() {
   const server = await startCodeServer(profile, { password });
   say(`\nVS Code:   ${workbenchUrl(server, folder, [['openFile', remoteUri(server, path.join(folder, sample))]])}`);
   say(`Password:  ${password}`);
-  say('Press Ctrl-C to stop.');
+  say(`Press Ctrl-C to stop. ${TEMPORARY}`);
   const interrupted = new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
   });

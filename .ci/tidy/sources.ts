@@ -1,6 +1,5 @@
 // Reads the files of the repository and their imports, for the tidy tests.
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -20,18 +19,19 @@ export interface Import {
   readonly isTypeOnly: boolean;
 }
 
-/** All files that are committed or can be committed. */
+/** All files that .gitignore does not name. It needs no Git, which a downloaded copy may lack. */
 export function listFiles(): readonly string[] {
-  const listed = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1 << 26,
-  });
-  const deleted = new Set(execFileSync('git', ['ls-files', '--deleted'], { cwd: root, encoding: 'utf8' }).split('\n'));
-  return listed
-    .split('\n')
-    .filter((file) => file !== '' && !deleted.has(file))
-    .sort();
+  // Our patterns are names or paths, with `*` as the only wildcard.
+  const patterns = ['.git', ...readFileSync(path.join(root, '.gitignore'), 'utf8').trim().split(/\r?\n/)];
+  const sources = patterns.map((pattern) => pattern.replace(/\/$/, '').replaceAll('.', '\\.').replaceAll('*', '[^/]*'));
+  const ignored = new RegExp(`(^|/)(${sources.join('|')})$`);
+  const filesIn = (folder: string): readonly string[] =>
+    readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+      const file = path.posix.join(folder, entry.name);
+      if (ignored.test(file)) return [];
+      return entry.isDirectory() ? filesIn(file) : [file];
+    });
+  return filesIn('').toSorted();
 }
 
 export function readSource(file: string): Source {
