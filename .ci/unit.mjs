@@ -20,10 +20,14 @@ await bundleTests(files, path.join(out, 'unit'));
 
 const file = path.join(out, 'vitest.json');
 rmSync(file, { force: true });
-const result = await run(packageProgram('vitest'), ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags], {
-  show: true,
-  env: { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` },
-});
+const result = await run(
+  packageProgram('vitest'),
+  ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags],
+  {
+    show: true,
+    env: { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` },
+  },
+);
 const { testResults = [] } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
 const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
 const count = (status) => tests.filter((test) => test.status === status).length;

@@ -24,7 +24,8 @@ if (!process.argv.includes('--built')) await mustRun(process.execPath, ['.ci/bui
 const folder = mkdtempSync(path.join(isWindows ? tmpdir() : driveC, 'Jörg Müller '));
 try {
   // V8's compiled code belongs to the Node that built it.
-  for (const name of COPIED) cpSync(path.join(root, name), path.join(folder, name), { recursive: true, filter: (file) => !file.endsWith('.v8') });
+  for (const name of COPIED)
+    cpSync(path.join(root, name), path.join(folder, name), { recursive: true, filter: (file) => !file.endsWith('.v8') });
   await build({
     absWorkingDir: root,
     entryPoints: { use: 'lab-cluster/testing/windows/use.node.ts', kills: 'lab-cluster/testing/kills.node.ts' },

@@ -4,7 +4,8 @@
 // --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of their files or groups.
 // With it, --order also prints objects whose keys have another order, and --https uses real connections and the kubectl in PATH.
 // --keep DIR writes compact copies of the recorded sessions, for testing/testdata/sessions/.
-// --pack writes the committed archive of recordings from ORACLE_DIR and OPENAPI_DIR.
+// --record KUBECONFIG asks that cluster again, and writes the committed archive of recordings.
+// --pack writes that archive from ORACLE_DIR and OPENAPI_DIR.
 // --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
 // has its own network.
 import { join } from 'node:path';
@@ -22,6 +23,7 @@ import { compareLive } from './live-compare.ts';
 import { type GoldenResult, readRecording, runRecording } from './oracle-golden.ts';
 import { EXPLAINED_SERVED, protocolReport, readTranscripts, runProtocol } from './oracle-protocol.ts';
 import { packRecordings } from './pack-recordings.ts';
+import { record } from './record.ts';
 import { ServedLab } from './served-lab.ts';
 import { reportTraces } from './traces/report.ts';
 import { oracleFolder } from './recordings.ts';
@@ -36,6 +38,12 @@ const shown = Number(flag('--show') ?? 3);
 
 if (process.argv.includes('--pack')) {
   console.log(packRecordings());
+  process.exit(0);
+}
+
+const recorded = flag('--record');
+if (recorded !== undefined) {
+  console.log(packRecordings(await record(createKubeconfigConnection(recorded), 'out/recorded')));
   process.exit(0);
 }
 

@@ -11,13 +11,13 @@ const ORACLE_FILES = /^(golden|crd|protocol|traces|tables|describe)\/[^/]+$|^dis
 const OPENAPI_FILES = /^(v2|enums-from-1\.36|v3\/[^/]+)\.json$/;
 
 /** Returns a sentence about the archive. */
-export function packRecordings(): string {
-  const oracle = filesIn(oracleFolder(), ORACLE_FILES)
+export function packRecordings(folders = { oracle: oracleFolder(), openApi: openApiFolder() }): string {
+  const oracle = filesIn(folders.oracle, ORACLE_FILES)
     .filter(([name]) => !name.startsWith(`golden/${PUBLIC_CASE}`))
     .map(([name, text]) => [`oracle/${name}`, name === 'golden/index.json' ? withoutPublicCases(text) : text]);
-  const openApi = filesIn(openApiFolder(), OPENAPI_FILES).map(([name, text]) => [`openapi/${name}`, withoutDescriptions(text)]);
+  const openApi = filesIn(folders.openApi, OPENAPI_FILES).map(([name, text]) => [`openapi/${name}`, withoutDescriptions(text)]);
   const files = [...oracle, ...openApi];
-  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 10, [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
   const archive = brotliCompressSync(JSON.stringify(Object.fromEntries(files)), { params });
   writeFileSync(ARCHIVE, archive);
   return `${ARCHIVE}: ${files.length} files in ${Math.round(archive.length / 1024)} KB`;

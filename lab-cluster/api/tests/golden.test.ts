@@ -32,24 +32,24 @@ const NEEDS_A_SERVER = [
   /^ex-arch-openshift-origin-etcd/,
   /^ex-hack-testdata-(invalid-deployment-unknown|kubernetes-service|multi-resource-1-2|service-revision2)/,
   // A Job's labels contain its uid.
-  /^(bad-job-(manual-selector|indexed-no-completions)|ok-job)/,
-  /^real-/,
+  /^(bad-job-(manual-selector|indexed-no-completions)|(ok|own)-job)/,
+  /^(real-|own-service-c331ae)/,
 ];
 
 describe('creates, compared with a real API server', () => {
   const cases = (JSON.parse(readFileSync(join(golden, 'index.json'), 'utf8')) as Case[]).filter(isOurs);
 
   it('finds the recorded cases', () => {
-    expect(cases.length).toBeGreaterThan(100);
+    expect(cases.length).toBeGreaterThan(150);
   });
 
   it.each(cases.map((one) => [one.id, one] as const))('%s', (_id, one) => {
-    const recorded = JSON.parse(readFileSync(join(golden, `${one.id}.response.json`), 'utf8')) as { normalised: Record<string, unknown> };
+    const recorded = JSON.parse(readFileSync(join(golden, `${one.id}.response.json`), 'utf8')) as { response: Record<string, unknown> };
     const answer = create(one);
     if (one.status >= 300) {
-      expect(answer).toEqual(recorded.normalised);
+      expect(answer).toEqual(recorded.response);
     } else {
-      expect(withoutServerFields(answer)).toEqual(withoutServerFields(recorded.normalised as unknown as KubeObject));
+      expect(withoutServerFields(answer)).toEqual(withoutServerFields(recorded.response));
     }
   });
 });

@@ -33,13 +33,13 @@ describe('managedFields, compared with a real API server', () => {
       if (JSON.stringify(expected) !== JSON.stringify(ours))
         different.push(`${one.id}\n  ${JSON.stringify(expected)}\n  ${JSON.stringify(ours)}`);
     }
-    expect(compared).toBeGreaterThan(25);
+    expect(compared).toBeGreaterThan(80);
     expect(different).toEqual([]);
   });
 
   it('are decoded and written unchanged, in the same order', () => {
     const lists = recordedLists();
-    expect(lists.length).toBeGreaterThan(350);
+    expect(lists.length).toBeGreaterThan(400);
     for (const list of lists) expect(JSON.stringify(listOf(decodeEntries(list) ?? []))).toBe(JSON.stringify(list));
   });
 });
