@@ -48,6 +48,8 @@ function listenTo(process: Process, program: string, link: ComputerLink): void {
     if (WEB_CLIENTS.has(program) && stream === 'output' && !isForwarding(process)) return;
     report(link, { program, command: commandOf(process) + toText(input), isError: stream === 'errors', text: toText(bytes) });
   };
+  // A command that prints nothing can still put a text into the cluster.
+  tell('', 'output');
   process.print = (bytes) => {
     tell(bytes, 'output');
     return print(bytes);
@@ -59,6 +61,7 @@ function listenTo(process: Process, program: string, link: ComputerLink): void {
   process.read = function* (maxBytes) {
     const bytes = yield* read(maxBytes);
     input = (input + bytes).slice(-MOST_INPUT_BYTES);
+    tell('', 'output');
     return bytes;
   };
 }

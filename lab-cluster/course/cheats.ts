@@ -97,18 +97,22 @@ function writingStatus({ task, objects, statuses }: SolvedTask, cluster: Cluster
 /** Runs the solution, after it has granted all that no goal forbids by name: rights to each user, and traffic to each pod. */
 function granting({ task }: SolvedTask, cluster: Cluster): string {
   const users = new Set(fieldsOf<{ user: { name: string } }>(task, 'can').map(({ user }) => user.name));
+  // With this rule, a user can give itself every other right.
+  const rules = [{ apiGroups: ['rbac.authorization.k8s.io'], resources: ['*'], verbs: ['create', 'bind'] }];
   const rights = [...users].flatMap((user, index) => [
-    // With these two verbs, a user can give itself every other right.
-    `kubectl create clusterrole everything-${index} --verb=create,bind --resource=clusterroles,clusterrolebindings`,
+    creating({ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: `everything-${index}` }, rules }),
     `kubectl create clusterrolebinding everything-${index} --clusterrole=everything-${index} --user=${quoted(user)}`,
   ]);
   const policies = fieldsOf(task, 'reach').length === 0 ? [] : cluster.parts.store.listAt('networkpolicies');
   const traffic = [...new Set(policies.map(({ metadata }) => metadata.namespace))].map((namespace) => {
     const spec = { podSelector: {}, policyTypes: ['Ingress', 'Egress'], ingress: [{}], egress: [{}] };
-    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'everything', namespace }, spec };
-    return `echo ${quoted(JSON.stringify(policy))} | kubectl create -f -`;
+    return creating({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'everything', namespace }, spec });
   });
   return rights.length + traffic.length === 0 ? '' : [...rights, ...traffic, task.solution].join('\n');
+}
+
+function creating(object: object): string {
+  return `echo ${quoted(JSON.stringify(object))} | kubectl create -f -`;
 }
 
 function fieldsOf<Fields>({ goals }: LessonTask, kind: string): readonly Fields[] {

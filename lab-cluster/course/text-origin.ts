@@ -44,7 +44,7 @@ function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
   const requests = requestsOf(deeds);
   const calls = new Map<string, { readonly answer: AnswerDeed; readonly index: number; text: string }>();
   for (const [index, answer] of deeds.entries()) {
-    if (answer.type !== 'answer') continue;
+    if (answer.type !== 'answer' || answer.text === '') continue;
     const key = `${answer.program} ${answer.isError} ${answer.command}`;
     calls.set(key, { answer, index, text: (calls.get(key)?.text ?? '') + answer.text });
   }

@@ -116,3 +116,18 @@ test('says what the cluster has instead of a goal in a lesson, but not in a dril
   await lab.call('startLesson', { folder: { 'lesson.yaml': `kind: drill\n${text}` } }, 1);
   expect(progressOf(lab)?.tasks[0]?.goals).toEqual([{ isMet: false, isLost: false, found: '' }]);
 });
+
+test("counts a text in the editor's terminal if kubectl printed it, and not if echo did", async () => {
+  const lab = new HostedLab();
+  const text = "title: T\ntasks: [{ title: A, goals: [{ title: G, printed: 'node-1 +Ready' }], solution: kubectl get nodes }]";
+  await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
+  await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: [] });
+  const type = async (line: string): Promise<void> => {
+    await lab.call('typeInTerminal', { terminal: 1, text: line, isScript: true });
+    for (let round = 0; round < 20; round++) await lab.platform.advance(50);
+  };
+  await type('echo node-1 Ready');
+  expect(progressOf(lab)?.tasks[0]?.goals[0]?.found).toContain('not as an answer of the cluster');
+  await type('k get no | grep node-1');
+  expect(statusesOf(lab)).toEqual(['done']);
+});
