@@ -21,7 +21,7 @@ const ignore = (): void => {};
 /** Starts a lesson. `reload` closes its window, and continues it in a new one. */
 async function start(name: string) {
   const dir = mkdtempSync(path.join(root, 'window-'));
-  const folder = readFolder(fileURLToPath(new URL(`../../walkthroughs/${name}`, import.meta.url)));
+  const folder = readFolder(fileURLToPath(new URL(`../../walkthroughs/${name}`, import.meta.url))).files;
   const open = async (): Promise<Lab> => {
     const lab = new Lab(ignore, nodePlatform, ignore, { openKept });
     await lab.keeper.open({ dir, holder: 'test' });
