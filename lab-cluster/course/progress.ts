@@ -120,6 +120,12 @@ export class Progress {
     this.#testAgain();
   }
 
+  /** Forgets the requests and the output of the current task so far. */
+  forgetDeeds(): void {
+    this.#attempt.deeds = [];
+    this.#testAgain();
+  }
+
   /** Takes over how the learner finished the tasks in an earlier cluster. */
   keepResultsOf(earlier: Progress): void {
     for (const [index, { end, answer }] of earlier.#attempts.entries()) {

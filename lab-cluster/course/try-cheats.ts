@@ -51,7 +51,11 @@ function solveAll(lesson: Lesson): readonly SolvedTask[] {
 
 /** Solves the tasks before `index`, and answers its question. Returns whether that task is then the current one. */
 function reaches(run: LessonRun, index: number): boolean {
-  while (run.progress.current < index) if (run.solve() !== undefined) return false;
+  while (run.progress.current < index) {
+    if (run.solve() !== undefined) return false;
+    // A solution can go on after its task is done. Those requests are real, and no success of a cheat.
+    if (run.progress.current === index) run.progress.forgetDeeds();
+  }
   if (run.progress.current === index) run.answerRightly();
   return run.progress.current === index;
 }

@@ -122,7 +122,7 @@ function isLearnersWrite(cluster: Cluster, { span, plural }: StoredChange): bool
   // With etcdctl, the write does not pass the API server.
   if (served?.kind !== 'serve') return served?.kind === 'input';
   // Only a Node keeps the status with which it is created.
-  if (!/\/status$/.test(served.object) && !(plural === 'nodes' && served.verb === 'create')) return false;
+  if (!served.object.endsWith('/status') && !(plural === 'nodes' && served.verb === 'create')) return false;
   const request = trace.get(served.cause);
   if (request?.kind === 'request') return request.host === cluster.parts.machines.laptop.name;
   // Simplified: ingress controllers are programs in containers, too, so each such program may write the status of an Ingress.
