@@ -1,11 +1,10 @@
 // Tests the extension in a real VS Code, installed from the .vsix. It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), and an untrusted folder (restricted). --only with one of these names runs that part.
-// --packaged tests the .vsix that exists, without
-// a new build. --update-media copies a screenshot to the README's picture.
+// --packaged tests the .vsix that exists, without a new build.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
-import { copyFile, mkdir, rm } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundleForNode } from './lib/bundle.mjs';
@@ -14,7 +13,7 @@ import { installCodeServer } from './lib/code-server-install.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
-import { out, root } from './lib/paths.mjs';
+import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { withVscode } from './lib/session.mjs';
 import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
@@ -51,8 +50,6 @@ try {
 } finally {
   await browser.close();
 }
-if (process.argv.includes('--update-media'))
-  await copyFile(path.join(screenshots, '05-trace-dark.png'), path.join(root, 'media/cluster-view.png'));
 report.end();
 
 async function runInExtensionHost() {

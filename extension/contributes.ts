@@ -4,6 +4,7 @@ import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
 import { clusterViewType, containers, debugConfiguration, lessonPageType, terminalProfile, views, welcomes } from './views/registry.ts';
+import { walkthrough } from './views/walkthrough.ts';
 
 const category = 'Kubelab';
 
@@ -54,22 +55,6 @@ const liveSettings = {
   'diffEditor.ignoreTrimWhitespace': false,
 } as const;
 
-/** The entry in VS Code's Get Started. */
-const getStarted = {
-  id: 'course',
-  title: 'Learn Kubernetes',
-  description: 'Lessons and drills on a simulated cluster. There is nothing to install.',
-  steps: [
-    {
-      id: 'open',
-      title: 'Start the course',
-      description: 'The first lesson takes a few minutes.\n[Open the Course](command:kubelab.openLesson)',
-      media: { markdown: 'walkthroughs/get-started.md' },
-      completionEvents: ['onCommand:kubelab.openLesson'],
-    },
-  ],
-} as const;
-
 export interface Contribution {
   readonly activationEvents: readonly string[];
   readonly capabilities: Readonly<Record<string, unknown>>;
@@ -101,7 +86,7 @@ export function contribution(): Contribution {
       viewsContainers: { activitybar: containers },
       views: viewsByContainer(),
       viewsWelcome: welcomes.map(({ view, when, contents }) => ({ view, when, contents: contents.join('\n') })),
-      walkthroughs: [getStarted],
+      walkthroughs: [walkthrough],
       configuration: { title: 'Kubelab', properties: settings },
       ...liveObjects,
       ...debugging,

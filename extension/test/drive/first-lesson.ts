@@ -1,6 +1,7 @@
-// Takes the course as a learner does: from Get Started through the first lesson, a lesson with a file, a drill, and lessons on etcd.
+// Takes the course as a learner does: from the details page through the first lesson, a lesson with a file, a drill, and lessons on etcd.
 import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
+import { firstPages } from './first-pages.ts';
 import { inspect, lessonPage, lessonText, press, typeInTerminal, unfold, untilTabs, untilText } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { clickLens, closeTab, expandRow, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
@@ -9,12 +10,14 @@ const first = lessonText('lessons', 1);
 const withFile = lessonText('lessons', 3);
 
 export const firstLesson: readonly Step[] = [
+  ...firstPages,
   {
     name: 'the entry in Get Started opens the start page of the course, and its button starts the first lesson',
     async act(context) {
       const { page } = context;
       await page.setViewportSize({ width: 1366, height: 768 });
       await runCommand(page, 'Welcome: Open Walkthrough...', 'Learn Kubernetes');
+      await page.locator('.getting-started-step .step-title').getByText('Start the course').click();
       await page.locator('.getting-started-step').getByText('Open the Course').click();
       const frame = await lessonPage(page);
       await openSideBar(page, 'Lessons');

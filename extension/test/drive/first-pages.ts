@@ -1,0 +1,50 @@
+// Opens the two pages that a new user sees first: the extension's details in the Extensions view, and its walkthrough.
+import type { Locator } from 'playwright-core';
+import { walkthrough } from '../../views/walkthrough.ts';
+import { type Step, takeScreenshots } from './step.ts';
+import { runCommand, treeRow, until, webview } from './workbench-actions.ts';
+
+const heading = 'h1:has-text("Learn Kubernetes by watching it work")';
+
+export const firstPages: readonly Step[] = [
+  {
+    name: 'the Extensions view shows a page for learners, without a broken picture or link',
+    async act(context) {
+      const { page } = context;
+      await runCommand(page, 'View: Show Extensions');
+      await treeRow(page, 'Learning Lab for Kubernetes').click();
+      const frame = await webview(page, heading);
+      await untilLoaded(frame.locator('img'));
+      const dead = await frame.locator('a:not([href^="https://"], [href^="#"])').allInnerTexts();
+      if (dead.length > 0) throw new Error(`these links lead nowhere: ${dead.join(', ')}`);
+      await takeScreenshots(context, 'details', async () => (await webview(page, heading)).locator(heading).waitFor());
+    },
+  },
+  {
+    name: 'each step of the walkthrough shows its picture, and its button opens the Lessons view',
+    async act(context) {
+      const { page } = context;
+      await runCommand(page, 'Welcome: Open Walkthrough...', walkthrough.title);
+      await runCommand(page, 'View: Toggle Primary Side Bar Visibility');
+      for (const { id, title, media } of walkthrough.steps) {
+        await page.locator('.getting-started-step .step-title').getByText(title).click();
+        const picture = page.locator('.getting-started-media').getByAltText(media.altText);
+        await picture.waitFor();
+        await untilLoaded(picture);
+        if (id === 'open') await takeScreenshots(context, `walkthrough-${id}`);
+        else await page.screenshot({ path: `${context.screenshots}/walkthrough-${id}-dark.png` });
+      }
+      await page.locator('.getting-started-step.expanded').getByText('Show the Drills').click();
+      await treeRow(page, 'First steps').waitFor();
+      await runCommand(page, 'View: Close All Editors');
+    },
+  },
+];
+
+function untilLoaded(pictures: Locator): Promise<unknown> {
+  return until(
+    'no broken picture',
+    () => pictures.evaluateAll((all: HTMLImageElement[]) => all.filter(({ naturalWidth }) => naturalWidth === 0).map(({ alt }) => alt)),
+    (broken) => broken.length === 0,
+  );
+}

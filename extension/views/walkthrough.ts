@@ -1,0 +1,47 @@
+// The entry in VS Code's Get Started. `npm run pictures` renews its pictures.
+import { lessonsViewId } from './registry.ts';
+
+export const walkthrough = {
+  id: 'course',
+  title: 'Learn Kubernetes',
+  description: 'Lessons and drills on a simulated cluster. There is nothing to install.',
+  steps: [
+    {
+      id: 'open',
+      title: 'Start the course',
+      description:
+        'A whole cluster runs inside VS Code, and your own clusters are never touched. The first lesson takes three minutes.\n[Open the Course](command:kubelab.openLesson)',
+      media: {
+        image: 'media/first-lesson.gif',
+        altText: 'The first lesson: a command creates three pods, and the cluster view shows each step.',
+      },
+      completionEvents: ['onCommand:kubelab.openLesson'],
+    },
+    {
+      id: 'lessons',
+      title: 'Predict, then watch',
+      description: `A lesson gives you one task at a time, and the state of the cluster checks it. Sometimes the cluster pauses and asks what will happen next.\n[Show the Lessons](command:${lessonsViewId}.focus)`,
+      media: {
+        image: 'media/lesson.png',
+        altText: 'A lesson asks which node the scheduler will choose, beside the manifest and the paused cluster.',
+      },
+    },
+    {
+      id: 'sample',
+      title: 'Apply a manifest',
+      description:
+        'Open the sample, and click **Apply all 2 objects** above it. The cluster view shows which component did what, and why. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
+      media: {
+        image: 'media/cluster-view.png',
+        altText: 'A manifest beside the cluster view, in which the scheduler chooses a node for a pod.',
+      },
+      completionEvents: ['onCommand:kubelab.openSample'],
+    },
+    {
+      id: 'drills',
+      title: 'Practise for CKA and CKAD',
+      description: `Drills are broken clusters for you to repair, sorted by the domains of the exams. They are below the lessons.\n[Show the Drills](command:${lessonsViewId}.focus)`,
+      media: { image: 'media/drill.png', altText: 'A drill with its goals and points, beside a cluster whose pods do not start.' },
+    },
+  ],
+} as const;
