@@ -188,6 +188,14 @@ test('undoes one command after the other in a new window, without the trash', as
   expect((await folder.undo()).problems).toEqual(['There is no change of real files to undo.']);
 });
 
+test('an undo that cannot restore a moved file leaves it at its new place', async () => {
+  const folder = folderWith({ 'old/a': 'mine' });
+  await folder.change(removed('old/a', 'mine'), removed('old', true), created('a', 'mine'));
+  writeFileSync(folder.at('old'), 'in the way');
+  for (const _ of ['first', 'second']) expect((await folder.undo()).problems.join()).toContain('old/a is not restored');
+  expect(folder.contents()).toEqual({ a: 'mine', old: 'in the way' });
+});
+
 test('an undo keeps every edit that the user has made since', async () => {
   const folder = folderWith({ over: 'old', gone: 'lost' });
   await folder.change(removed('gone', 'lost'), { path: 'over', before: 'old', entry: 'shell' }, created('new', true), created('new/file'));

@@ -6,7 +6,7 @@ import { textOf } from '../lab/errors.ts';
 import type { Question } from '../notifications.ts';
 import { isLeftOut } from './file-names.ts';
 import { FolderReader } from './folder-reader.ts';
-import { entryAt, movesOf, writeChanges } from './folder-writer.ts';
+import { movesOf, writeChanges } from './folder-writer.ts';
 import { PathCheck, type RealFolder } from './real-folder.ts';
 import { commandName, firstProblems, named } from './sentences.ts';
 import { type Undone, undoChanges } from './undo-changes.ts';
@@ -97,12 +97,12 @@ export class RealFiles {
     });
   }
 
-  /** False if the file exists only in the terminal, or has another content there. */
-  async isReal(key: string, path: string, content: string): Promise<boolean> {
-    const { folder } = this.#share(key);
+  /** False if the file exists only in the terminal, or if its changes there were withheld. */
+  async isReal(key: string, path: string): Promise<boolean> {
+    const { folder, withheld } = this.#share(key);
     try {
       await new PathCheck(folder).allow(path);
-      return (await entryAt(folder, path, await folder.facts(path))) === content;
+      return !withheld.has(path) && (await folder.facts(path))?.type === 'file';
     } catch {
       return false;
     }

@@ -107,6 +107,7 @@ test('in an untrusted folder, changes stay in the terminal, which says so', asyn
   );
   expect(await type('cat notes.md new')).toContain('\nx\ny\n');
   expect(shop()).toEqual(SHOP);
+  expect(await Promise.all(['notes.md', 'new', '.env'].map((file) => files.isReal('shop', file)))).toEqual([false, false, true]);
   await type('echo x > answer', 'lesson');
   expect(existsSync(at('lesson/answer'))).toBe(true);
   user.trusts = true;

@@ -180,7 +180,7 @@ export class Terminals implements vscode.Disposable {
     const { extension, columns } = this.#services;
     if (question.type === 'sync') return this.#files.sync(question);
     if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
-    if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path, question.content))) {
+    if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path))) {
       await editFile(vscode.Uri.joinPath(vscode.Uri.parse(question.folder), question.path), await columns.forFiles());
       return {};
     }

@@ -19,14 +19,19 @@ export interface Undone {
 export async function undoChanges(folder: RealFolder, done: readonly FileChange[], result: Undone): Promise<readonly FileChange[]> {
   const check = new PathCheck(folder);
   const failed: FileChange[] = [];
+  const missing = new Set<FileChange['entry']>();
   for (const change of done.toReversed()) {
-    // The copy in the trash stays until its file is back.
-    if (isInTrash(change) && failed.length > 0) continue;
+    // A moved file, or its copy in the trash, stays until the file is back at its old place.
+    if (missing.has(change.entry)) {
+      failed.push(change);
+      continue;
+    }
     try {
       await check.allowAnyName(change.path);
       await (change.before === false ? removeCreated(folder, change, result) : restore(folder, change, result));
     } catch (error) {
       failed.push(change);
+      if (typeof change.before === 'string') missing.add(change.before);
       result.failures.push(`${change.path} is not restored: ${textOf(error)}.`);
     }
   }

@@ -54,7 +54,7 @@ export type TerminalQuestion =
     }
   /** Undo the last command that has changed real files of this computer's folders. */
   | { readonly type: 'undo' }
-  /** Open a file of a shared folder, and answer when its tab is closed. If the real folder lacks this content, edit a copy. */
+  /** Open a file of a shared folder, and answer when its tab is closed. If only the terminal has the file, edit a copy of `content`. */
   | { readonly type: 'editFile'; readonly folder: string; readonly path: string; readonly content: Bytes }
   /** The same for any other file. The answer has its new content. */
   | { readonly type: 'editCopy'; readonly name: string; readonly content: Bytes };
