@@ -36,13 +36,13 @@ async function apply({ page, folder }: StepContext, file: string, text: string):
   await runCommand(page, 'Apply File');
 }
 
-async function typeInTerminal(page: Page, text: string, expected: string): Promise<void> {
+export async function typeInTerminal(page: Page, text: string, expected: string): Promise<void> {
   await page.locator('.terminal-wrapper.active .xterm').click();
   await page.keyboard.type(text);
   await untilTerminal(page, expected);
 }
 
-async function untilTerminal(page: Page, expected: string): Promise<void> {
+export async function untilTerminal(page: Page, expected: string): Promise<void> {
   await until(
     `“${expected}” in the terminal`,
     () => terminalText(page),

@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deleting } from './deleting.ts';
 import { faults } from './faults.ts';
+import { realFiles } from './real-files.ts';
 import { clickLens, clickText, codeLens, openFile, quickFix, until } from './workbench-actions.ts';
 import type { Step } from './step.ts';
 
@@ -53,4 +54,4 @@ const restricted: readonly Step[] = [
   },
 ];
 
-export const untrustedFolder: readonly Step[] = [...restricted, ...deleting, ...faults];
+export const untrustedFolder: readonly Step[] = [...restricted, ...deleting, ...faults, ...realFiles];

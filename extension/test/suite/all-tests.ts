@@ -12,6 +12,7 @@ import { keeping } from './keeping.ts';
 import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
+import { realFiles } from './real-files.ts';
 import { running } from './running.ts';
 import { serving } from './serving.ts';
 import { time } from './time.ts';
@@ -33,5 +34,6 @@ export const tests: readonly SuiteTest[] = [
   ...assistance,
   ...customResources,
   ...courseCommands,
+  ...realFiles,
   ...keeping,
 ];
