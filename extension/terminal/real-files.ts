@@ -116,8 +116,7 @@ export class RealFiles {
   ): Promise<readonly string[]> {
     for (const path of withheld) if ((await folder.facts(path)) !== undefined) reader.forget(path);
     withheld.clear();
-    const moves = movesOf(changes);
-    const lost = changes.filter(({ path, before }) => typeof before === 'string' && !moves.has(path));
+    const lost = await filesLostBy(folder, changes);
     const isMuch = lost.length >= MANY_FILES || (lost.length > 1 && (await removesAll(folder, changes)));
     if (isMuch && !(await this.#services.confirm(questionAbout(lost, line, this.#services.nameOf(key))))) {
       for (const { path } of changes) reader.forget(path);
@@ -164,6 +163,14 @@ function withhold({ withheld }: Shared, { changes }: Sync): readonly string[] {
   return paths.length === 0
     ? []
     : [`You have not trusted this folder, so no real file has changed. Changed only in this terminal: ${named(paths)}.`];
+}
+
+/** The changes that remove or overwrite a real file, except moves. */
+async function filesLostBy(folder: RealFolder, changes: readonly FileChange[]): Promise<readonly FileChange[]> {
+  const moves = movesOf(changes);
+  const replaced = changes.filter(({ path, before }) => typeof before === 'string' && !moves.has(path));
+  const facts = await Promise.all(replaced.map(({ path }) => folder.facts(path)));
+  return replaced.filter((_, at) => facts[at] !== undefined);
 }
 
 /** As `rm -r *` does, which spares hidden files. */

@@ -111,7 +111,10 @@ test('in an untrusted folder, changes stay in the terminal, which says so', asyn
   await type('echo x > answer', 'lesson');
   expect(existsSync(at('lesson/answer'))).toBe(true);
   user.trusts = true;
-  expect(await type('cat notes.md run.sh; rm new')).toContain('\nmine\necho ran\n');
+  expect(await type('cat notes.md run.sh')).toContain('\nmine\necho ran\n');
+  user.agrees = false;
+  await type('rm -r *');
+  expect(user.asked).toMatchObject([{ message: 'Remove 5 real files in shop?' }]);
   expect(shop()).toEqual(SHOP);
 });
 

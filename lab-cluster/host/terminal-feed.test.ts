@@ -13,7 +13,7 @@ let screen = '';
 
 function answerTo(question: TerminalQuestion): object {
   if (question.type === 'editCopy') return { content: question.content.toUpperCase() };
-  if (question.type === 'editFile') return {};
+  if (question.type !== 'sync') return {};
   written.push(...question.changes);
   return { updates: updates.splice(0) };
 }
