@@ -103,7 +103,12 @@ async function solveLessons() {
 async function runInUntrustedFolder() {
   const { untrustedFolder } = await import(pathToFileURL(await bundleForNode('extension/test/drive/restricted.ts')));
   await mkdir(screenshots, { recursive: true });
-  const settings = { 'security.workspace.trust.enabled': true, 'security.workspace.trust.startupPrompt': 'never' };
+  const settings = {
+    'security.workspace.trust.enabled': true,
+    'security.workspace.trust.startupPrompt': 'never',
+    // Otherwise VS Code asks for trust before it opens any terminal.
+    'terminal.integrated.allowInUntrustedWorkspace': true,
+  };
   await withVscode({ settings, startsUntrusted: true }, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
     await runSteps(untrustedFolder, { page, folder, screenshots, problems });
