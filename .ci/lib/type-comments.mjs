@@ -1,6 +1,6 @@
 // Reads the comments of the npm package kubernetes-types: upstream's description of each type and field, with line breaks.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 
 const TYPE = /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n)?export (?:interface|type) (\w+)[^{\n]*(?:\{\n([\s\S]*?)(?<=\n)\}|;)/g;
 const FIELD = /\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n {4}(?:readonly )?"?([\w$-]+)"?\??:/g;
@@ -12,7 +12,7 @@ export function readTypeComments(folder) {
     // The file's path is `core/v1.d.ts` or `runtime.d.ts`.
     const [group, version = ''] = relative(folder, file)
       .replace(/\.d\.ts$/, '')
-      .split('/');
+      .split(sep);
     for (const [, comment = '', name, body = ''] of readFileSync(file, 'utf8').matchAll(TYPE)) {
       const fields = new Map([...body.matchAll(FIELD)].map(([, text, field]) => [field, textOf(text)]));
       byName.set(name, [...(byName.get(name) ?? []), { name, group, version, description: textOf(comment), fields }]);

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { filesOfLine, readFolder } from './folder-files.ts';
+import { needsUnix } from '../../lab-cluster/testing/skip.ts';
 
 const home = mkdtempSync(path.join(tmpdir(), 'kubelab-folder-'));
 const shop = path.join(home, 'shop');
@@ -17,7 +18,7 @@ test('a recorded file has its path inside the folder, however the command names 
   expect(await filesOfLine(shop, line)).toEqual({ 'base/web.yaml': 'web' });
 });
 
-test.skipIf(process.platform === 'win32')('neither a lesson nor a recording follows a symbolic link', async () => {
+test('neither a lesson nor a recording follows a symbolic link', needsUnix, async () => {
   symlinkSync(home, path.join(shop, 'up'));
   symlinkSync(path.join(home, 'secret.yaml'), path.join(shop, 'base/link.yaml'));
   expect(await filesOfLine(shop, 'kubectl apply -f base -f up')).toEqual({ 'base/web.yaml': 'web' });

@@ -1,4 +1,6 @@
 // Tests shells, logs and forwarded ports with a simulated cluster, without VS Code.
+import { get } from 'node:http';
+import { text as textOf } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LabCalls } from '../../lab-cluster/host/lab-calls.ts';
 import { LabHost } from '../../lab-cluster/host/lab-host.ts';
@@ -148,14 +150,14 @@ test('a forwarded port of a Service returns the page of its ready pod, and stops
     return forward;
   };
   const forward = await start(80);
-  const pages = await Promise.all([1, 2, 3].map(async () => (await fetch(`http://${forward.address}/`)).text()));
+  const pages = await Promise.all([1, 2, 3].map(() => pageAt(forward.address)));
   for (const page of pages) expect(page).toContain('Welcome to nginx!');
   const { address } = forward;
   forward.close();
-  await expect(fetch(`http://${address}/`)).rejects.toThrow('fetch failed');
+  await expect(pageAt(address)).rejects.toThrow('ECONNREFUSED');
 
   const [closed, unselected] = await Promise.all([start(81), start(80, 'none')]);
-  const reasons = await Promise.all([closed, unselected].map(async ({ address: own }) => (await fetch(`http://${own}/`)).text()));
+  const reasons = await Promise.all([closed, unselected].map(({ address: own }) => pageAt(own)));
   expect(reasons).toEqual([
     expect.stringContaining('connection refused'),
     expect.stringContaining('Service is defined without a selector'),
@@ -164,3 +166,10 @@ test('a forwarded port of a Service returns the page of its ready pod, and stops
   closed.close();
   unselected.close();
 }, 60_000);
+
+/** `fetch` sets an option of sockets that Wine lacks. */
+function pageAt(address: string): Promise<string> {
+  return new Promise((resolve, reject) =>
+    get(`http://${address}/`, { agent: false }, (response) => resolve(textOf(response))).on('error', reject),
+  );
+}

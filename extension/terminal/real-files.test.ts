@@ -18,6 +18,7 @@ import type { FileChange } from '../../lab-cluster/index.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { RealFiles } from './real-files.ts';
 import type { RealFolder } from './real-folder.ts';
+import { needsUnix } from '../../lab-cluster/testing/skip.ts';
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'kubelab Jörg '));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -109,7 +110,7 @@ test.each(['nul', 'NUL.txt', 'con .yaml', 'com1', 'lpt²', 'a:b', 'C:', 'what?',
   },
 );
 
-test.skipIf(process.platform === 'win32')('allows the names that only Windows rejects on other systems', async () => {
+test('allows the names that only Windows rejects on other systems', needsUnix, async () => {
   const folder = folderWith({ a: 'mine' });
   expect(await folder.change(created('12:00.log'), created('aux'))).toBe('');
   expect(folder.contents()).toEqual({ a: 'mine', '12:00.log': 'new', aux: 'new' });
@@ -150,7 +151,7 @@ test('makes no folder look like a Git repository', async () => {
   expect(folder.contents()).toEqual({ a: 'mine', b: true, 'b/head': 'HTTP/1.1 200 OK' });
 });
 
-test.skipIf(process.platform === 'win32')('follows no symbolic link, neither in a command nor in its undo', async () => {
+test('follows no symbolic link, neither in a command nor in its undo', needsUnix, async () => {
   const folder = folderWith({ 'docs/a': 'mine' });
   const outside = path.join(folder.home, 'outside');
   mkdirSync(outside);
@@ -211,7 +212,7 @@ test('an undo keeps every edit that the user has made since', async () => {
   });
 });
 
-test.skipIf(process.platform === 'win32')('an undo restores the modes of files and folders', async () => {
+test('an undo restores the modes of files and folders', needsUnix, async () => {
   const folder = folderWith({ 'keys/run.sh': 'secret' });
   for (const file of ['keys', 'keys/run.sh']) chmodSync(folder.at(file), 0o700);
   await folder.change(removed('keys/run.sh', 'secret'), removed('keys', true));

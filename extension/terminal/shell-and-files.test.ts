@@ -8,6 +8,7 @@ import { HostedLab } from '../../lab-cluster/testing/hosted-lab.ts';
 import type { Question } from '../notifications.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { RealFiles } from './real-files.ts';
+import { needsUnix } from '../../lab-cluster/testing/skip.ts';
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'kubelab-shell-'));
 const FOLDERS = ['shop', 'lesson'] as const;
@@ -159,7 +160,7 @@ test('does not blame the next command for the change of a background job', async
   expect(await type('kubelab undo-files')).toContain('Undid a background job: restored notes.md.');
 });
 
-test.skipIf(process.platform === 'win32')('mv keeps the mode of a file, also by way of /tmp', async () => {
+test('mv keeps the mode of a file, also by way of /tmp', needsUnix, async () => {
   chmodSync(at('shop/run.sh'), 0o750);
   chmodSync(at('shop/.env'), 0o600);
   await type('mv run.sh base/start; mv .env /tmp');

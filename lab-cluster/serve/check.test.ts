@@ -7,6 +7,7 @@ import { definitionManifest } from '../testing/definitions.ts';
 import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
 import type { Finding } from './check-file.ts';
+import { needsUnix } from '../testing/skip.ts';
 
 const misspelt = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndta:\n  k: v\n';
 let folder: string;
@@ -139,7 +140,7 @@ describe('input that is not checked', () => {
     expect(run(folderWith({ 'good.yaml': good, 'a.json': json('dta') })).out).toContain('unknown field "dta"');
   });
 
-  test.skipIf(process.platform === 'win32')('links in a folder are followed, and a broken one fails', () => {
+  test('links in a folder are followed, and a broken one fails', needsUnix, () => {
     const made = folderWith({ 'good.yaml': good });
     symlinkSync(made, path.join(made, 'loop'));
     symlinkSync(path.join(made, 'none'), path.join(made, 'broken.yaml'));

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -70,11 +70,14 @@ describe('the lock of a directory', () => {
   test('holds as long as its process runs', async () => {
     const other = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(other, 'spawn');
-    writeFileSync(lock(), `${other.pid}\n`);
+    // On Windows a holder keeps its lock open.
+    const held = openSync(lock(), 'w');
+    writeFileSync(held, `${other.pid}\n`);
     expect(() => holdDirectory(dir)).toThrow(`is held by process ${other.pid}`);
     expect(isHeld(dir)).toBe(false);
     other.kill('SIGKILL');
     await once(other, 'exit');
+    closeSync(held);
     const release = holdDirectory(dir);
     expect(isHeld(dir)).toBe(true);
     release();

@@ -7,6 +7,7 @@ import { parseArguments } from './arguments.ts';
 import { grade } from './grade.ts';
 import { checkLessons } from './lesson.ts';
 import { readFolder } from './lesson-folder.ts';
+import { needsUnix } from '../testing/skip.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-grade-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -119,7 +120,7 @@ test('keeps paths with .. inside the simulation', () => {
   expect(readFileSync(path.join(outside, 'a.txt'), 'utf8')).toBe('secret');
 });
 
-test.skipIf(process.platform === 'win32')('leaves out the links of a submission', () => {
+test('leaves out the links of a submission', needsUnix, () => {
   const submission = folderWith('links', { 'a.yaml': 'a', '.hidden': '' });
   symlinkSync(path.join(lesson, 'lesson.yaml'), path.join(submission, 'answers.txt'));
   expect(readFolder(submission).files).toEqual({ 'a.yaml': 'a' });

@@ -1,5 +1,5 @@
 // Tests that clients cannot stall, crash or deceive the HTTPS server, and that its directory is protected and locked.
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import http2 from 'node:http2';
 import https from 'node:https';
 import net from 'node:net';
@@ -10,6 +10,7 @@ import { ServedLab } from '../testing/served-lab.ts';
 import { holdDirectory } from './directory-lock.ts';
 import { hostProblem } from './host-header.ts';
 import { LIMITS } from './limits.ts';
+import { expectMode } from '../testing/file-mode.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {
@@ -277,8 +278,7 @@ describe('the HTTPS server', () => {
 
 describe('the directory of the server', () => {
   test('keeps keys and kubeconfig readable only for the owner, and reuses them', async () => {
-    for (const file of ['ca.key', 'apiserver.key', 'admin.key', 'kubeconfig'])
-      expect(statSync(path.join(lab.dir, file)).mode & 0o077, file).toBe(0);
+    for (const file of ['ca.key', 'apiserver.key', 'admin.key', 'kubeconfig']) expectMode(path.join(lab.dir, file), 0o600);
     const authority = readFileSync(path.join(lab.dir, 'ca.crt'), 'utf8');
     await lab.call('unserve', null);
     expect(existsSync(path.join(lab.dir, 'holder.pid'))).toBe(false);
@@ -316,11 +316,12 @@ describe('the directory of the server', () => {
     writeFileSync(path.join(other, 'holder.pid'), '4194305\n');
     holdDirectory(other)();
     // A terminated thread does not release its lock. Only the same holder can take it over, no other part of this process.
-    holdDirectory(other, 'window');
+    const abandoned = holdDirectory(other, 'window');
     const release = holdDirectory(other, 'window');
     for (const holder of [undefined, 'another']) expect(() => holdDirectory(other, holder)).toThrow(`is held by process ${process.pid}`);
     release();
     holdDirectory(other)();
+    abandoned();
     const taken = new ServedLab();
     await taken.call('start', { seed: 1 });
     await expect(taken.call('serve', { dir: taken.dir, port: port() })).rejects.toThrow(

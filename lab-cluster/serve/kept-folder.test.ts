@@ -8,6 +8,7 @@ import { LabHost } from '../host/lab-host.ts';
 import { nodePlatform } from '../host/node-platform.ts';
 import type { LabMessage } from '../host/protocol.ts';
 import type { ObjectList } from '../index.ts';
+import { holdDirectory } from './directory-lock.ts';
 import { openKeptFolder } from './kept-folder.ts';
 import { readStateFile } from './read-state-file.ts';
 import { encodeBatch, encodeHead } from './state-format.ts';
@@ -164,8 +165,9 @@ test.each([
 
 test('does not use a folder that another window holds', () => {
   const dir = copyOf(original);
-  writeFileSync(path.join(dir, 'holder.pid'), `${process.ppid}\n`);
+  const release = holdDirectory(dir, 'another window');
   expect(openKeptFolder({ dir, holder: 'test' }, expect.unreachable).result.outcome).toBe('held');
+  release();
 });
 
 test('rejects writes while the cluster cannot be saved, and accepts them when the user gives up saving', async () => {

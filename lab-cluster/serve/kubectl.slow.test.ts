@@ -78,7 +78,8 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
 });
 
 test.each(['rewind', 'fork'] as const)(
-  '"get -w" ends at a %s, and the next one sees the past', needs({ kubectl: findAnyKubectl() }),
+  '"get -w" ends at a %s, and the next one sees the past',
+  needs({ kubectl: findAnyKubectl() }),
   async (way) => {
     const options = { kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, 'cache') };
     const kubectl = (args: string, enough = (_: string): boolean => false): Promise<Ran> =>

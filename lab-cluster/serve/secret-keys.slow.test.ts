@@ -8,6 +8,7 @@ import { ServedCommand } from '../testing/served-command.ts';
 import { TypedLab } from '../testing/sessions/typed-lab.ts';
 import { runSessionCommand } from './session-commands.ts';
 import { readSessionFile } from './session-file.ts';
+import { needsUnix } from '../testing/skip.ts';
 
 const BOOTSTRAP_TOKEN = 'abcdef.0123456789abcdef';
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-keys-'));
@@ -105,7 +106,7 @@ test('names a binding that gives rights to clients without credentials, because 
   expect(command.err).toEqual([expect.stringMatching(/^warning: every user .* without credentials, through ClusterRoleBinding open$/)]);
 });
 
-test.skipIf(process.platform === 'win32')('warns if other users can read or replace the keys in the data directory', async () => {
+test('warns if other users can read or replace the keys in the data directory', needsUnix, async () => {
   const dir = path.join(root, 'modes');
   const warnings = async (): Promise<string> => {
     const { command } = await start('--nodes', '1', '--data', dir);

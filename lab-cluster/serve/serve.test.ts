@@ -1,5 +1,5 @@
 // Tests `kubelab serve`: its output, its files, how it ends, and how it continues a saved cluster.
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import https from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -10,6 +10,7 @@ import { ask } from '../testing/served-lab.ts';
 import { AuditFile } from './audit-file.ts';
 import { parseArguments } from './arguments.ts';
 import { serve } from './serve.ts';
+import { expectMode } from '../testing/file-mode.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -61,7 +62,7 @@ describe('kubelab serve', () => {
     const { ready, server, kubeconfig, pid } = await served.ready();
     expect({ ready, kubeconfig, pid }).toEqual({ ready: true, kubeconfig: file, pid: process.pid });
     expect(server).toMatch(/^https:\/\/127\.0\.0\.1:\d+$/);
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expectMode(file, 0o600);
     expect((await request(file, 'GET', '/api/v1/nodes')).body).toMatchObject({
       kind: 'NodeList',
       items: [{ metadata: { name: 'node-1' } }],
@@ -142,7 +143,7 @@ describe('kubelab serve', () => {
     const before = readFileSync(kubeconfig, 'utf8');
     expect(await first.end()).toBe(0);
     expect(existsSync(path.join(data, 'holder.pid'))).toBe(false);
-    expect(statSync(path.join(data, 'state.jsonl')).mode & 0o077).toBe(0);
+    expectMode(path.join(data, 'state.jsonl'), 0o600);
 
     const port = new URL(/server: (.*)/.exec(before)?.[1] ?? '').port;
     const second = await servedOn(port, data);
@@ -190,7 +191,7 @@ describe('kubelab serve', () => {
     const users = new Set(events.map(({ user }) => user.username));
     for (const name of ['kubernetes-admin', 'system:kube-scheduler', 'system:node:node-1']) expect(users).toContain(name);
     expect(events.some(({ verb, objectRef }) => verb === 'create' && objectRef?.name === 'audited')).toBe(true);
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expectMode(file, 0o600);
   });
 
   test('makes an existing audit log readable only for its owner', async () => {
@@ -198,7 +199,8 @@ describe('kubelab serve', () => {
     writeFileSync(file, 'before\n', { mode: 0o644 });
     const log = await AuditFile.open(file, () => {});
     await log.close();
-    expect([statSync(file).mode & 0o777, readFileSync(file, 'utf8')]).toEqual([0o600, 'before\n']);
+    expectMode(file, 0o600);
+    expect(readFileSync(file, 'utf8')).toBe('before\n');
   });
 
   test('names a port that is taken, and rejects invalid flags', async () => {

@@ -1,5 +1,5 @@
 // Tests session files: saving, replaying, files of other releases, and files that must be refused.
-import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -12,6 +12,7 @@ import { runSessionCommand } from './session-commands.ts';
 import { readSessionFile, writeSessionFile } from './session-file.ts';
 import { version } from '../../package.json';
 import { RELEASE } from '../release.ts';
+import { expectMode } from '../testing/file-mode.ts';
 
 const FIXTURE = path.join(import.meta.dirname, '../testing/testdata/format-1.kubelab');
 const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-session-'));
@@ -61,7 +62,7 @@ describe('a session file', () => {
   test('is small and private, and replays to the same hash with its bookmarks', async () => {
     const file = path.join(dir, 'own.kubelab');
     expect(await writeSessionFile(file, text)).toBeLessThan(100_000);
-    if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600);
+    expectMode(file, 0o600);
     const other = await TypedLab.start({ preset: 'kubeadm' });
     expect(await other.call('openSessionFile', { text: await readSessionFile(file) })).toMatchObject({ outcome: 'replayed', secrets: 1 });
     expect(fingerprintOf(other.cluster)).toBe(fingerprint);

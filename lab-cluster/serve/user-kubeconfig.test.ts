@@ -21,7 +21,8 @@ import type { Serving } from '../host/gateway.ts';
 import { findAnyKubectl, runKubectl } from '../testing/kubectl.ts';
 import { ServedLab } from '../testing/served-lab.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
-import { needs } from '../testing/skip.ts';
+import { needs, needsUnix } from '../testing/skip.ts';
+import { expectMode } from '../testing/file-mode.ts';
 
 let lab: ServedLab;
 let folder = '';
@@ -68,10 +69,10 @@ describe('a kubeconfig shared with the user', () => {
     const during = readFileSync(file, 'utf8');
     for (const part of ['token: secret', '# careful', 'current-context: kubernetes-admin@kubelab\n', 'name: kubelab-admin', lab.server])
       expect(during).toContain(part);
-    expect(statSync(file).mode & 0o777).toBe(0o640);
+    expectMode(file, 0o640);
     await serving.close();
     expect(readFileSync(file, 'utf8')).toBe(WITHOUT_CONTEXT);
-    expect(statSync(file).mode & 0o777).toBe(0o640);
+    expectMode(file, 0o640);
     expect(readdirSync(folder)).toEqual(['config']);
     expect(complaints).toEqual([]);
   });
@@ -79,7 +80,7 @@ describe('a kubeconfig shared with the user', () => {
   test('is created readable only for its owner, and removed unless it has other entries by then', async () => {
     file = path.join(folder, 'new/config');
     const first = await share();
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expectMode(file, 0o600);
     await first.close();
     expect(existsSync(file)).toBe(false);
     const second = await share();
@@ -89,7 +90,7 @@ describe('a kubeconfig shared with the user', () => {
     expect(readFileSync(file, 'utf8')).not.toContain('kubelab');
   });
 
-  test('is written through a symbolic link, even if the target does not exist yet', async () => {
+  test('is written through a symbolic link, even if the target does not exist yet', needsUnix, async () => {
     const target = path.join(folder, 'real');
     symlinkSync('real', file);
     for (const before of [undefined, OWN]) {
@@ -174,7 +175,7 @@ describe('a kubeconfig that cannot be changed', () => {
     await expect(share()).rejects.toThrow(`${file} is a folder, not a file`);
   });
 
-  test('causes an error when it is a device, a pipe or a socket, which stays unchanged', async () => {
+  test('causes an error when it is a device, a pipe or a socket, which stays unchanged', needsUnix, async () => {
     const socket = createServer().listen(file);
     await once(socket, 'listening');
     await expect(share()).rejects.toThrow(`${file} is not a regular file`);
@@ -185,7 +186,7 @@ describe('a kubeconfig that cannot be changed', () => {
   test('is an error when its user made it read-only', needs({ 'a user other than root': process.getuid?.() !== 0 }), async () => {
     writeFileSync(file, OWN);
     chmodSync(file, 0o400);
-    await expect(share()).rejects.toThrow('EACCES');
+    await expect(share()).rejects.toThrow(/EACCES|EPERM/);
     expect(readFileSync(file, 'utf8')).toBe(OWN);
   });
 });
@@ -193,7 +194,9 @@ describe('a kubeconfig that cannot be changed', () => {
 describe('kubectl with a shared kubeconfig', () => {
   const kubectl = findAnyKubectl();
 
-  test('reaches the cluster, keeps its entries when it changes the file, and reaches no cluster after its end', needs({ kubectl }),
+  test(
+    'reaches the cluster, keeps its entries when it changes the file, and reaches no cluster after its end',
+    needs({ kubectl }),
     async () => {
       const run = async (...args: readonly string[]): Promise<string> => {
         const { code, out, err } = await runKubectl(kubectl ?? '', args, { kubeconfig: file, cacheDir: path.join(folder, 'cache') });

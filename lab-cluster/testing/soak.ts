@@ -1,5 +1,5 @@
 // Runs hundreds of random histories in which processes, machines and links fail, and checks all invariants.
-// `--slice` runs the part that `npm test` runs, `--from N --to M` any range of seeds, `--preset NAME` all with one preset.
+// `--slice` runs the part that `npm run test:all` runs, `--from N --to M` any range of seeds, `--preset NAME` all with one preset.
 // Prints `N passed, N failed` last.
 import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';

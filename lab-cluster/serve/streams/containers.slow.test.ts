@@ -75,22 +75,30 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect((await run(['attach', '-i', `echo-${version}`], { input: 'one\n' })).out).toContain('got one\n');
   });
 
-  test('attach ends with its input, and without stdinOnce the next client can continue', needs({ [`kubectl ${version}`]: binary }), async () => {
-    for (const word of ['one', 'two'])
-      expect(await run(['attach', '-i', 'reader'], { input: `${word}\n` })).toMatchObject({ code: 0, out: `got ${word}\n` });
-  });
+  test(
+    'attach ends with its input, and without stdinOnce the next client can continue',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      for (const word of ['one', 'two'])
+        expect(await run(['attach', '-i', 'reader'], { input: `${word}\n` })).toMatchObject({ code: 0, out: `got ${word}\n` });
+    },
+  );
 
-  test('a shell keeps running when the terminal of attach is closed', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    const attach = (line: string, answer: string): Promise<string> =>
-      type('attach -it console', [
-        ['pressing enter.', '\r'],
-        ['# ', `${line}\r`],
-        [answer, CLOSE],
-      ]);
-    await attach(`kept=${version}; echo $((6*7))`, '42');
-    await lab.call('skip', { ms: 30_000 });
-    expect(await attach('echo "<$kept>" $((6*7))', '42')).toContain(`<${version}> 42`);
-  });
+  test(
+    'a shell keeps running when the terminal of attach is closed',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      const attach = (line: string, answer: string): Promise<string> =>
+        type('attach -it console', [
+          ['pressing enter.', '\r'],
+          ['# ', `${line}\r`],
+          [answer, CLOSE],
+        ]);
+      await attach(`kept=${version}; echo $((6*7))`, '42');
+      await lab.call('skip', { ms: 30_000 });
+      expect(await attach('echo "<$kept>" $((6*7))', '42')).toContain(`<${version}> 42`);
+    },
+  );
 
   test('exec -it opens a shell', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
     const out = await type('exec -it loop -- sh', [
@@ -103,13 +111,17 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     expect(out).toContain('command terminated with exit code 4');
   });
 
-  test('run -it --rm opens a shell in a new pod and removes it', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    const name = `box-${version.replace('.', '-')}`;
-    const out = await type(`run ${name} -it --rm --image=busybox --restart=Never -- sh`, [
-      ['pressing enter.', '\r'],
-      ['# ', 'hostname\r'],
-      [`${name}\r\n`, 'exit\r'],
-    ]);
-    expect(out).toContain(`pod "${name}" deleted`);
-  });
+  test(
+    'run -it --rm opens a shell in a new pod and removes it',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      const name = `box-${version.replace('.', '-')}`;
+      const out = await type(`run ${name} -it --rm --image=busybox --restart=Never -- sh`, [
+        ['pressing enter.', '\r'],
+        ['# ', 'hostname\r'],
+        [`${name}\r\n`, 'exit\r'],
+      ]);
+      expect(out).toContain(`pod "${name}" deleted`);
+    },
+  );
 });

@@ -53,7 +53,9 @@ async function type(args: string, ...dialogue: readonly (readonly [RegExp, strin
 
 const podNow = async (at: string): Promise<Pod> => JSON.parse((await lab.request('GET', at)).text) as Pod;
 
-test('debug --target opens a shell that sees the processes and the network of the pod', needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
+test(
+  'debug --target opens a shell that sees the processes and the network of the pod',
+  needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
   async () => {
     const out = await type(
       'debug -it web --image=busybox --target=c --container=debugger',
@@ -90,7 +92,9 @@ test('an ephemeral container never restarts, and does not start without the proc
   });
 });
 
-test('run -it --rm opens a shell in a pod that would restart, and removes the pod', needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
+test(
+  'run -it --rm opens a shell in a pod that would restart, and removes the pod',
+  needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
   async () => {
     const out = await type('run t -it --rm --image=busybox -- sh', [/pressing enter/, '\r'], [/# /, 'echo $((6*7))\r'], [/42/, 'exit\r']);
     expect(out).toContain('pod "t" deleted');

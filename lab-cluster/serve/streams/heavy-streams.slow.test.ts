@@ -55,14 +55,18 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     cacheDir: path.join(lab.dir, `cache-${version}`),
   });
 
-  test('port-forward returns 20 MiB unchanged, while 50 other connections are served', needs({ [`kubectl ${version}`]: binary }), async () => {
-    const forward = await forwardPort(binary ?? '', ['pod/web', ':7'], options());
-    const large = randomBytes(20 * MEBIBYTE);
-    const small = Array.from({ length: 50 }, (_, index) => Buffer.from(`message ${index}`));
-    const answers = await Promise.all([large, ...small].map((data) => echoed(forward.port, data)));
-    expect(answers).toEqual([large, ...small].map(hash));
-    forward.stop();
-  });
+  test(
+    'port-forward returns 20 MiB unchanged, while 50 other connections are served',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      const forward = await forwardPort(binary ?? '', ['pod/web', ':7'], options());
+      const large = randomBytes(20 * MEBIBYTE);
+      const small = Array.from({ length: 50 }, (_, index) => Buffer.from(`message ${index}`));
+      const answers = await Promise.all([large, ...small].map((data) => echoed(forward.port, data)));
+      expect(answers).toEqual([large, ...small].map(hash));
+      forward.stop();
+    },
+  );
 
   test('exec ends when the kubelet is killed, and the next command is refused', needs({ [`kubectl ${version}`]: binary }), async () => {
     const { kubeconfig, cacheDir } = options();

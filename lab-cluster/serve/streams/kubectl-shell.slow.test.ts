@@ -55,22 +55,34 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     return ended;
   }
 
-  test('exec -it opens an interactive shell with a terminal', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    expect(await type('sh', [/[#$] /, 'echo $((6*7))\r'], [/42\r\n/, 'exit 5\r'])).toBe(5);
-  });
+  test(
+    'exec -it opens an interactive shell with a terminal',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      expect(await type('sh', [/[#$] /, 'echo $((6*7))\r'], [/42\r\n/, 'exit 5\r'])).toBe(5);
+    },
+  );
 
-  test('a command on a terminal knows its type and size from the start', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    const { kubeconfig, cacheDir } = options();
-    const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
-    const command = `stty cols 101 rows 33; ${binary} exec -it web -- sh -c 'echo $TERM; stty size'`;
-    const child = spawn(TERMINAL, ['-qec', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'ignore'] });
-    let out = '';
-    child.stdout.setEncoding('utf8').on('data', (part: string) => (out += part));
-    await new Promise((resolve) => child.on('close', resolve));
-    expect(out).toBe('xterm\r\n33 101\r\n');
-  });
+  test(
+    'a command on a terminal knows its type and size from the start',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      const { kubeconfig, cacheDir } = options();
+      const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
+      const command = `stty cols 101 rows 33; ${binary} exec -it web -- sh -c 'echo $TERM; stty size'`;
+      const child = spawn(TERMINAL, ['-qec', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'ignore'] });
+      let out = '';
+      child.stdout.setEncoding('utf8').on('data', (part: string) => (out += part));
+      await new Promise((resolve) => child.on('close', resolve));
+      expect(out).toBe('xterm\r\n33 101\r\n');
+    },
+  );
 
-  test('Ctrl-C in a terminal ends the program', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    expect(await type('sh -c "echo ready; cat"', [/ready/, 'more\r'], [/more\r\nmore\r\n/, '\x03'])).toBe(130);
-  });
+  test(
+    'Ctrl-C in a terminal ends the program',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      expect(await type('sh -c "echo ready; cat"', [/ready/, 'more\r'], [/more\r\nmore\r\n/, '\x03'])).toBe(130);
+    },
+  );
 });

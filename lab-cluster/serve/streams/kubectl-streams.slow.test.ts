@@ -53,24 +53,32 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     expect(await run('attach -i web', { input: 'typed\n' })).toMatchObject({ code: 0, out: expect.stringContaining('typed\n') });
   });
 
-  test('exec -it passes the size of the terminal', needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }), async () => {
-    const { kubeconfig, cacheDir } = options();
-    const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
-    const command = `stty cols 101 rows 33; ${binary} exec -it web -- size`;
-    const child = spawn(TERMINAL, ['-qec', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'ignore'] });
-    let out = '';
-    child.stdout.on('data', (part: Buffer) => (out += part.toString()));
-    await new Promise((resolve) => child.on('close', resolve));
-    expect(out).toContain('101x33\r\n');
-  });
+  test(
+    'exec -it passes the size of the terminal',
+    needs({ [`kubectl ${version}`]: binary, 'the program script of Linux': hasTerminal }),
+    async () => {
+      const { kubeconfig, cacheDir } = options();
+      const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
+      const command = `stty cols 101 rows 33; ${binary} exec -it web -- size`;
+      const child = spawn(TERMINAL, ['-qec', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'ignore'] });
+      let out = '';
+      child.stdout.on('data', (part: Buffer) => (out += part.toString()));
+      await new Promise((resolve) => child.on('close', resolve));
+      expect(out).toContain('101x33\r\n');
+    },
+  );
 
-  test('port-forward passes connections, also one after another and at the same time', needs({ [`kubectl ${version}`]: binary }), async () => {
-    const forward = await forwardPort(binary ?? '', ['pod/web', ':80'], options());
-    const pages = await Promise.all(Array.from({ length: 20 }, () => page(forward.port)));
-    expect(new Set(pages)).toEqual(new Set(['hello\n']));
-    expect(await page(forward.port)).toBe('hello\n');
-    forward.stop();
-  });
+  test(
+    'port-forward passes connections, also one after another and at the same time',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      const forward = await forwardPort(binary ?? '', ['pod/web', ':80'], options());
+      const pages = await Promise.all(Array.from({ length: 20 }, () => page(forward.port)));
+      expect(new Set(pages)).toEqual(new Set(['hello\n']));
+      expect(await page(forward.port)).toBe('hello\n');
+      forward.stop();
+    },
+  );
 
   test('port-forward reports a port on which nothing listens', needs({ [`kubectl ${version}`]: binary }), async () => {
     const forward = await forwardPort(binary ?? '', ['pod/web', ':81'], options());

@@ -53,36 +53,44 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     forward.stop();
   });
 
-  test('a command waits while the output of kubectl is not read, and loses nothing', needs({ [`kubectl ${version}`]: !isMissing }), async () => {
-    const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
-    const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
-    await once(child.stdout, 'readable');
-    await lab.call('skip', { ms: 10_000 });
-    expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 1 });
-    expect(hash(await buffer(child.stdout))).toBe(expected);
-    expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 0 });
-  });
+  test(
+    'a command waits while the output of kubectl is not read, and loses nothing',
+    needs({ [`kubectl ${version}`]: !isMissing }),
+    async () => {
+      const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
+      const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+      await once(child.stdout, 'readable');
+      await lab.call('skip', { ms: 10_000 });
+      expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 1 });
+      expect(hash(await buffer(child.stdout))).toBe(expected);
+      expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 0 });
+    },
+  );
 
-  test('each stream ends when its kubelet is killed, and works again after the restart', needs({ [`kubectl ${version}`]: !isMissing }), async () => {
-    const copy = path.join(folder(), 'part');
-    const forward = await forwardPort(binary, ['pod/web', ':80'], options());
-    const printing = spawn(binary, ['exec', 'web', '--', 'cat', '/dev/zero'], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
-    const exited = new Promise((resolve) => printing.on('close', resolve));
-    await new Promise((resolve) => printing.stdout.once('data', resolve));
-    printing.stdout.resume();
-    const copied = run('cp', `web:${PAGES}/large`, copy);
-    await expect.poll(() => existsSync(copy) && statSync(copy).size > 0, { interval: 1 }).toBe(true);
-    const cut = download(forward.port, () => void lab.call('kill', { process: kubelet() }));
-    await expect(cut).rejects.toThrow();
-    expect(await forward.ended).toBe(1);
-    expect(forward.errors()).toContain('lost connection to pod');
-    expect(await copied).toMatchObject({ code: 1, err: expect.stringContaining('unexpected EOF') });
-    // Like a real one, kubectl takes the end of the streams for a success.
-    expect(await exited).toBe(0);
-    await lab.call('restart', { process: kubelet() });
-    await lab.call('skip', { ms: 10_000 });
-    expect(await run('exec', 'web', '--', 'hostname')).toEqual({ code: 0, out: 'web\n', err: '' });
-  });
+  test(
+    'each stream ends when its kubelet is killed, and works again after the restart',
+    needs({ [`kubectl ${version}`]: !isMissing }),
+    async () => {
+      const copy = path.join(folder(), 'part');
+      const forward = await forwardPort(binary, ['pod/web', ':80'], options());
+      const printing = spawn(binary, ['exec', 'web', '--', 'cat', '/dev/zero'], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+      const exited = new Promise((resolve) => printing.on('close', resolve));
+      await new Promise((resolve) => printing.stdout.once('data', resolve));
+      printing.stdout.resume();
+      const copied = run('cp', `web:${PAGES}/large`, copy);
+      await expect.poll(() => existsSync(copy) && statSync(copy).size > 0, { interval: 1 }).toBe(true);
+      const cut = download(forward.port, () => void lab.call('kill', { process: kubelet() }));
+      await expect(cut).rejects.toThrow();
+      expect(await forward.ended).toBe(1);
+      expect(forward.errors()).toContain('lost connection to pod');
+      expect(await copied).toMatchObject({ code: 1, err: expect.stringContaining('unexpected EOF') });
+      // Like a real one, kubectl takes the end of the streams for a success.
+      expect(await exited).toBe(0);
+      await lab.call('restart', { process: kubelet() });
+      await lab.call('skip', { ms: 10_000 });
+      expect(await run('exec', 'web', '--', 'hostname')).toEqual({ code: 0, out: 'web\n', err: '' });
+    },
+  );
 });
 
 function kubelet(): string {
