@@ -23,7 +23,7 @@ const fromPod = `kubectl create clusterrolebinding all --clusterrole=cluster-adm
 kubectl run c --image=curlimages/curl -- sleep infinity; sleep 20
 kubectl exec c -- sh -c 'curl -sk -X PATCH -H "Content-Type: application/merge-patch+json" -d "{\\"status\\":{\\"readyReplicas\\":1}}" \\
   -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" \\
-  https://kubernetes.default/apis/apps/v1/namespaces/default/deployments/web/status'`;
+  https://kubernetes.default.svc/apis/apps/v1/namespaces/default/deployments/web/status'`;
 const KEY = '/registry/deployments/default/web';
 const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'fake' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
 
