@@ -63,10 +63,11 @@ async function takeScreenshots() {
   }).finally(() => browser.close());
 }
 
-/** 256 colours without dithering keep text sharp and the file small. */
+/** A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file small. */
 async function encode(input, name, options) {
   const file = path.join(root, 'media', name);
-  const palette = 'split[a][b];[a]palettegen=stats_mode=diff[p];[b][p]paletteuse=dither=none:diff_mode=rectangle';
-  await mustRun('ffmpeg', ['-y', ...input, '-filter_complex', palette, ...options, file], { cwd: screenshots });
+  const filters =
+    'pad=iw+4:ih+4:2:2:0x6e7681,split[a][b];[a]palettegen=stats_mode=diff[p];[b][p]paletteuse=dither=none:diff_mode=rectangle';
+  await mustRun('ffmpeg', ['-y', ...input, '-filter_complex', filters, ...options, file], { cwd: screenshots });
   say(`media/${name}: ${Math.round(statSync(file).size / 1024)} KB`);
 }
