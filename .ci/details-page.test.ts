@@ -1,10 +1,9 @@
 // Tests that the extension's details page and walkthrough have no broken picture or link, with and without a public address.
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
 import { walkthrough } from '../extension/views/walkthrough.ts';
-import { courseIndex } from './lib/course-index.mjs';
 import { detailsPage, publicAddresses } from './lib/details-page.mjs';
 import { root } from './tidy/sources.ts';
 
@@ -46,6 +45,6 @@ test('the pictures of the walkthrough are in the package, and have at most 1.5 M
 });
 
 test('the page has the numbers of lessons and drills that the course has', () => {
-  const count = (kind: string): number => courseIndex().filter((entry) => entry.kind === kind).length;
-  expect(source.match(/\d+ (?:lessons|drills)/g)).toEqual([`${count('lesson')} lessons`, `${count('drill')} drills`]);
+  const count = (part: string): number => readdirSync(path.join(root, 'walkthroughs', part)).filter((name) => /^\d/.test(name)).length;
+  expect(source.match(/\d+ (?:lessons|drills)/g)).toEqual([`${count('lessons')} lessons`, `${count('drills')} drills`]);
 });

@@ -3,13 +3,14 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { lessonsViewId } from './views/registry.ts';
 
 interface Contributes {
   readonly commands: readonly { readonly command: string; readonly title: string }[];
   readonly menus: Readonly<Record<string, readonly { readonly command: string }[]>>;
   readonly viewsContainers: { readonly activitybar: readonly { readonly icon: string }[] };
   readonly walkthroughs: readonly {
-    readonly steps: readonly { readonly description: string; readonly media: { readonly markdown: string } }[];
+    readonly steps: readonly { readonly description: string; readonly media: { readonly image: string } }[];
   }[];
 }
 
@@ -42,13 +43,14 @@ describe('package.json', () => {
     expect(used.filter((entry) => !ids.includes(entry.command))).toEqual([]);
   });
 
-  test('has one entry in Get Started, whose text and button exist', () => {
+  test('has one entry in Get Started, whose pictures and buttons exist', () => {
     const steps = contributes.walkthroughs.flatMap((walkthrough) => walkthrough.steps);
     expect(contributes.walkthroughs).toHaveLength(1);
-    expect(steps.map((step) => step.media.markdown).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
-    const called = steps.flatMap((step) => [...step.description.matchAll(/\(command:(kubelab\.\w+)/g)].map((match) => match[1] ?? ''));
-    expect(called).toEqual(['kubelab.openLesson']);
-    expect(ids).toContain('kubelab.openLesson');
+    expect(steps.map((step) => step.media.image).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
+    const called = steps.flatMap((step) => [...step.description.matchAll(/\(command:([\w.]+)/g)].map((match) => match[1] ?? ''));
+    expect(called).toHaveLength(steps.length);
+    // VS Code adds this command for the view.
+    expect([...ids, `${lessonsViewId}.focus`]).toEqual(expect.arrayContaining(called));
   });
 
   test('refers to icons that exist', () => {
