@@ -26,7 +26,7 @@ export function findingProblems(
     const suggested = place.complete && finding.suggestion !== undefined ? replacement(text, finding.suggestion, isUnknown, place) : [];
     const computed = read.ok && index < MAX_FIXED ? quickFixes(text, document, read.value, finding, catalogFor) : [];
     const fixes = [...suggested, ...computed.filter(({ title }) => title !== suggested[0]?.title)];
-    return { ...range, severity: severityOf(finding), code: finding.field, message: messageOf(finding, isUnknown), fixes };
+    return { ...range, ...verdictOf(finding), code: finding.field, message: messageOf(finding, isUnknown), fixes };
   });
 }
 
@@ -34,7 +34,7 @@ export function findingProblems(
 export function unplacedProblems(findings: readonly ManifestProblem[]): readonly Problem[] {
   return findings.map((finding) => {
     const message = messageOf(finding, finding.reason === 'UnknownField' && finding.path[0] !== 'items');
-    return { start: 0, end: 1, severity: severityOf(finding), code: finding.field, message, fixes: [] };
+    return { start: 0, end: 1, ...verdictOf(finding), code: finding.field, message, fixes: [] };
   });
 }
 
@@ -50,8 +50,9 @@ function missingSpace(text: string, value: Range | undefined, { field, message }
 }
 
 /** An unknown kind may be a custom resource, so it is only information. */
-function severityOf({ reason, severity, suggestion }: ManifestProblem): Problem['severity'] {
-  return reason === 'NoMatch' && severity === 'warning' && suggestion === undefined ? 'information' : severity;
+function verdictOf({ reason, severity, suggestion }: ManifestProblem): Pick<Problem, 'severity' | 'isUnchecked'> {
+  if (reason !== 'NoMatch' || severity !== 'warning') return { severity };
+  return { severity: suggestion === undefined ? 'information' : severity, isUnchecked: true };
 }
 
 function messageOf(finding: ManifestProblem, isUnknown: boolean): string {

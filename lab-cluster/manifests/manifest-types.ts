@@ -23,6 +23,8 @@ export interface Problem {
   /** The field in Kubernetes' notation, or the type of the YAML error. */
   readonly code: string;
   readonly fixes: readonly Fix[];
+  /** It is about a manifest that may be right, but cannot be checked. */
+  readonly isUnchecked?: boolean;
 }
 
 /** One Kubernetes document of a file. */

@@ -20,7 +20,7 @@ const OTHER_TOOL = 'This is not an object for a cluster, so it is not checked.';
 const NO_OBJECT = 'This is not a Kubernetes object, so it is not checked. An object is a map with apiVersion, kind and metadata.';
 
 export function uncheckedProblems(file: CheckedFile, { documents }: Reading): readonly Problem[] {
-  const { text, role, isNamed } = file;
+  const { text } = file;
   const segments = splitDocuments(text);
   if (segments.length === 0) return [problemAt({ start: 0, text }, 'information', 'This file has no documents.')];
   let next = 0;
@@ -29,13 +29,13 @@ export function uncheckedProblems(file: CheckedFile, { documents }: Reading): re
     while ((documents[next]?.start ?? Infinity) < segment.start + segment.text.length) next++;
     if (first === next) return otherProblems(segment, file, documents.length > 0);
     if (!documents.slice(first, next).some(({ isTemplate }) => isTemplate)) return [];
-    return [problemAt(segment, role === 'template' && !isNamed ? 'information' : 'error', TEMPLATE)];
+    return [templateAt(segment)];
   });
 }
 
 /** kubectl rejects a file that has manifests and other documents. */
 function otherProblems(segment: Segment, { role, isNamed }: CheckedFile, hasManifests: boolean): readonly Problem[] {
-  if (role === 'template' && segment.text.includes('{{')) return [problemAt(segment, isNamed ? 'error' : 'information', TEMPLATE)];
+  if (role === 'template' && segment.text.includes('{{')) return [templateAt(segment)];
   const read = readDocument(segment.text);
   if (read.ok && read.value === null) return [];
   if (role === 'configuration' || (read.ok && (role === 'patch' || (isMap(read.value) && isForOtherTool(read.value)))))
@@ -47,6 +47,10 @@ function otherProblems(segment: Segment, { role, isNamed }: CheckedFile, hasMani
   if (read.ok) return [problemAt(segment, 'error', NO_OBJECT)];
   const { start, end, ...problem } = characterProblem(segment.text, read) ?? syntaxProblem(segment.text, read);
   return [{ ...problem, start: segment.start + start, end: segment.start + end, fixes: [] }];
+}
+
+function templateAt(segment: Segment): Problem {
+  return { ...problemAt(segment, 'information', TEMPLATE), isUnchecked: true };
 }
 
 function problemAt({ start }: Segment, severity: Problem['severity'], message: string): Problem {

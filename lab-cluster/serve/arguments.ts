@@ -62,7 +62,7 @@ export interface CheckArguments {
   readonly command: 'check';
   readonly files: readonly string[];
   readonly format: 'text' | 'json';
-  /** How to report files of other tools, and custom resources without a definition. */
+  /** Whether templates and custom resources without a definition make the command fail. */
   readonly unchecked: 'note' | 'error';
 }
 
@@ -224,7 +224,7 @@ function checkArguments(files: readonly string[], values: Values): Parsed {
   const format = values.get('--format') ?? 'text';
   if (files.length === 0) return 'name at least one file or folder';
   if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
-  const unchecked = values.get('--unchecked') ?? 'note';
+  const unchecked = values.get('--unchecked') ?? 'error';
   if (unchecked !== 'note' && unchecked !== 'error') return `--unchecked takes note or error, not "${unchecked}"`;
   return { command: 'check', files, format, unchecked };
 }

@@ -61,7 +61,11 @@ test('checks a custom resource by a definition in another file', () => {
   writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n');
   writeFileSync(path.join(other, 'b.yaml'), JSON.stringify(definitionManifest('Boat', { schema })));
   expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: crew: Invalid value: 0') });
-  expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 0, out: expect.stringContaining('no valid CustomResourceDefinition') });
+  const out = expect.stringContaining('no valid CustomResourceDefinition') as string;
+  expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 1, out });
+  expect(run(path.join(other, 'a.yaml'), '--unchecked', 'note')).toMatchObject({ code: 0, out });
+  writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boats\nmetadata:\n  name: a\n');
+  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('Did you mean "Boat"?') });
   rmSync(other, { recursive: true });
 });
 
@@ -102,6 +106,9 @@ describe('input that is not checked', () => {
     ['a document without a type after a manifest', `${good}---\nspec:\n  replicas: 2\n`, ':8:1: error: This is not a Kubernetes object'],
     ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'no matches for kind "Pood"'],
     ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'no matches for kind'],
+    ['a custom resource without its definition', 'apiVersion: shop.example.com/v1\nkind: Order\nmetadata: {name: a}\n', 'Order'],
+    ['a custom kind with the name of a built-in one', 'apiVersion: shop.example.com/v1\nkind: Service\nmetadata: {name: a}\n', 'Service'],
+    ['a custom kind with a similar name', 'apiVersion: shop.example.com/v1\nkind: Deployments\nmetadata: {name: a}\n', 'Deployments'],
     ['an array of objects', `[${json('dta')}]`, 'This is not a Kubernetes object'],
     ['broken JSON', json('data').slice(0, -1), 'cannot be read'],
     ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: unknown field "dta"'],
@@ -126,12 +133,12 @@ describe('input that is not checked', () => {
       expect(run(...words)).toMatchObject({ code: 1, err: expect.stringContaining('has no Kubernetes object to check') });
   });
 
-  test('files of other tools get a note, which --unchecked error makes an error', () => {
+  test('files of other tools get a note, and --unchecked note also allows templates', () => {
     const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: a\n', 'chart/templates/a.yaml': template };
     const made = folderWith({ ...chart, 'good.yaml': good, 'compose.yaml': compose, 'ci.yaml': 'jobs: {}\n', 'package.json': '{}' });
-    const { code, out } = run(made);
+    const { code, out } = run(made, '--unchecked', 'note');
     expect([code, out.match(/information: .* not checked/g)?.length]).toEqual([0, 4]);
-    expect(run(made, '--unchecked', 'error').code).toBe(1);
+    expect(run(made)).toMatchObject({ code: 1, err: expect.stringContaining('allow this with --unchecked note') });
     const withGood = (name: string): number => run(path.join(made, name), path.join(made, 'good.yaml')).code;
     expect(['compose.yaml', 'ci.yaml', 'chart/templates/a.yaml'].map(withGood)).toEqual([0, 1, 1]);
   });

@@ -2,12 +2,14 @@
 import { Definitions } from '../manifests/definitions.ts';
 import { readText } from '../manifests/manifest-file.node.ts';
 import type { CheckArguments } from './arguments.ts';
-import { checkSource, createLocator, type Finding, lineOf, type Source } from './check-file.ts';
+import { checkSource, createLocator, lineOf, type Source } from './check-file.ts';
 import { manifestFiles } from './manifest-folder.ts';
 import type { Output } from './run.ts';
 
 /** All files are in memory together, because any of them may have a definition. */
 const MOST_CHARACTERS = 256_000_000;
+const UNCHECKED =
+  'error: some manifests were not checked. Add the definitions of custom resources and render templates, or allow this with --unchecked note';
 
 /** Returns the exit code: 1 if there are errors, or input that should have been checked and was not. */
 export function check({ files, format, unchecked }: CheckArguments, output: Output): 0 | 1 {
@@ -16,10 +18,14 @@ export function check({ files, format, unchecked }: CheckArguments, output: Outp
   const definitions = new Definitions();
   for (const { file, text } of sources) definitions.setFile(file, text);
   const withoutObjects = new Set(files);
+  let hasUnchecked = false;
   const findings = sources.flatMap((source) => {
     const { problems, objects } = checkSource(source, definitions);
     if (objects > 0) withoutObjects.delete(source.named);
-    return problems.map(createLocator(source)).map((finding) => (unchecked === 'error' ? withoutNote(finding) : finding));
+    const failing = new Set(unchecked === 'error' ? problems.filter(({ isUnchecked }) => isUnchecked) : []);
+    hasUnchecked ||= failing.size > 0;
+    const locate = createLocator(source);
+    return problems.map((problem) => locate(failing.has(problem) ? { ...problem, severity: 'error' } : problem));
   });
   if (format === 'json') output.out(JSON.stringify(findings, undefined, 2));
   else for (const finding of findings) output.out(lineOf(finding));
@@ -29,6 +35,7 @@ export function check({ files, format, unchecked }: CheckArguments, output: Outp
   const empty = [...withoutObjects].filter((named) => !isFile.has(named) || withoutObjects.size === new Set(files).size);
   for (const error of hasErrors ? errors : empty.map((named) => `"${named}" has no Kubernetes object to check`))
     output.err(`error: ${error}`);
+  if (hasUnchecked) output.err(UNCHECKED);
   return hasErrors || empty.length > 0 ? 1 : 0;
 }
 
@@ -55,9 +62,4 @@ function readSources(files: readonly string[]): { readonly sources: readonly Sou
     }
   }
   return { sources, errors };
-}
-
-/** Every note is about something that was not checked. */
-function withoutNote(finding: Finding): Finding {
-  return finding.severity === 'information' ? { ...finding, severity: 'error' } : finding;
 }

@@ -4,6 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { needs } from '../testing/skip.ts';
 import { listenLocally, type LocalPortOptions } from './local-port.ts';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === '::1'));
@@ -25,22 +26,26 @@ async function listen(options: Partial<LocalPortOptions>): Promise<number> {
 }
 
 // Linux itself refuses 127.0.0.1 beside 0.0.0.0. Beside the last two, it allows it, as macOS and Windows do beside all.
-test.for([
+for (const { isPossible, ...address } of [
   { host: '0.0.0.0', isPossible: true },
   { host: '::', isPossible: hasIpv6 },
   { host: '::', ipv6Only: true, isPossible: hasIpv6 },
   { host: '127.0.0.2', isPossible: process.platform === 'linux' },
-])('leaves its port to a program that listens with %j, and does not connect to it', async ({ isPossible, ...address }, { skip }) => {
-  skip(!isPossible, 'this computer lacks the address');
-  let connections = 0;
-  const other = createServer(() => connections++);
-  await once(other.listen({ ...address, port: 0 }), 'listening');
-  const { port } = other.address() as AddressInfo;
-  const beside = await listen({ ports: [port] });
-  await once(other.close(), 'close');
-  expect([beside === port, connections]).toEqual([false, 0]);
-  expect(await listen({ ports: [port] })).toBe(port);
-});
+])
+  test(
+    `leaves its port to a program that listens with ${JSON.stringify(address)}, and does not connect to it`,
+    needs({ [`the address ${address.host}`]: isPossible }),
+    async () => {
+      let connections = 0;
+      const other = createServer(() => connections++);
+      await once(other.listen({ ...address, port: 0 }), 'listening');
+      const { port } = other.address() as AddressInfo;
+      const beside = await listen({ ports: [port] });
+      await once(other.close(), 'close');
+      expect([beside === port, connections]).toEqual([false, 0]);
+      expect(await listen({ ports: [port] })).toBe(port);
+    },
+  );
 
 test("a browser reaches the port under the name of the editor's proxy once that is allowed, and under no other name", async () => {
   const hosts = new Set<string>();

@@ -11,6 +11,7 @@ import type { Cluster, KubeObject } from '../index.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { readStateFile } from './read-state-file.ts';
 import { encodeBatch, encodeHead } from './state-format.ts';
+import { needsUnix } from '../testing/skip.ts';
 import { StateFile } from './state-file.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
@@ -156,7 +157,8 @@ describe('a state file', () => {
     expect(readStateFile(file())?.state).toEqual(JSON.parse(JSON.stringify(cluster.save())));
   });
 
-  test('is written again after it was deleted, but not if another process has locked the directory', async () => {
+  // Under Wine, an open file stays until it is closed.
+  test('is written again after it was deleted, but not if another process has locked the directory', needsUnix, async () => {
     const problems: string[] = [];
     let isHeld = true;
     const cluster = bootedCluster({ seed: 4, workers: 1 });

@@ -1,5 +1,5 @@
 // A file with the state of a cluster: the first batch has everything, and every flush adds a batch with the changes.
-import { closeSync, constants, existsSync, fdatasync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -93,9 +93,7 @@ export class StateLog {
   async append(changes: SavedState): Promise<void> {
     for (const line of this.#encode(changes)) this.#write(line);
     await flush(this.#file);
-    // On Windows, a deleted file can keep its count of links until it is closed.
-    const isGone = process.platform === 'win32' ? !existsSync(this.#path) : fstatSync(this.#file).nlink === 0;
-    if (isGone) throw new Error(`${this.#path} was deleted or replaced by another program`);
+    if (fstatSync(this.#file).nlink === 0) throw new Error(`${this.#path} was deleted or replaced by another program`);
     this.#revision = changes.etcd.revision;
   }
 

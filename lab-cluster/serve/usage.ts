@@ -107,7 +107,7 @@ Another release starts the file's stored state instead, and says so.
 
 Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
 
-const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked note|error]
+const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked error|note]
 
 Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. Nothing is started.
 
@@ -115,8 +115,8 @@ Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 A
                      .json files in it and below, at most 10,000 (node_modules and .git are left out)
   --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
                      json: a list of {file, line, column, severity, message, fixes}
-  --unchecked HOW    note (default) or error: how to report files of other tools (Helm charts in a folder, kubeconfigs,
-                     docker-compose, …), and custom resources whose definition is in none of the files
+  --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates, and
+                     custom resources whose definition is in none of the files
 
 In a patch that a kustomization.yaml names, only the given fields are checked.
 

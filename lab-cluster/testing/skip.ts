@@ -11,5 +11,5 @@ export function needs(things: Readonly<Record<string, unknown>>): SkipOptions {
   return missing.length === 0 ? {} : { skip: true, meta: { skipReason: `need ${missing.join(' and ')}` } };
 }
 
-/** The options of a test of file modes, signals or symbolic links. */
+/** The options of a test of what Windows does differently, such as file modes and symbolic links. */
 export const needsUnix = needs({ 'Linux or macOS': process.platform !== 'win32' });
