@@ -9,7 +9,7 @@ import { ensureChromium } from '../lib/chromium.mjs';
 import { installCodeServer } from '../lib/code-server-install.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { runInCodeServer } from '../lib/host-suite.mjs';
-import { root, vsixFile } from '../lib/paths.mjs';
+import { vsixFile } from '../lib/paths.mjs';
 import { packageProgram } from '../lib/programs.mjs';
 import { withVscode } from '../lib/session.mjs';
 import { launchBrowser, openWorkbench } from '../lib/workbench.mjs';

@@ -1,4 +1,4 @@
-// Tries the generic cheats on a sample of the course. With KUBELAB_CHEATS=all it tries them on every lesson and drill.
+// Tries the generic cheats on a sample of the course. `npm run cheats` tries them on every lesson and drill.
 import { expect, test } from 'vitest';
 import { createRng } from '../sim/rng.ts';
 import { courseLesson, courseNames } from '../testing/course.ts';
