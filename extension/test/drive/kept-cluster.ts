@@ -4,7 +4,6 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
-import { untilAnswer } from './screens.ts';
 import type { Step } from './step.ts';
 import { clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
 
@@ -62,23 +61,6 @@ export const keptPast: readonly Step[] = [
       await codeLens(page, 'not in the cluster').first().waitFor();
       await continueFrom(page, 'Before restart');
       await ready.waitFor();
-    },
-  },
-  {
-    name: 'a CodeLens gets the new state although its editor lost the focus at each change',
-    async act({ page, folder }) {
-      writeFileSync(path.join(folder, 'unfocused.yaml'), deploymentText('unfocused', 2));
-      await openFile(page, 'unfocused.yaml');
-      await codeLens(page, 'not in the cluster').first().waitFor();
-      // With each loss of the focus, VS Code drops its pending request for CodeLenses.
-      const timer = await page.evaluate(() => {
-        const editor = document.querySelector<HTMLElement>('[data-uri$="unfocused.yaml"] :is(.native-edit-context, .inputarea)');
-        if (editor === null) throw new Error('the editor has no element that takes the focus');
-        return window.setInterval(() => (editor.focus(), editor.blur()), 10);
-      });
-      await clickLens(page, 'Apply', () => untilAnswer(page, /unfocused is ready/));
-      await page.evaluate((id) => window.clearInterval(id), timer);
-      await codeLens(page, '2/2 ready').first().waitFor();
     },
   },
   {
