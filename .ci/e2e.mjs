@@ -9,7 +9,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundleForNode } from './lib/bundle.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
-import { installCodeServer } from './lib/code-server-install.mjs';
+import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
@@ -24,6 +24,13 @@ const screenshots = path.join(out, 'screenshots');
 const report = createReport();
 const say = (line) => console.log(line);
 
+// On Windows and macOS, only the tests in the extension host can run, in the user's VS Code.
+if (codeServerObstacle() !== '') {
+  if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['.ci/build.mjs']);
+  if (!(await runOnDesktop())) report.fail('the suite in desktop VS Code', 'The command `code` was not found. Install VS Code.');
+  report.skip('the steps with clicks', `the steps with clicks in VS Code. ${codeServerObstacle()}`);
+  report.end();
+}
 const chromium = await installCodeServer(say)
   .then(() => ensureChromium(say))
   .catch((error) => {
@@ -52,14 +59,19 @@ try {
 }
 report.end();
 
-async function runInExtensionHost() {
+/** Returns false if there is no desktop VS Code. */
+async function runOnDesktop() {
   const command = desktopCommand();
   const executable = command ? desktopExecutable(command) : '';
-  if (executable) {
-    const { code } = await runInDesktop(executable);
-    if (code === 0) report.pass('the suite in desktop VS Code');
-    else report.fail('the suite in desktop VS Code', `it ended with ${code}`);
-  }
+  if (!executable) return false;
+  const { code } = await runInDesktop(executable).catch((error) => ({ code: error.message }));
+  if (code === 0) report.pass('the suite in desktop VS Code');
+  else report.fail('the suite in desktop VS Code', `it ended with ${code}`);
+  return true;
+}
+
+async function runInExtensionHost() {
+  await runOnDesktop();
   const { code, lines } = await runInCodeServer(browser);
   for (const line of lines) {
     const result = /^(ok|FAIL) +(.*)$/s.exec(line);

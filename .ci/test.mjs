@@ -3,6 +3,7 @@
 // With --rest it runs only those. Each phase is a separate script.
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
+import { desktopCommand } from './lib/desktop.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { ensurePackages } from './lib/packages.mjs';
 import { createReport, readCounts } from './lib/report.mjs';
@@ -38,7 +39,8 @@ async function runRest() {
   await script('kills', ['kills.mjs', '--slice']);
   await script('Windows', ['windows.mjs', '--built']);
   const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
-  const noVscode = noBrowser || (await timed('VS Code', async () => codeServerObstacle() || problemOf(() => installCodeServer(say))));
+  const hasOnlyDesktop = codeServerObstacle() !== '' && desktopCommand() !== '';
+  const noVscode = hasOnlyDesktop ? '' : noBrowser || (await timed('VS Code', () => problemOf(() => installCodeServer(say))));
   await scriptUnless(noBrowser, 'determinism', ['determinism.mjs']);
   await scriptUnless(noBrowser, 'cluster view', ['view.mjs']);
   const packaged = await script('package', ['package.mjs', '--built', '--check']);
