@@ -118,6 +118,8 @@ export class Wrapped extends Instance {
 }
 
 export function setAttribute(object: Value, name: string, value: Value): void {
+  if (object instanceof Instance && object.frozenFields !== undefined)
+    throw new NotSimulated('the error for a change of a frozen dataclass');
   if (object instanceof Super) object.self.attributes.set(name, value);
   else if (object instanceof Instance || object instanceof Module || object instanceof PyClass || object instanceof PyFunction)
     object.attributes.set(name, value);

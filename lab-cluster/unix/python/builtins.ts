@@ -96,6 +96,7 @@ function isOfType(run: Interpreter, value: Value, type: Value): boolean {
 }
 
 function lazily(call: Call, type: string, next: (given: readonly Value[], index: number) => Task<Value | undefined>): PyIterator {
+  const isStrict = type === 'zip' && call.named.get('strict') === true;
   const iterators = call.given.map((value) => iterate(call.run, value));
   let index = 0;
   return new PyIterator(type, function* () {
@@ -103,6 +104,7 @@ function lazily(call: Call, type: string, next: (given: readonly Value[], index:
       const steps: Value[] = [];
       for (const iterator of iterators) {
         const step = yield* advance(iterator);
+        if (step === END && isStrict) yield* checkEqualLengths(iterators, steps.length);
         if (step === END) return END;
         steps.push(step);
       }
@@ -111,6 +113,14 @@ function lazily(call: Call, type: string, next: (given: readonly Value[], index:
       if (made !== undefined) return made;
     }
   });
+}
+
+/** `ended`: the position of the first iterator that has ended. */
+function* checkEqualLengths(iterators: readonly PyIterator[], ended: number): Task<void> {
+  const fail = (at: number, length: string): never =>
+    raise('ValueError', `zip() argument ${at + 1} is ${length} than ${at === 1 ? 'argument 1' : `arguments 1-${at}`}`);
+  if (ended > 0) fail(ended, 'shorter');
+  for (const [at, iterator] of iterators.entries()) if (at > 0 && (yield* advance(iterator)) !== END) fail(at, 'longer');
 }
 
 function round(call: Call): Value {

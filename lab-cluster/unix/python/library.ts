@@ -13,7 +13,7 @@ import { digestModule, patternModule } from './modules/patterns.ts';
 import { requestModule, socketModule } from './modules/socket.ts';
 import { processModule, signalModule, sysModule, threadModule, timeModule } from './modules/system.ts';
 import { defineModule } from './native.ts';
-import { Instance, type Module, plain } from './values.ts';
+import { Instance, type Module, plain, Tuple } from './values.ts';
 
 interface LibraryOptions {
   readonly argv: readonly string[];
@@ -34,6 +34,10 @@ export function library({ argv, folder, runModule, report }: LibraryOptions): Li
         defineModule(run, '_missing', {
           missing({ given: [what] }) {
             throw new NotSimulated(plain(what));
+          },
+          freeze({ given: [object, fields] }) {
+            if (object instanceof Instance && fields instanceof Tuple) object.frozenFields = fields;
+            return null;
           },
         }),
       _process: processModule,

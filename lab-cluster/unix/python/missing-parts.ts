@@ -56,8 +56,14 @@ export function checkOperationIsUnreal(operation: string, ...operands: readonly 
   if (partial !== undefined) throw new NotSimulated(`${operation} for ${partial instanceof Dict ? 'Counter' : typeName(partial)}`);
 }
 
+/** Keyword arguments that built-in functions do not read, with the value that Python gives them by default. */
+const DEFAULTS: Named = new Map<string, Value>(
+  Object.entries({ newline: null, signed: false, keepends: false, validate: false, proto: 0n }),
+);
+
 /** Keyword arguments that change nothing here: all text is valid UTF-8, and line ends are not converted. */
 function isHarmless(name: string, value: Value): boolean {
+  if (DEFAULTS.get(name) === value) return true;
   if (name === 'encoding') return value === null || (typeof value === 'string' && /^utf[-_]?8$/i.test(value));
   return name === 'errors' || name === 'buffering' || (name === 'newline' && (value === '' || value === '\n'));
 }

@@ -95,7 +95,10 @@ test.each([
     'from datetime import datetime\ndatetime.fromisoformat("2026-01-01T12:00:00+02:00")',
     "fromisoformat with a time zone other than UTC, or in this form: '2026-01-01T12:00:00+02:00'",
   ],
-  ['list(zip([1], [2, 3], strict=True))', 'the argument strict of zip()'],
+  [
+    'from dataclasses import dataclass\n@dataclass(frozen=True)\nclass A:\n  x: int\nA(1).x = 2',
+    'the error for a change of a frozen dataclass',
+  ],
   ['"ü".encode(encoding="latin-1")', 'the argument encoding of encode()'],
   ['import subprocess\nsubprocess.run("true", user=1)', 'the argument user of run()'],
   ['import logging\nlogging.basicConfig(filename="log")', 'the argument filename of basicConfig()'],

@@ -188,6 +188,8 @@ export class PyClass {
 }
 
 export class Instance {
+  /** Only a frozen dataclass has them. They identify it as a key. */
+  frozenFields: Tuple | undefined;
   readonly type: PyClass;
   readonly attributes = new Map<string, Value>();
 
@@ -271,6 +273,7 @@ export function keyOf(value: Value): unknown {
   if (typeof value === 'boolean') return value ? 1 : 0;
   if (typeof value === 'bigint') return BigInt.asIntN(53, value) === value ? Number(value) : value;
   if (value instanceof Tuple) return `\0(${value.items.map(partOfKey).join('\0')})`;
+  if (value instanceof Instance && value.frozenFields !== undefined) return keyOf(new Tuple([value.type, value.frozenFields]));
   if (value instanceof PyBytes && !value.isMutable) return `\0b${value.data}`;
   if (value instanceof PySet && value.isFrozen) return `\0{${[...value.items.values()].map(partOfKey).sort().join('\0')}}`;
   if (Array.isArray(value) || value instanceof Dict || value instanceof PySet || value instanceof PyBytes) throw new Unhashable(value);

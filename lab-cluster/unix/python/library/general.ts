@@ -277,7 +277,9 @@ DEBUG, INFO, WARNING, ERROR, CRITICAL = 10, 20, 30, 40, 50
 _NAMES = {10: 'DEBUG', 20: 'INFO', 30: 'WARNING', 40: 'ERROR', 50: 'CRITICAL'}
 _settings = {'level': WARNING, 'format': '%(levelname)s:%(name)s:%(message)s', 'stream': None, 'datefmt': None, 'least': 0}
 
-def basicConfig(handlers=(), force=False, **options):
+def basicConfig(handlers=(), force=False, encoding=None, errors=None, style='%', **options):
+    if style != '%':
+        _missing('style=%r of basicConfig()' % style)
     for key, value in options.items():
         _settings[key] = value if key in _settings else _missing('the argument %s of basicConfig()' % key)
     for handler in handlers:

@@ -131,7 +131,7 @@ class Namespace:
         return 'Namespace(' + ', '.join(['%s=%r' % pair for pair in vars(self).items()]) + ')'
 
 class ArgumentParser:
-    def __init__(self, prog=None, description=None, epilog=None, usage=None, add_help=True):
+    def __init__(self, prog=None, description=None, epilog=None, usage=None, add_help=True, allow_abbrev=True):
         self.prog = prog or sys.argv[0].split('/')[-1]
         self._options, self._operands = [], []
     def add_argument(self, *names, **settings):
@@ -255,7 +255,8 @@ export const copy = String.raw`
 from _missing import missing as _missing
 
 def copy(value):
-    if hasattr(value, '__dict__'):
+    is_constant = isinstance(value, type) or type(value).__name__ in ('function', 'datetime', 'date', 'timedelta', 'timezone')
+    if hasattr(value, '__dict__') and not is_constant:
         _missing('copies of objects')
     return type(value)(value) if isinstance(value, (list, dict, set, bytearray)) else value
 
@@ -314,15 +315,17 @@ def move(source, target):
 `;
 
 export const dataclasses = String.raw`
+from _missing import freeze as _freeze
+
 class _Missing:
     pass
 
 class _Field:
-    def __init__(self, default, default_factory):
-        self.default, self.factory = default, default_factory
+    def __init__(self, default, default_factory, repr, compare):
+        self.default, self.factory, self.repr, self.compare = default, default_factory, repr, compare
 
-def field(default=_Missing, default_factory=None):
-    return _Field(default, default_factory)
+def field(default=_Missing, default_factory=None, repr=True, compare=True, metadata=None):
+    return _Field(default, default_factory, repr, compare)
 
 def _names(cls):
     names = []
@@ -331,9 +334,9 @@ def _names(cls):
     own = cls.__dict__.get('__annotations__', {})
     return names + [name for name in own if name not in names]
 
-def dataclass(cls=None):
+def dataclass(cls=None, frozen=False, slots=False):
     if cls is None:
-        return lambda other: dataclass(other)
+        return lambda other: dataclass(other, frozen)
     names = _names(cls)
     defaults = {name: getattr(cls, name) for name in names if hasattr(cls, name)}
     def __init__(self, *given, **named):
@@ -354,10 +357,14 @@ def dataclass(cls=None):
             raise TypeError('%s.__init__() missing %d required positional argument%s: %s' % (cls.__name__, len(missing), plural, ' and '.join(missing)))
         if hasattr(self, '__post_init__'):
             self.__post_init__()
+        if frozen:
+            _freeze(self, tuple([getattr(self, name) for name in names_for('compare')]))
+    def names_for(use):
+        return [name for name in names if not isinstance(defaults.get(name), _Field) or getattr(defaults[name], use)]
     def __repr__(self):
-        return cls.__name__ + '(' + ', '.join(['%s=%r' % (name, getattr(self, name)) for name in names]) + ')'
+        return cls.__name__ + '(' + ', '.join(['%s=%r' % (name, getattr(self, name)) for name in names_for('repr')]) + ')'
     def __eq__(self, other):
-        return type(self) is type(other) and all([getattr(self, name) == getattr(other, name) for name in names])
+        return type(self) is type(other) and all([getattr(self, name) == getattr(other, name) for name in names_for('compare')])
     cls.__init__, cls.__repr__, cls.__eq__ = __init__, __repr__, __eq__
     return cls
 

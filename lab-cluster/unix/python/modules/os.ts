@@ -79,7 +79,8 @@ function makeFolders(call: Call): Value {
   const mayExist = truthOf(call.run, argument(call, 2, 'exist_ok') ?? false);
   if (files.facts(path).ok && !mayExist) checked(files.makeFolder(path), toText(path));
   for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at));
-  if (!files.facts(path).ok) checked(files.makeFolder(path), toText(path));
+  const mode = numberArgument(call, 1, 'mode', 0o777);
+  if (!files.facts(path).ok) checked(files.makeFolder(path, mode), toText(path));
   return null;
 }
 
@@ -124,7 +125,8 @@ const functions: Functions = {
   },
   makedirs: makeFolders,
   mkdir(call) {
-    checked(call.run.process.files.makeFolder(toBytes(textArgument(call, 0))), textArgument(call, 0));
+    const path = textArgument(call, 0);
+    checked(call.run.process.files.makeFolder(toBytes(path), numberArgument(call, 1, 'mode', 0o777)), path);
     return null;
   },
   remove(call) {
