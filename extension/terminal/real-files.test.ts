@@ -197,6 +197,22 @@ test('an undo that cannot restore a moved file leaves it at its new place', asyn
   expect(folder.contents()).toEqual({ a: 'mine', old: 'in the way' });
 });
 
+test('saves the earlier version of a locked file elsewhere before it gives up the undo', async () => {
+  let isLocked = false;
+  class LockedFolder extends DiskFolder {
+    override write(file: string, content: string): Promise<void> {
+      return isLocked ? Promise.reject(new Error('EBUSY')) : super.write(file, content);
+    }
+  }
+  const folder = folderWith({ 'class/marks.csv': 'mine' }, LockedFolder);
+  await folder.change({ path: 'class/marks.csv', before: 'mine', entry: 'shell' });
+  isLocked = true;
+  expect((await folder.undo()).problems).toEqual(['class/marks.csv is not restored: EBUSY.']);
+  const [, saved = ''] = /not restored are in (.*)/.exec((await folder.undo()).problems.join('\n')) ?? [];
+  expect(readFileSync(path.join(saved, 'class/marks.csv'), 'utf8')).toBe('mine');
+  expect((await folder.undo()).problems).toEqual(['There is no change of real files to undo.']);
+});
+
 test('an undo keeps every edit that the user has made since', async () => {
   const folder = folderWith({ over: 'old', gone: 'lost' });
   await folder.change(removed('gone', 'lost'), { path: 'over', before: 'old', entry: 'shell' }, created('new', true), created('new/file'));

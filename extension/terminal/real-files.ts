@@ -1,9 +1,11 @@
 // Decides which changes of the shell reach the real folders, and undoes them. It knows nothing of VS Code.
 import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
 import type { FileChange, TerminalAnswer, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Question } from '../notifications.ts';
+import { DiskFolder } from './disk-folder.ts';
 import { isLeftOut } from './file-names.ts';
 import { FolderReader } from './folder-reader.ts';
 import { movesOf, writeChanges } from './folder-writer.ts';
@@ -83,6 +85,7 @@ export class RealFiles {
         const failed = await undoChanges(this.#services.open(record.folder), record.done, result);
         // The next undo tries the failed changes once more. After that they no longer block the earlier commands.
         const isStuck = failed.length === record.done.length && record.hasFailed === true;
+        if (isStuck) result.failures.unshift(...(await this.#setAside(failed)));
         await (failed.length === 0 || isStuck
           ? this.#log.remove(name)
           : this.#log.replace(name, { ...record, done: failed, hasFailed: true }));
@@ -106,6 +109,14 @@ export class RealFiles {
     } catch {
       return false;
     }
+  }
+
+  /** The record may have the only copy of an overwritten file, so its contents become plain files. Returns sentences for the user. */
+  async #setAside(failed: readonly FileChange[]): Promise<readonly string[]> {
+    const root = join(this.#services.undoStorage, 'not-restored', randomUUID());
+    const files = failed.flatMap(({ path, before }) => (typeof before === 'string' ? [{ path, before }] : []));
+    for (const { path, before } of files) await new DiskFolder(root).write(path, before);
+    return files.length === 0 ? [] : [`The earlier versions of the files that are not restored are in ${root}`];
   }
 
   /** Returns sentences for the user. */
