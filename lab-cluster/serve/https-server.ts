@@ -14,7 +14,7 @@ import { type HttpIncoming, RequestHandler, respond } from './request-handler.ts
 import { asksForSession } from './streams/negotiate.ts';
 import { asksForProxiedUpgrade } from './streams/proxied-upgrade.ts';
 import { Upgrades } from './streams/upgrades.ts';
-import { isTakenOnAllAddresses } from './wildcard-port.ts';
+import { wouldTakeClients } from './wildcard-port.ts';
 import { terminalOutput } from './terminal-output.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -39,7 +39,7 @@ const TRY_AGAIN_MS = 1_000;
 /** Resolves when the server listens. If the port is taken, the error names it. */
 export async function startHttpsServer(gateway: Gateway, options: HttpsOptions): Promise<HttpsServer> {
   const { pair, authority, timeLimits = LIMITS } = options;
-  if (await isTakenOnAllAddresses(options.port)) throw portTaken(options.port);
+  if (await wouldTakeClients(options.port)) throw portTaken(options.port);
   const server = createSecureServer({
     allowHTTP1: true,
     key: pair.key,

@@ -1,12 +1,15 @@
 // Tests `kubelab serve`: its output, its files, how it ends, and how it continues a saved cluster.
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import https from 'node:https';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { AuditEvent, KubeObject, ObjectList } from '../index.ts';
 import { type Ready, ServedCommand, serveArgumentsOf } from '../testing/served-command.ts';
 import { ask } from '../testing/served-lab.ts';
+import { needs } from '../testing/skip.ts';
 import { AuditFile } from './audit-file.ts';
 import { parseArguments } from './arguments.ts';
 import { serve } from './serve.ts';
@@ -201,6 +204,16 @@ describe('kubelab serve', () => {
     await log.close();
     expectMode(file, 0o600);
     expect(readFileSync(file, 'utf8')).toBe('before\n');
+  });
+
+  test('uses a port on which another program listens at another address', needs({ Linux: process.platform === 'linux' }), async () => {
+    const other = createServer().listen(0, '127.0.0.2');
+    onTestFinished(() => void other.close());
+    await once(other, 'listening');
+    const { port } = other.address() as AddressInfo;
+    const served = new Served('--nodes', '1', '--port', String(port));
+    expect((await served.ready()).server).toBe(`https://127.0.0.1:${port}`);
+    await served.end();
   });
 
   test('names a port that is taken, and rejects invalid flags', async () => {

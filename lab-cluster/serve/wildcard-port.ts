@@ -9,6 +9,11 @@ const WILDCARDS = [
   { localAddress: '::', host: '::ffff:127.0.0.1' },
 ] as const;
 
+/** For a port that the user has chosen. Linux itself refuses it in that case, and there the probe also finds listeners on other addresses. */
+export async function wouldTakeClients(port: number): Promise<boolean> {
+  return process.platform !== 'linux' && (await isTakenOnAllAddresses(port));
+}
+
 /**
  * Tries the port as the source of a connection to a listener of its own. Listening on all addresses would make firewalls ask the user, and
  * a connection to the port would disturb the other program.

@@ -9,7 +9,7 @@ import { decode, encode } from '../../etcd-api/wire.ts';
 import type { Gateway } from '../../host/gateway.ts';
 import type { Certificates } from '../data-directory.ts';
 import { errorCode } from '../error-code.ts';
-import { isTakenOnAllAddresses } from '../wildcard-port.ts';
+import { wouldTakeClients } from '../wildcard-port.ts';
 import { AuthorityRepair } from './authority.ts';
 import { ClientCall, fail, type GrpcStream, type SharedState } from './client-call.ts';
 
@@ -73,7 +73,7 @@ export class EtcdPorts {
   }
 
   async #listen(port: number, member: () => string): Promise<string> {
-    if (port !== 0 && (await isTakenOnAllAddresses(port))) throw cannotListen(port, TAKEN);
+    if (await wouldTakeClients(port)) throw cannotListen(port, TAKEN);
     const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_READ_BYTES, 'grpc.enable_channelz': 0 });
     const add = (path: string, serve: (stream: GrpcStream) => void): void => grpc.addService({ call: definitionOf(path) }, { call: serve });
     const sockets = new Set<Socket>();
