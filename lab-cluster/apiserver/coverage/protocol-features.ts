@@ -28,7 +28,7 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: "etcd's v3 API over gRPC: keys, transactions, watches, leases, quota, alarms, defragmentation, snapshots",
-    simplified: 'There are no users, roles or TLS, and sizes are estimates. See docs/etcdctl.md.',
+    simplified: 'There are no users or roles, and sizes are estimates. See docs/etcdctl.md.',
     test: 'lab-cluster/serve/etcd/ports.slow.test.ts',
   },
   {
