@@ -147,11 +147,20 @@ describe('input that is not checked', () => {
     expect(run(folderWith({ 'good.yaml': good, 'a.json': json('dta') })).out).toContain('unknown field "dta"');
   });
 
-  test('links in a folder are followed, and a broken one fails', needsUnix, () => {
-    const made = folderWith({ 'good.yaml': good });
+  test('links inside a folder are followed, and a broken one fails', needsUnix, () => {
+    const made = folderWith({ 'good.yaml': good, 'wrong.txt': misspelt });
     symlinkSync(made, path.join(made, 'loop'));
     symlinkSync(path.join(made, 'none'), path.join(made, 'broken.yaml'));
-    symlinkSync(path.join(folder, 'wrong.yml'), path.join(made, 'link.yaml'));
+    symlinkSync(path.join(made, 'wrong.txt'), path.join(made, 'link.yaml'));
     expect(run(made)).toEqual({ code: 1, out: expect.stringContaining('link.yaml:5:1'), err: expect.stringContaining('broken.yaml') });
+  });
+
+  test('a link out of the folder fails without being read, and is checked if the user names it', needsUnix, () => {
+    const made = folderWith({ 'good.yaml': good });
+    symlinkSync(path.join(folder, 'wrong.yml'), path.join(made, 'link.yaml'));
+    symlinkSync(folder, path.join(made, 'up'));
+    const { code, out, err } = run(made);
+    expect([code, out, err.match(/is a link out of its folder/g)?.length]).toEqual([1, '', 2]);
+    expect(run(path.join(made, 'link.yaml')).out).toContain('unknown field "dta"');
   });
 });

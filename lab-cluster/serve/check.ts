@@ -50,9 +50,10 @@ function readSources(files: readonly string[]): { readonly sources: readonly Sou
       return undefined;
     }
   };
+  const refuse = (link: string): void => void errors.push(`"${link}" is a link out of its folder, so it is not read. Name it to check it`);
   let characters = 0;
   for (const named of new Set(files)) {
-    for (const file of attempt(named, manifestFiles) ?? []) {
+    for (const file of attempt(named, () => manifestFiles(named, refuse)) ?? []) {
       const text = attempt(file, readText);
       // Most JSON files in a folder belong to other tools.
       if (text === undefined || (file !== named && /\.json$/i.test(file) && !/"(?:apiVersion|kind)"/.test(text))) continue;

@@ -7,9 +7,13 @@ const MOST_FILES = 10_000;
 
 const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
-/** Returns the file itself. For a folder, returns its YAML and JSON files and those of its subfolders, in order. Follows links. */
-export function manifestFiles(named: string): readonly string[] {
+/**
+ * Returns the file itself. For a folder, returns its YAML and JSON files and those of its subfolders, in order. The folder may come from
+ * someone else, so links are followed only inside it. `refuse` gets the others.
+ */
+export function manifestFiles(named: string, refuse: (link: string) => void = () => {}): readonly string[] {
   if (named === '-' || !statSync(named).isDirectory()) return [named];
+  const top = path.join(realpathSync(named), path.sep);
   const files: string[] = [];
   const visited = new Set<string>();
   const collect = (folder: string): void => {
@@ -20,8 +24,11 @@ export function manifestFiles(named: string): readonly string[] {
       const inside = path.join(folder, entry.name);
       // A broken link counts as a file, so that reading it fails.
       const facts = entry.isSymbolicLink() ? (existsSync(inside) ? statSync(inside) : undefined) : entry;
-      if (facts?.isDirectory() === true && !SKIPPED_FOLDERS.has(entry.name)) collect(inside);
-      else if (facts?.isFile() !== false && /\.(?:ya?ml|json)$/i.test(entry.name)) files.push(inside);
+      const isFolder = facts?.isDirectory() === true;
+      if (isFolder ? SKIPPED_FOLDERS.has(entry.name) : facts?.isFile() === false || !/\.(?:ya?ml|json)$/i.test(entry.name)) continue;
+      if (entry.isSymbolicLink() && facts !== undefined && !path.join(realpathSync(inside), path.sep).startsWith(top)) refuse(inside);
+      else if (isFolder) collect(inside);
+      else files.push(inside);
       if (files.length > MOST_FILES) throw new Error(`it has more than ${MOST_FILES} YAML and JSON files`);
     }
   };

@@ -36,6 +36,11 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified: 'The revision never goes back, so the components need no restart.',
     test: 'lab-cluster/lab/etcd-folder.test.ts',
   },
+  {
+    name: 'The size of a cluster',
+    simplified: 'The API server rejects more than 40,000 pods, and workloads that ask for more.',
+    test: `${here}/write/pod-limit.test.ts`,
+  },
   { name: 'Members of etcd: add, remove, learners, a new leader on request', test: 'lab-cluster/etcd/member-changes.test.ts' },
   { name: 'Errors for invalid bodies, patches and paths, word for word', test: `${here}/rest/errors.test.ts` },
   { name: 'Deletes: propagation, preconditions, finalizers, collections', test: `${here}/rest/delete.test.ts` },
