@@ -34,6 +34,7 @@ describeGoal('Hostname: web-', 'kubectl exec client -- curl -s web', [
   [true, `wget -q ${ADDRESS}; cat index.html`],
   [true, 'page=$(kubectl exec client -- curl -s web); echo "$page"'],
   [true, `kubectl exec client -- sh -c 'curl -s web | grep "Hostname: web-"'`],
+  [true, `kubectl exec client -- sh -c 'until [ "$(curl -s web)" != "Hostname: web-" ]; do sleep 1; done; curl -s web'`],
   [true, 'kubectl port-forward svc/web 8080:80 & sleep 2; curl -s localhost:8080; kill $!'],
   [false, 'echo Hostname: web-'],
   [false, 'kubectl exec client -- true; echo Hostname: web-'],
@@ -53,6 +54,23 @@ describeGoal('Hostname: web-', 'kubectl exec client -- curl -s web', [
 describeGoal('^tulip', "kubectl get secret key -o jsonpath='{.data.code}' | base64 -d", [
   [true, "kubectl get secrets -o json | jq -r '.items[0].data.code' | base64 -d"],
   [false, 'kubectl get pods >/dev/null; echo tulip'],
+]);
+
+describeGoal('^client .*10\\.244\\.', 'kubectl get pods -o wide', [
+  [true, `kubectl get pod client -o json | jq -r '.metadata.name + " " + .status.podIP'`],
+  [true, 'ip=$(kubectl get pod client -o jsonpath={.status.podIP}); echo "client has $ip"'],
+  [false, 'kubectl get pods >/dev/null; echo client 10.244.0.1'],
+  [false, 'kubectl get nodes -o yaml >/dev/null; echo client 10.244.0.0'],
+  [false, "kubectl get pod client -o jsonpath='client 10.244.0.1'"],
+]);
+
+// The server adds the phase to the request, so the learner seems to have sent the word.
+const CLAIM = `echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"generateName":"data-"},
+"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -`;
+describeGoal('Pending', `${CLAIM}; kubectl describe pvc`, [
+  [true, `${CLAIM}; kubectl get pvc`],
+  [false, `${CLAIM}; echo Pending`],
+  [false, 'kubectl create cm c --from-literal=a=Pending; kubectl get cm c -o yaml'],
 ]);
 
 test('a lesson whose solution prints the text itself passes, and its check names the cheat as a warning', () => {

@@ -17,11 +17,13 @@ type AnswerDeed = Extract<Deed, { readonly type: 'answer' }>;
 /** With these, the caller decides what the program prints. */
 const TEMPLATE = /jsonpath|template|custom-columns/;
 const REMOTE_COMMAND = /(?:^| )(?:exec|run|debug|attach)\s/;
-/** A filter names the text that it looks for, and prints none of its own. */
-const FILTER = /\b(?:e?grep|awk)\b(?:'[^'{]*'|"[^"{]*"|[^|;&\n'"])*/g;
+/** A filter or a comparison names the text that it looks for, and prints none of its own. */
+const FILTER = /\b(?:e?grep|awk)\b(?:'[^'{]*'|"[^"{]*"|[^|;&\n'"])*|\s[!=]?=\s+(?:'[^']*'|"[^"]*"|\S+)\s+\]/g;
+/** An address or a version is one word. */
+const WORD = /[\p{L}\d]+(?:\.\d+)*/gu;
 
 export function isShown(pattern: string, deeds: readonly Deed[]): boolean {
-  return isMatch(pattern, deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join(''));
+  return isMatch(pattern, shownIn(deeds));
 }
 
 /** Whether a text that the terminal has shown counts. `solved` returns the deeds of the lesson's own solution, which takes long. */
@@ -32,12 +34,48 @@ export function isEarned(pattern: string, deeds: readonly Deed[], solved: () => 
   if (!isShown(pattern, reference)) return true;
   const wanted = originsOf(pattern, reference);
   const requests = new Set(['', ...requestsOf(deeds)]);
+  if (wanted.some(({ request }) => resourceOf(request) !== '') && isRearranged(pattern, deeds, reference)) return true;
   return wanted.some(({ from, request }) => {
     // The solution makes the text itself, for example with a script or with `base64 -d`.
     if (from === 'learner') return requests.has(request);
     const isSame = own.some((each) => each.from === 'repeated' && each.request === request);
     return isSame && (from === 'repeated' || request.startsWith('read '));
   });
+}
+
+/** Whether the text has the words of kubectl's answers about the solution's kinds, in any layout: that of jq, awk or a variable. */
+function isRearranged(pattern: string, deeds: readonly Deed[], reference: readonly Deed[]): boolean {
+  const [resources, requests] = [new Set(requestsOf(reference).map(resourceOf)), requestsOf(deeds).map(resourceOf)];
+  const answers = deeds.filter(
+    (deed, index): deed is AnswerDeed => deed.type === 'answer' && requests[index] !== '' && resources.has(requests[index] ?? ''),
+  );
+  const known = new Set(answers.flatMap(({ text, command }) => wordsOf(`${text} ${command}`)));
+  const reported = new Set(
+    answers.flatMap((answer) => {
+      const typed = new Set(wordsOf(dictated(answer)));
+      return wordsOf(answer.text).filter((word) => !typed.has(word));
+    }),
+  );
+  const backed = shownIn(deeds).replaceAll(WORD, (word) => (known.has(word) ? word : ''));
+  return matchesOf(pattern, backed).some(({ text }) => wordsOf(text).some((word) => reported.has(word) || isStartOf(word, reported)));
+}
+
+/** A pattern may end in the middle of an address. */
+function isStartOf(word: string, words: ReadonlySet<string>): boolean {
+  return word.includes('.') && [...words].some((each) => each.startsWith(`${word}.`));
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.match(WORD) ?? [];
+}
+
+/** Empty if the request did not go to the API server. */
+function resourceOf(request: string): string {
+  return /^(?:read|write) (.*)/.exec(request)?.[1] ?? '';
+}
+
+function shownIn(deeds: readonly Deed[]): string {
+  return deeds.map((deed) => (deed.type === 'output' ? deed.text : '')).join('');
 }
 
 function originsOf(pattern: string, deeds: readonly Deed[]): readonly Origin[] {
