@@ -156,8 +156,8 @@ function* makeClass(run: Interpreter, node: Of<'class'>, frame: Frame): Task<PyC
     new Map(scope.names),
     plain(frame.scope.globals.names.get('__name__')),
   );
-  // Programs choose the attributes of these two classes.
-  type.isPartial = frame.file.startsWith(LIBRARY_FOLDER) && node.name !== 'Namespace' && node.name !== 'Record';
+  // Programs choose the attributes of the first two classes, and ask a URLError whether it has those of an HTTPError.
+  type.isPartial = frame.file.startsWith(LIBRARY_FOLDER) && !['Namespace', 'Record', 'URLError'].includes(node.name);
   scope.names.set('__class__', type);
   return type;
 }

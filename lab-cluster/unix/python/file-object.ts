@@ -6,6 +6,7 @@ import { raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
 import { itemsOf } from './iteration.ts';
 import { type Call, type Methods, numberArgument, textArgument } from './methods/methods.ts';
+import { checkEncoding } from './missing-parts.ts';
 import { checked, defineClass, systemError } from './native.ts';
 import { Instance, PyBytes, type PyClass, PyIterator, END, type Value, plain } from './values.ts';
 
@@ -17,6 +18,9 @@ export class FileObject extends Instance {
   readonly mayRead: boolean;
   readonly mayWrite: boolean;
   isClosed = false;
+  encoding: Value | undefined;
+  /** A byte order mark at the start is left out. */
+  skipsMark = false;
   #received: Bytes = '';
   #hasEnded = false;
   #output: Bytes = '';
@@ -46,6 +50,7 @@ export class FileObject extends Instance {
     if (!this.isBinary && typeof value !== 'string') raise('TypeError', `write() argument must be str, not ${typeName(value)}`);
     if (this.isBinary && !(value instanceof PyBytes)) raise('TypeError', `a bytes-like object is required, not '${typeName(value)}'`);
     const bytes = value instanceof PyBytes ? value.data : toBytes(plain(value));
+    checkEncoding(this.encoding, bytes);
     this.#output += bytes;
     run.hold(bytes.length);
     if (this.#output.length > BUFFER) yield* this.flush();
@@ -77,13 +82,15 @@ export class FileObject extends Instance {
     if (this.#hasEnded) return false;
     const bytes = yield* this.file.read();
     this.#hasEnded = bytes === '';
-    this.#received += bytes;
+    this.#received += this.skipsMark ? bytes.replace(/^\xef\xbb\xbf/, '') : bytes;
+    this.skipsMark = false;
     return bytes !== '';
   }
 
   #take(size: number): Value {
     const bytes = this.#received.slice(0, size);
     this.#received = this.#received.slice(bytes.length);
+    checkEncoding(this.encoding, bytes);
     return this.isBinary ? new PyBytes(bytes) : toText(bytes);
   }
 }
@@ -158,6 +165,9 @@ export function openFile(call: Call): Value {
   const facts = run.process.files.facts(toBytes(path));
   if (facts.ok && facts.value.type === 'folder') throw systemError('EISDIR', path);
   const file = createFile(run, checked(opened, path), mode);
+  const encoding = call.named.get('encoding');
+  file.skipsMark = encoding === 'utf-8-sig' && !file.mayWrite;
+  if (!file.skipsMark) file.encoding = encoding;
   file.attributes.set('name', path);
   file.attributes.set('mode', mode);
   return file;

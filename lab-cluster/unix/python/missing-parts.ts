@@ -1,6 +1,6 @@
 // Tells a part of Python that the interpreter lacks from a mistake in the program, so that the program is not blamed for it.
 import { NotSimulated, typeName } from './errors.ts';
-import { Dict, Instance, type Named, PyClass, type Value } from './values.ts';
+import { Dict, Instance, type Named, PyClass, plain, type Value } from './values.ts';
 
 const BYTES = `capitalize center expandtabs fromhex index isalnum isalpha isascii isdigit islower isspace istitle isupper ljust join partition
   maketrans removeprefix removesuffix rfind rindex rjust rpartition rsplit swapcase title translate zfill`;
@@ -57,15 +57,21 @@ export function checkOperationIsUnreal(operation: string, ...operands: readonly 
 }
 
 /** Keyword arguments that built-in functions do not read, with the value that Python gives them by default. */
-const DEFAULTS: Named = new Map<string, Value>(
-  Object.entries({ newline: null, signed: false, keepends: false, validate: false, proto: 0n }),
-);
+const DEFAULTS: Named = new Map<string, Value>(Object.entries({ newline: null, signed: false, validate: false, proto: 0n }));
 
 /** Keyword arguments that change nothing here: all text is valid UTF-8, and line ends are not converted. */
 function isHarmless(name: string, value: Value): boolean {
   if (DEFAULTS.get(name) === value) return true;
   if (name === 'encoding') return value === null || (typeof value === 'string' && /^utf[-_]?8$/i.test(value));
   return name === 'errors' || name === 'buffering' || (name === 'newline' && (value === '' || value === '\n'));
+}
+
+/** Throws unless `text` has the same bytes in `encoding` as in UTF-8, the only encoding here. */
+export function checkEncoding(encoding: Value | undefined, text: string): void {
+  const name = encoding ?? 'utf-8';
+  const isLikeAscii = typeof name === 'string' && /^(?:(?:us-)?ascii|latin[-_]?1|iso-?8859-1|(?:cp|windows-)1252)$/i.test(name);
+  if (!isHarmless('encoding', name) && !(isLikeAscii && /^[\0-\x7f]*$/.test(text)))
+    throw new NotSimulated(`the encoding ${plain(name)} for this text`);
 }
 
 /** The keyword arguments of a call of a built-in function. It notes which of them the function reads. */

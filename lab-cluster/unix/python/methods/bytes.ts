@@ -1,8 +1,9 @@
 // The methods of bytes and bytearray. Most are those of a text.
 import { NotSimulated, raise } from '../errors.ts';
+import { checkEncoding } from '../missing-parts.ts';
 import { decode } from '../text.ts';
 import { isTask, PyBytes, type Value } from '../values.ts';
-import type { Methods } from './methods.ts';
+import { argument, type Methods } from './methods.ts';
 import { textMethods } from './text.ts';
 
 const SHARED = ['count', 'endswith', 'find', 'lower', 'lstrip', 'replace', 'rstrip', 'split', 'splitlines', 'startswith', 'strip', 'upper'];
@@ -21,7 +22,10 @@ function asBytes(value: Value): Value {
 }
 
 export const bytesMethods: Methods = {
-  decode: (_, self) => decode(bytes(self)),
+  decode(call, self) {
+    checkEncoding(argument(call, 0, 'encoding'), bytes(self).data);
+    return decode(bytes(self));
+  },
   hex: (_, self) => bytes(self).data.replace(/[^]/g, (character) => character.charCodeAt(0).toString(16).padStart(2, '0')),
   extend({ run, given: [other = null] }, self) {
     run.hold(bytes(other).data.length);

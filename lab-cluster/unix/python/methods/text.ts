@@ -5,6 +5,8 @@ import { formatBraces } from '../format.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { getItem } from '../items.ts';
 import { itemsOf } from '../iteration.ts';
+import { checkEncoding } from '../missing-parts.ts';
+import { truthOf } from '../operators.ts';
 import { Dict, Instance, PyBytes, Tuple, type Value, plain } from '../values.ts';
 import { argument, type Call, type Methods, numberArgument, textArgument } from './methods.ts';
 
@@ -83,7 +85,10 @@ export const textMethods: Methods = {
     return fill.repeat(Math.floor(missing / 2)) + text(self) + fill.repeat(Math.ceil(missing / 2));
   },
   count: (call, self) => BigInt(text(self).split(textArgument(call, 0)).length - 1),
-  encode: (_, self) => new PyBytes(toBytes(text(self))),
+  encode(call, self) {
+    checkEncoding(argument(call, 0, 'encoding'), text(self));
+    return new PyBytes(toBytes(text(self)));
+  },
   endswith: (call, self) => affixes(call).some((end) => text(self).endsWith(end)),
   find: (call, self) => BigInt(find(call, self, false)),
   format: ({ run, given, named }, self) => formatBraces(run, text(self), given, new Map(named), (value, path) => follow(run, value, path)),
@@ -130,12 +135,10 @@ export const textMethods: Methods = {
   rsplit: (call, self) => split(call, self, true),
   rstrip: (call, self) => strip(call, self, 'end'),
   split: (call, self) => split(call, self, false),
-  splitlines: (_, self) =>
-    text(self) === ''
-      ? []
-      : text(self)
-          .replace(/\r?\n$/, '')
-          .split(/\r?\n/),
+  splitlines(call, self) {
+    const lines = [...(text(self).match(/[^\n]*\n|[^\n]+/g) ?? [])];
+    return truthOf(call.run, argument(call, 0, 'keepends') ?? false) ? lines : lines.map((line) => line.replace(/\r?\n$/, ''));
+  },
   startswith: (call, self) => affixes(call).some((start) => text(self).startsWith(start)),
   strip: (call, self) => strip(call, self, 'both'),
   swapcase: (_, self) =>

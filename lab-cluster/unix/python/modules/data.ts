@@ -18,6 +18,7 @@ interface Style {
   readonly colon: string;
   readonly isSorted: boolean;
   readonly isAscii: boolean;
+  readonly allowsNan: boolean;
   readonly standard: Value;
 }
 
@@ -29,6 +30,8 @@ function quote(text: string, isAscii: boolean): string {
 function write(run: Interpreter, value: Value, style: Style, level: string): string {
   if (typeof value === 'string') return quote(value, style.isAscii);
   if (value === null || typeof value === 'boolean' || typeof value === 'bigint') return String(value);
+  if (typeof value === 'number' && !Number.isFinite(value) && !style.allowsNan)
+    raise('ValueError', 'Out of range float values are not JSON compliant');
   if (typeof value === 'number')
     return Number.isFinite(value) ? floatText(value) : ({ nan: 'NaN', inf: 'Infinity', '-inf': '-Infinity' }[floatText(value)] ?? 'NaN');
   const inner = level + style.indent;
@@ -75,6 +78,7 @@ function dumps({ run, given, named }: Call): string {
       colon: colon ?? ': ',
       isSorted: truthOf(run, named.get('sort_keys') ?? false),
       isAscii: truthOf(run, named.get('ensure_ascii') ?? true),
+      allowsNan: truthOf(run, named.get('allow_nan') ?? true),
       standard: named.get('default') ?? null,
     },
     indent === null ? '' : '\n',
@@ -188,7 +192,10 @@ export function randomModule(run: Interpreter): Module {
       return shuffled(yield* itemsOf(run, call.given[0] ?? null)).slice(0, numberArgument(call, 1, 'k'));
     },
     // Simplified: the numbers follow from the seed of the cluster only.
-    seed: () => null,
+    seed(call) {
+      argument(call, 0, 'a');
+      return null;
+    },
     shuffle({ given: [list = null] }) {
       if (Array.isArray(list)) list.splice(0, list.length, ...shuffled(list));
       return null;
