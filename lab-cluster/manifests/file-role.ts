@@ -34,17 +34,20 @@ export function roleOf(path: string, readFile: ReadFile): FileRole {
   for (let depth = 1; depth <= MAX_FOLDERS && depth < steps.length; depth++) {
     const folder = steps.slice(0, -depth).join('/');
     const inside = steps.slice(-depth);
-    if (readFile(`${folder}/Chart.yaml`) !== undefined) return roleInChart(inside);
+    if (readFile(`${folder}/Chart.yaml`) !== undefined) return roleInChart(inside, () => readFile(path) ?? '');
     const named = roleInKustomization(folder, path, readFile);
     if (named !== undefined) return named;
   }
   return 'manifest';
 }
 
-function roleInChart(inside: readonly string[]): FileRole {
+function roleInChart(inside: readonly string[], read: () => string): FileRole {
   const [first = ''] = inside;
   if (first === 'templates') return 'template';
-  return inside.length === 1 || first === 'ci' ? 'configuration' : 'manifest';
+  if (inside.length > 1 && first !== 'ci') return 'manifest';
+  // Values can have any name and any keys. A manifest beside them has all keys of an object.
+  const text = /values/i.test(inside.at(-1) ?? '') ? '' : read();
+  return [/^apiVersion:/m, /^kind:/m, /^metadata:/m].every((key) => key.test(text)) ? 'manifest' : 'configuration';
 }
 
 function roleInKustomization(folder: string, path: string, readFile: ReadFile): FileRole | undefined {
