@@ -64,6 +64,19 @@ describeGoal('^client .*10\\.244\\.', 'kubectl get pods -o wide', [
   [false, "kubectl get pod client -o jsonpath='client 10.244.0.1'"],
 ]);
 
+const LABEL = 'kubectl label --overwrite pod client tier=gold';
+describeGoal('tier=gold', `${LABEL}; kubectl get pods --show-labels`, [
+  [true, `${LABEL}; kubectl describe pod client`],
+  [false, `${LABEL}; echo tier=gold`],
+]);
+
+const CRD = `echo '{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"cats.lab.example"},
+"spec":{"group":"lab.example","scope":"Cluster","names":{"plural":"cats","kind":"Cat"},"versions":[{"name":"v1","served":true,
+"storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}' | kubectl apply -f -; sleep 1`;
+describeGoal('cats .*lab.example/v1', `${CRD}; kubectl api-resources`, [
+  [true, `${CRD}; kubectl get crd >/dev/null; kubectl api-resources`],
+]);
+
 // The server adds the phase to the request, so the learner seems to have sent the word.
 const CLAIM = `echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"generateName":"data-"},
 "spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -`;

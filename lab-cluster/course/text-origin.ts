@@ -45,10 +45,7 @@ export function isEarned(pattern: string, deeds: readonly Deed[], solved: () => 
 
 /** Whether the text has the words of kubectl's answers about the solution's kinds, in any layout: that of jq, awk or a variable. */
 function isRearranged(pattern: string, deeds: readonly Deed[], reference: readonly Deed[]): boolean {
-  const [resources, requests] = [new Set(requestsOf(reference).map(resourceOf)), requestsOf(deeds).map(resourceOf)];
-  const answers = deeds.filter(
-    (deed, index): deed is AnswerDeed => deed.type === 'answer' && requests[index] !== '' && resources.has(requests[index] ?? ''),
-  );
+  const answers = answersAbout(new Set(requestsOf(reference).map(resourceOf)), deeds);
   const known = new Set(answers.flatMap(({ text, command }) => wordsOf(`${text} ${command}`)));
   const reported = new Set(
     answers.flatMap((answer) => {
@@ -58,6 +55,20 @@ function isRearranged(pattern: string, deeds: readonly Deed[], reference: readon
   );
   const backed = shownIn(deeds).replaceAll(WORD, (word) => (known.has(word) ? word : ''));
   return matchesOf(pattern, backed).some(({ text }) => wordsOf(text).some((word) => reported.has(word) || isStartOf(word, reported)));
+}
+
+/** One command can read several kinds: `describe` ends with the events. `api-resources` reads none, and follows the command before. */
+function answersAbout(resources: ReadonlySet<string>, deeds: readonly Deed[]): readonly AnswerDeed[] {
+  const requests = requestsOf(deeds);
+  let [command, isNew, isAbout] = ['', false, false];
+  return deeds.filter((deed, index): deed is AnswerDeed => {
+    if (deed.type === 'request') [isNew, isAbout] = [false, (isAbout && !isNew) || resources.has(deed.resource)];
+    if (deed.type !== 'answer') return false;
+    // Each command begins with an empty answer.
+    if (deed.command !== command && deed.text === '') isNew = true;
+    ({ command } = deed);
+    return isAbout && resourceOf(requests[index] ?? '') !== '';
+  });
 }
 
 /** A pattern may end in the middle of an address. */
