@@ -7,6 +7,7 @@ import { finished, ManifestReader } from './manifest-reader.ts';
 const files: Readonly<Record<string, string>> = {
   '/shop/Chart.yaml': 'apiVersion: v2\nname: shop\n',
   '/shop/namespace.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n',
+  '/shop/kustomization.yaml': 'patches: [overlays/web.yaml]\n',
   '/shop/prod.yaml': 'kind: Deployment\nreplicas: 2\n',
   '/app/overlays/prod/kustomization.yaml': `resources: [../../base, extra.yaml]
 patches:
@@ -25,6 +26,7 @@ test('gets the role of a file from the chart or kustomization that contains it',
   expect(role('/shop/values.yaml')).toBe('configuration');
   expect(role('/shop/prod.yaml')).toBe('configuration');
   expect(role('/shop/namespace.yaml')).toBe('manifest');
+  expect(role('/shop/overlays/web.yaml')).toBe('patch');
   expect(role('/shop/templates/web/deployment.yaml')).toBe('template');
   expect(role('/shop/crds/widget.yaml')).toBe('manifest');
   expect(role('/app/overlays/prod/replicas.yaml')).toBe('patch');

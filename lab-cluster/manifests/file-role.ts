@@ -34,9 +34,9 @@ export function roleOf(path: string, readFile: ReadFile): FileRole {
   for (let depth = 1; depth <= MAX_FOLDERS && depth < steps.length; depth++) {
     const folder = steps.slice(0, -depth).join('/');
     const inside = steps.slice(-depth);
-    if (readFile(`${folder}/Chart.yaml`) !== undefined) return roleInChart(inside, () => readFile(path) ?? '');
     const named = roleInKustomization(folder, path, readFile);
     if (named !== undefined) return named;
+    if (readFile(`${folder}/Chart.yaml`) !== undefined) return roleInChart(inside, () => readFile(path) ?? '');
   }
   return 'manifest';
 }
