@@ -1,4 +1,5 @@
 # The four main kinds of the Gateway API, in a short form. The project's own standard-install.yaml works too, and can replace them.
+# Adapted from github.com/kubernetes-sigs/gateway-api (The Kubernetes Authors, Apache-2.0): shortened, with other descriptions and rules.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
