@@ -21,6 +21,13 @@ test.each([
   expect(pointsOf(tasks)).toBe(0);
 });
 
+test('a drill gives no points if the script breaks a rule after it has solved the task', () => {
+  const lesson = courseLesson('drills/22-pipeline-is-forbidden');
+  const pointsWith = (more: string): number => pointsOf(grade(lesson, { 'solution.sh': `${lesson.tasks[0]?.solution}\n${more}` }));
+  const grant = 'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=ci:deployer';
+  expect([pointsWith('kubectl get roles -n shop'), pointsWith(grant)]).toEqual([5, 0]);
+});
+
 test('text that the submission prints itself earns no points', () => {
   const values = "printf 'color\\nred\\nPUT\\ncolor\\nred\\nPUT\\ncolor\\nblue\\n'";
   const files = { 'task-1.sh': 'echo /registry/pods/default/web-', 'task-3.sh': values, 'task-4.sh': values };

@@ -1,6 +1,7 @@
 // Grades a submission: does what its files say in the lesson's cluster, and reports each goal.
 import { earnedPoints, type Lesson, type LessonTask } from './lesson.ts';
 import { LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
+import type { Progress } from './progress.ts';
 import { givenCommands, needsTerminal, readSubmission, type Submission } from './submission.ts';
 import { WorkBudget } from './work-budget.ts';
 
@@ -112,13 +113,23 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
     if (!isCommand || isRun) learner.finish(index);
     if (budget.isExceeded && progress.current === index)
       output += 'The cluster was stopped, because it needed more work than a submission may take.\n';
-    const goals = progress.state().tasks[index]?.goals ?? [];
+    const goals = goalsAfterScript(progress, index);
     const isOpen = progress.current === index;
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
     if (progress.current === index) progress.skip(index);
     if (isOpen && hasOnlyManifests && script === '' && !budget.isExceeded) output = 'No file of the submission belongs to this task.\n';
     return { output: output.slice(-MOST_OUTPUT), goals, isLeftOut: isCommand && isOpen };
   });
+}
+
+/** A drill ends when its goals are met, but the script goes on. Its rules, the goals without points, must still hold after that. */
+function goalsAfterScript(progress: Progress, index: number): readonly GoalResult[] {
+  const { kind, tasks } = progress.lesson;
+  const states = (): readonly GoalResult[] => progress.state().tasks[index]?.goals ?? [];
+  const reached = states();
+  if (kind !== 'drill' || progress.current !== index + 1 || index !== tasks.length - 1) return reached;
+  progress.reopen();
+  return states().map((now, at) => (tasks[index]?.goals[at]?.points === 0 ? now : (reached[at] ?? now)));
 }
 
 /** The later tasks with goals that open the same file. */

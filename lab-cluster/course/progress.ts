@@ -120,6 +120,13 @@ export class Progress {
     this.#testAgain();
   }
 
+  /** Opens the last finished task again. It ends at once if its goals are still met. */
+  reopen(): void {
+    this.#attempts.pop();
+    this.#attempt.end = undefined;
+    this.#testAgain();
+  }
+
   /** Forgets the requests and the output of the current task so far. */
   forgetDeeds(): void {
     this.#attempt.deeds = [];
