@@ -90,6 +90,8 @@ export { type FailedProbe, failedProbeOf } from './view/failed-probe.ts';
 export { type PodHealth, podHealth } from './view/pod-health.ts';
 export type * from './view/etcd-types.ts';
 export type * from './view/picture-types.ts';
+export type * from './network/packet-walk-types.ts';
+export type * from './scheduler/table-types.ts';
 export { type Analogy, type Role, roleOf } from './view/roles.ts';
 export { customState } from './view/custom-state.ts';
 export { taskState } from './view/task-state.ts';

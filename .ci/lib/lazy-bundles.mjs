@@ -1,5 +1,6 @@
 // Builds large parts of the lab into files of their own, which Node loads when they are first needed. Such a file takes all other modules
 // from the program that loads it, so that their state exists only once.
+import { accessSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
 
@@ -10,16 +11,17 @@ export const lazyBundles = [
     what: 'The shell and tools of containers',
     entry: 'lab-cluster/unix/programs.ts',
     file: 'unix/programs.cjs',
-    loaderFile: /[\\/]unix[\\/]load-programs\.ts$/,
-    names: { load: 'loadPrograms', exported: 'programs' },
+    loaders: [{ source: 'lab-cluster/unix/load-programs.ts', load: 'loadPrograms', exported: 'programs' }],
     ownModules: new RegExp(`^lab-cluster/${UNIX_PROGRAMS}/|^unbash$`),
   }),
   lazyBundle({
     what: 'The simulated computer and its kubectl',
     entry: 'lab-cluster/computer/computers.ts',
     file: 'computer/computers.cjs',
-    loaderFile: /[\\/]computer[\\/]load-computer\.ts$/,
-    names: { load: 'loadComputer', exported: 'computers' },
+    loaders: [
+      { source: 'lab-cluster/computer/load-computer.ts', load: 'loadComputer', exported: 'computers' },
+      { source: 'lab-cluster/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'kustomizeFiles' },
+    ],
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(`^lab-cluster/(computer|kubectl|cluster-commands|${UNIX_PROGRAMS})/|^yaml$`),
   }),
@@ -27,24 +29,23 @@ export const lazyBundles = [
     what: 'The API of etcd',
     entry: 'lab-cluster/etcd-api/etcd-api.ts',
     file: 'etcd/api.cjs',
-    loaderFile: /[\\/]etcd-api[\\/]load-etcd-api\.ts$/,
-    names: { load: 'loadEtcdApi', exported: 'etcdApi' },
+    loaders: [{ source: 'lab-cluster/etcd-api/load-etcd-api.ts', load: 'loadEtcdApi', exported: 'etcdApi' }],
     ownModules: new RegExp(`^lab-cluster/(etcd-api|${UNIX_PROGRAMS})/`),
   }),
   lazyBundle({
     what: 'The controller of Gateways',
     entry: 'lab-cluster/network/gateway/program.ts',
     file: 'gateway/controller.cjs',
-    loaderFile: /[\\/]gateway[\\/]load-controller\.ts$/,
-    names: { load: 'loadGatewayController', exported: 'runGatewayController' },
+    loaders: [
+      { source: 'lab-cluster/network/gateway/load-controller.ts', load: 'loadGatewayController', exported: 'runGatewayController' },
+    ],
     ownModules: /^lab-cluster\/(network|unix\/servers)\/gateway\//,
   }),
   lazyBundle({
     what: 'gRPC',
     entry: 'lab-cluster/serve/etcd/ports.ts',
     file: 'serve/grpc.cjs',
-    loaderFile: /[\\/]serve[\\/]etcd[\\/]load-ports\.ts$/,
-    names: { load: 'loadEtcdPorts', exported: 'EtcdPorts' },
+    loaders: [{ source: 'lab-cluster/serve/etcd/load-ports.ts', load: 'loadEtcdPorts', exported: 'EtcdPorts' }],
     ownModules: /./,
     // gRPC loads it only for its own statistics, which are switched off.
     external: ['@grpc/proto-loader'],
@@ -54,23 +55,23 @@ export const lazyBundles = [
     what: 'The reader of image files',
     entry: 'lab-cluster/node/images/image-file.ts',
     file: 'extension/image-reader.cjs',
-    loaderFile: /[\\/]lab[\\/]load-image-reader\.ts$/,
-    names: { load: 'loadImageReader', exported: 'readImageText' },
+    loaders: [{ source: 'extension/lab/load-image-reader.ts', load: 'loadImageReader', exported: 'readImageText' }],
     ownModules: /./,
   }),
   lazyBundle({
     what: 'The describer of objects',
     entry: 'lab-cluster/kubectl/describe/describe.ts',
     file: 'extension/describer.cjs',
-    loaderFile: /[\\/]kube[\\/]load-describer\.ts$/,
-    names: { load: 'loadDescriber', exported: 'describeObject' },
+    loaders: [{ source: 'extension/kube/load-describer.ts', load: 'loadDescriber', exported: 'describeObject' }],
     ownModules: /./,
   }),
 ];
 
 /** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */
 function lazyBundle(part) {
-  const { entry, file, loaderFile, ownModules, external = [], isOnlyForCommand = false } = part;
+  const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false } = part;
+  // Without its loader, a part would silently be built into every program.
+  for (const { source } of loaders) accessSync(path.join(root, source));
   /** Known when the file is built: paths, and names of packages. */
   const shared = new Set();
   const sharedModules = {
@@ -91,10 +92,10 @@ function lazyBundle(part) {
     name: `loads ${file}`,
     setup(build) {
       build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
-      build.onLoad({ filter: loaderFile }, ({ path: name }) => ({
-        contents: loaderCode(part, [...shared]),
-        resolveDir: path.dirname(name),
-      }));
+      build.onLoad({ filter: /[\\/]load-[\w-]+\.ts$/ }, ({ path: name }) => {
+        const names = loaders.find(({ source }) => path.join(root, source) === name);
+        return names && { contents: loaderCode(part, names, [...shared]), resolveDir: path.dirname(name) };
+      });
     },
   };
   const options = {
@@ -110,7 +111,7 @@ function fromRoot(module) {
   return module.includes('/') ? path.join(root, module) : module;
 }
 
-function loaderCode({ what, file, names }, modules) {
+function loaderCode({ what, file }, names, modules) {
   const imports = modules.map((module, i) => `import * as module${i} from ${JSON.stringify(fromRoot(module))};`);
   const entries = modules.map((module, i) => `${JSON.stringify(module)}: module${i}`);
   return `${imports.join('\n')}

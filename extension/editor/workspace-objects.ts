@@ -1,5 +1,5 @@
 // Keeps the manifests of the workspace in the worker, and tells the extension what else a question needs. Pure.
-import type { TypeName } from '../../lab-cluster/index.ts';
+import { knownImages, type TypeName } from '../../lab-cluster/index.ts';
 import { FileObjects } from '../../lab-cluster/manifests/assist/known-objects.ts';
 import type { Surroundings } from '../../lab-cluster/manifests/assist/surroundings.ts';
 import type { ManifestReader } from '../../lab-cluster/manifests/manifest-reader.ts';
@@ -28,6 +28,7 @@ export class WorkspaceObjects {
     const catalogFor = this.#reader.catalogFor(file, text);
     const result = compute({
       namespace,
+      knownImages,
       objects: (kinds) => {
         needs.kinds.push(...kinds);
         if (outside === undefined) return [];

@@ -1,5 +1,5 @@
 // `kubelab packet`: sends a packet through a cluster, and prints its path.
-import type { PacketHop, PacketOrder, PacketWalk } from '../view/picture-types.ts';
+import type { PacketHop, PacketOrder, PacketWalk } from '../network/packet-walk-types.ts';
 import type { PacketArguments } from './arguments.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 import { keyOf, mustExist, type Target, targetOf } from './targets.ts';

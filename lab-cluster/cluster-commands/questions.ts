@@ -4,7 +4,7 @@ import type { Status } from '../api/shared/errors/status.ts';
 import type { FaultAnswer, FaultRequest, FaultRow } from '../faults/requests.ts';
 import type { ComponentOutcome } from '../lab/components.ts';
 import type { MachineChange } from '../lab/faults.ts';
-import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
+import type { PacketOrder, PacketWalk } from '../network/packet-walk-types.ts';
 import type { Why } from '../view/why/why.ts';
 
 /** The lab methods that the commands call. */

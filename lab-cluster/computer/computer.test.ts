@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Cluster } from '../lab/cluster-types.ts';
 import { bootedCluster } from '../testing/boot.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from '../network/packet-walk-types.ts';
 import { ScriptRunner } from './script-runner.ts';
 
 let cluster: Cluster;

@@ -1,6 +1,6 @@
 // Records what a learner does that leaves no object behind: requests, packets, their answers and the output of commands.
 import type { Answer, Cluster } from '../lab/cluster-types.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from '../network/packet-walk-types.ts';
 
 type Done =
   /** `resource`: a plural, or `pods/log`. `body`: the sent object, as JSON. */

@@ -6,7 +6,7 @@ import type { Kernel } from '../sim/kernel.ts';
 import type { Machine } from '../sim/machine.ts';
 import { isOut } from '../sim/outages.ts';
 import { isListeningAt, isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from '../network/packet-walk-types.ts';
 import { instanceName, type Machines } from './machines.ts';
 
 export interface NetworkSources {

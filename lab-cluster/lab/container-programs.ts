@@ -2,7 +2,7 @@
 import { fromBase64Url } from '../api/shared/text/base64url.ts';
 import type { UserInfo } from '../api/shared/requests/request.ts';
 import { createNetTransport } from '../client/net-transport.ts';
-import { loadComputer } from '../computer/load-computer.ts';
+import { loadKustomize } from '../kubectl/kustomize/load-kustomize.ts';
 import { type Forward, startCoreDns } from '../network/coredns.ts';
 import { loadGatewayController } from '../network/gateway/load-controller.ts';
 import { startMetalLbController } from '../network/metallb/controller.ts';
@@ -84,7 +84,7 @@ export function staticPodPrograms(programs: ControlPlanePrograms): ContainerProg
 
 function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer): void {
   const { podName: name, namespace } = sandbox.config;
-  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadComputer().kustomizeFiles(files, folder);
+  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadKustomize()(files, folder);
   const pod = { name, namespace, argv, rng: sim.rng, variable, kustomize };
   const user = accountOf(readFile(TOKEN_FILE) ?? '');
   if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });

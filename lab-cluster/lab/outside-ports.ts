@@ -5,7 +5,7 @@ import type { Service } from '../api/core/service/types.ts';
 import { keyOf } from '../api/shared/object/object.ts';
 import { type Planned, planPodRequest, planRequest } from '../network/request.ts';
 import type { PacketSender } from '../network/walk-types.ts';
-import type { PacketOrder } from '../view/picture-types.ts';
+import type { PacketOrder } from '../network/packet-walk-types.ts';
 import type { ClusterParts } from './cluster-types.ts';
 import type { Visit } from './visits.ts';
 

@@ -2,7 +2,7 @@
 import { sendRecorded } from '../network/packet-spans.ts';
 import { walkPacket } from '../network/walk.ts';
 import type { Task } from '../sim/sim.ts';
-import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
+import type { PacketOrder, PacketWalk } from '../network/packet-walk-types.ts';
 import { clusterNetwork } from './cluster-network.ts';
 import type { Action, ClusterParts } from './cluster-types.ts';
 import { planOrder } from './outside-ports.ts';

@@ -1,7 +1,7 @@
 // Converts the findings of the API server's rules to problems in the text, with quick fixes. Pure functions.
 import { isScalar } from 'yaml';
 import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
-import type { ManifestProblem } from '../index.ts';
+import type { ManifestProblem } from '../api/check-manifest.ts';
 import { firstLine, placeOf, type Range, rangeOf, underline } from './field-ranges.ts';
 import type { Fix, Problem } from './manifest-types.ts';
 import { quickFixes } from './quick-fixes.ts';

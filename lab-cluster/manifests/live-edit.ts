@@ -1,5 +1,5 @@
 // The rules for editing an object of the cluster as a file: its path, its text, and which changes of others are a conflict. Pure.
-import type { KubeObject } from '../index.ts';
+import type { KubeObject } from '../api/shared/object/object.ts';
 import { mergePatchBetween } from '../kubectl/json-merge-patch.ts';
 import { type ObjectRef, resourceByKind, resourceByPlural, storedResources } from '../kubectl/resources.ts';
 import { threeWayPatch } from '../kubectl/three-way-patch.ts';

@@ -1,6 +1,6 @@
 // The result of reading a YAML file: its documents and problems, as plain data with offsets into the text.
 import type { CatalogFor, TypeName } from '../api/custom/catalog-for.ts';
-import type { ManifestProblem } from '../index.ts';
+import type { ManifestProblem } from '../api/check-manifest.ts';
 import type { Range } from './field-ranges.ts';
 
 /** A replacement of [start, end) by `text`. */

@@ -1,5 +1,5 @@
 // Filters findings for a kustomize patch. A patch is only part of an object, so missing fields are not errors.
-import type { ManifestProblem } from '../index.ts';
+import type { ManifestProblem } from '../api/check-manifest.ts';
 import { isMap, valueAt } from '../kubectl/values.ts';
 
 /** Rules about a single value. Other rules compare several fields, and the patched object may contain those. */

@@ -1,6 +1,6 @@
 // Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the document.
 import { type CatalogFor, onlyBuiltIn } from '../api/custom/catalog-for.ts';
-import { type ManifestProblem, simplificationOf } from '../index.ts';
+import { type ManifestProblem, simplificationOf } from '../api/check-manifest.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import { isTemplate, isTooDense, parseYaml, readDocument, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { offsetOfLine, startOfLine } from '../kubectl/yaml-text.ts';

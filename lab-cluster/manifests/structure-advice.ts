@@ -1,7 +1,7 @@
 // Explains manifests with missing lines: `name:` without `metadata:` above it, or fields of spec without `spec:`. Pure functions.
 // These mistakes are common in printed manifests, and a schema error does not say how to fix them.
 import { isScalar, type Pair, visit } from 'yaml';
-import { fieldsAt } from '../index.ts';
+import { fieldsAt } from '../api/field-lookup.ts';
 import { usualApiVersion } from '../kubectl/resources.ts';
 import { rangeOf } from './field-ranges.ts';
 import { allowedValues, metadataFields, topFields } from './known-words.ts';

@@ -3,7 +3,7 @@ import type { Chain } from '../sim/netfilter.ts';
 import { commentOf } from '../sim/netfilter.ts';
 import { chainShares } from '../sim/chain-shares.ts';
 import type { TriedRule } from '../sim/netfilter-walk.ts';
-import type { ChainTable } from '../view/picture-types.ts';
+import type { ChainTable } from './packet-walk-types.ts';
 
 /** `tried` has all rules that were compared with the packet on that node. */
 export function chainTable(chain: Chain, chosen: TriedRule, tried: readonly TriedRule[]): ChainTable {

@@ -1,7 +1,7 @@
 // Records a packet walk in the trace while virtual time passes: a span for the whole request, and one for each place it passes.
 import type { Context, Sim, Task } from '../sim/sim.ts';
 import { sleep } from '../sim/task.ts';
-import type { PacketHop, PacketWalk } from '../view/picture-types.ts';
+import type { PacketHop, PacketWalk } from './packet-walk-types.ts';
 import { DNS_PORT } from './name-servers.ts';
 
 /** Time between two places, in ms. Simplified: it is constant and does not depend on the size of the data. */

@@ -8,7 +8,7 @@ import type { Connection, DnsReply, Listener, Network, Protocol, RuleFormat, Soc
 import type { Attempt, Bytes, Errno } from '../unix/open-file.ts';
 import { awaken, socketsAt } from '../unix/sockets/machine-sockets.ts';
 import type { NetworkNamespace } from '../unix/sockets/network-namespace.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
 import { gatewayOf, podNetworkOf } from './cni.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
 import type { DnsQuery, DnsResponse } from './dns-records.ts';

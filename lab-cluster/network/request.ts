@@ -5,7 +5,7 @@ import type { Pod } from '../api/core/pod/types.ts';
 import type { Service, ServicePort } from '../api/core/service/types.ts';
 import { keyOf } from '../api/shared/object/object.ts';
 import type { Protocol } from '../sim/netfilter.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
 import { CLUSTER_DOMAIN } from './dns.ts';
 import { INTERNET_CLIENT } from './walk.ts';
 import type { PacketRequest, PacketSender } from './walk-types.ts';

@@ -11,7 +11,7 @@ import { NETFILTER_SLOT, type Ruleset } from '../sim/netfilter.ts';
 import { evaluate } from '../sim/netfilter-walk.ts';
 import { bootedCluster } from '../testing/boot.ts';
 import { deploymentManifest } from '../testing/manifests.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
 import { walkPacket } from './walk.ts';
 
 const core = '/api/v1/namespaces/default';

@@ -1,5 +1,5 @@
 // Collects the result of a packet walk: its hops, what the addresses belong to, the chain that chose an endpoint, and the outcome.
-import type { ChainTable, PacketHop, PacketWalk } from '../view/picture-types.ts';
+import type { ChainTable, PacketHop, PacketWalk } from './packet-walk-types.ts';
 import type { Packet } from '../sim/netfilter-walk.ts';
 
 export type Outcome = PacketWalk['outcome'];

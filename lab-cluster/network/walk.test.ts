@@ -7,7 +7,7 @@ import { ServiceBlock } from '../node/kube-proxy/service-block.ts';
 import type { Machine } from '../sim/machine.ts';
 import { NETFILTER_SLOT } from '../sim/netfilter.ts';
 import { createRng } from '../sim/rng.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
 import { POD_CIDR_SLOT, createCni } from './cni.ts';
 import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
 import { planRequest } from './request.ts';

@@ -14,7 +14,7 @@ import { NETFILTER_SLOT } from '../sim/netfilter.ts';
 import type { Packet } from '../sim/netfilter-walk.ts';
 import type { Rng } from '../sim/sim.ts';
 import { isLoopbackOnlyAt } from '../unix/sockets/machine-sockets.ts';
-import type { PacketWalk } from '../view/picture-types.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
 
 export const INTERNET_CLIENT = '203.0.113.7';
 

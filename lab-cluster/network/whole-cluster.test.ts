@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createCluster } from '../cluster.ts';
 import { packetAction } from '../lab/packet-action.ts';
 import type { Cluster } from '../lab/cluster-types.ts';
-import type { PacketOrder, PacketWalk } from '../view/picture-types.ts';
+import type { PacketOrder, PacketWalk } from './packet-walk-types.ts';
 
 const admin = { name: 'admin', groups: ['system:masters'] };
 const template = {

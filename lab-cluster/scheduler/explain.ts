@@ -1,5 +1,5 @@
 // Builds the table of nodes and plugins that explains a decision. It repeats the decision from the inputs in the trace.
-import type { PluginVerdict, SchedulerTable } from '../view/picture-types.ts';
+import type { PluginVerdict, SchedulerTable } from './table-types.ts';
 import { decide } from './cycle.ts';
 import { fitMessage } from './fit-message.ts';
 import type { CycleInput } from './framework.ts';

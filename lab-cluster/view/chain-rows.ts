@@ -1,7 +1,7 @@
 // Builds the table of an endpoint chain after a sync of kube-proxy.
 import { chainShares } from '../sim/chain-shares.ts';
 import type { Chain } from '../sim/netfilter.ts';
-import type { ChainTable } from './picture-types.ts';
+import type { ChainTable } from '../network/packet-walk-types.ts';
 
 /** Marks new endpoints as chosen. Undefined if the chain no longer exists. */
 export function changedChainTable(service: string, before: Chain | undefined, after: Chain | undefined): ChainTable | undefined {

@@ -1,6 +1,8 @@
 // The types of the picture: rows that are computed from stored objects, running processes and the trace.
 // Plain data, because the worker sends it to the cluster view.
 import type { WebhookDetail } from '../api/admissionregistration/webhook-detail.ts';
+import type { ChainTable } from '../network/packet-walk-types.ts';
+import type { SchedulerTable } from '../scheduler/table-types.ts';
 import type { Micros, SpanId } from '../sim/sim.ts';
 import type { SpanRecord } from '../sim/span-ring.ts';
 import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
@@ -226,88 +228,6 @@ export interface Episode {
   readonly truncated: boolean;
   /** Only for a file with several writes: the input and the title of each write whose steps are in `spans`. */
   readonly writes?: readonly { readonly root: SpanId; readonly title: string }[];
-}
-
-/** The result of one scheduler plugin for one node. */
-export interface PluginVerdict {
-  readonly plugin: string;
-  readonly phase: 'Filter' | 'PostFilter' | 'Score';
-  /** Filter: whether the node passed, and the reason if not. PostFilter: whether the pod would fit after evictions. Score: the normalised score times its weight. */
-  readonly passed?: boolean;
-  readonly reason?: string;
-  readonly score?: number;
-}
-
-/** A scheduling decision, node × plugin. */
-export interface SchedulerTable {
-  readonly pod: string;
-  readonly chosen: string;
-  readonly message: string;
-  readonly nodes: readonly {
-    readonly node: string;
-    readonly verdicts: readonly PluginVerdict[];
-    readonly total: number;
-    readonly feasible: boolean;
-  }[];
-}
-
-/** The rows of one KUBE-SVC chain, in the order in which the kernel tries them. */
-export interface ChainTable {
-  readonly service: string;
-  readonly chain: string;
-  readonly rows: readonly {
-    readonly endpoint: string;
-    readonly probability: number;
-    readonly drawn?: number;
-    readonly share: number;
-    /** The share before the sync. Absent for a new endpoint, and if nothing changed. */
-    readonly shareBefore?: number;
-    readonly chosen: boolean;
-  }[];
-}
-
-/** One hop of a packet. */
-export interface PacketHop {
-  /** client, load balancer, node name, pod name. */
-  readonly place: string;
-  readonly node: string;
-  /** Short title: chain, device or process. */
-  readonly title: string;
-  /** One sentence: what happened here. */
-  readonly text: string;
-  /** iptables rule that matched, in iptables-save form, or empty. */
-  readonly rule: string;
-  readonly source: string;
-  readonly destination: string;
-  /** The component that assigned the address of this hop (API server, CNI, cloud, …). */
-  readonly assignedBy: string;
-  readonly direction: 'out' | 'back';
-}
-
-export interface PacketWalk {
-  readonly span: SpanId;
-  readonly title: string;
-  readonly outcome: 'answered' | 'refused' | 'dropped' | 'unroutable';
-  /** One sentence about the outcome. */
-  readonly verdict: string;
-  readonly hops: readonly PacketHop[];
-  readonly chain?: ChainTable;
-  readonly namedBy: readonly { readonly address: string; readonly what: string; readonly by: string }[];
-  /** The original order, so that the same request can be sent again. */
-  readonly sent?: PacketOrder;
-}
-
-/** A request to send to a Service or to a pod. Without a sender, a client on the internet sends it. */
-export interface PacketOrder {
-  /** `namespace/name` */
-  readonly service?: string;
-  /** `namespace/name`. Used if there is no `service`. */
-  readonly toPod?: string;
-  /** Default: the first port of the Service or pod. */
-  readonly port?: number;
-  /** `namespace/name` */
-  readonly fromPod?: string;
-  readonly fromNode?: string;
 }
 
 export interface DiffLine {

@@ -25,7 +25,7 @@ import { Promised } from '../../sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
-import type { PacketWalk } from '../../view/picture-types.ts';
+import type { PacketWalk } from '../../network/packet-walk-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
 import { UNDO_FILES, undoFiles } from './undo-files.ts';

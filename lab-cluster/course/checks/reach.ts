@@ -6,7 +6,7 @@ import type { Cluster } from '../../lab/cluster-types.ts';
 import { planOrder } from '../../lab/outside-ports.ts';
 import { walkPacket } from '../../network/walk.ts';
 import { createRng } from '../../sim/rng.ts';
-import type { PacketOrder } from '../../view/picture-types.ts';
+import type { PacketOrder } from '../../network/packet-walk-types.ts';
 import { defineCheck, type Verdict } from '../check.ts';
 import { noneText, readSelection, type Selection, selected } from '../selection.ts';
 

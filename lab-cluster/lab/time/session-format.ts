@@ -3,7 +3,7 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { REGISTRY } from '../../apiserver/storage/registry-key.ts';
 import type { Micros } from '../../sim/sim.ts';
-import type { PacketOrder } from '../../view/picture-types.ts';
+import type { PacketOrder } from '../../network/packet-walk-types.ts';
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../cluster-types.ts';
 import { packetAction } from '../packet-action.ts';
 import type { Place } from '../replay.ts';

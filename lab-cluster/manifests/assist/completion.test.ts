@@ -1,5 +1,6 @@
 // Tests what completion and hover offer at the cursor `‸`, and what the text becomes.
 import { describe, expect, test } from 'vitest';
+import { knownImages } from '../../node/images/known-images.ts';
 import { checkManifest } from '../../index.ts';
 import { readObjects } from '../../kubectl/read-objects.ts';
 import { collectionPath, resourceByKind } from '../../kubectl/resources.ts';
@@ -97,8 +98,9 @@ describe('values', () => {
   });
 
   test('are known images, and after a colon their tags', () => {
-    expect(names(pod('    - image: ‸')).filter((name) => /^redis:\d/.test(name))).toHaveLength(1);
-    expect(accept(pod('    - image: "nginx:1.‸"'), 'nginx:1.27.5')).toBe(pod('    - image: "nginx:1.27.5"'));
+    const around = { ...noSurroundings, knownImages };
+    expect(names(pod('    - image: ‸'), around).filter((name) => /^redis:\d/.test(name))).toHaveLength(1);
+    expect(accept(pod('    - image: "nginx:1.‸"'), 'nginx:1.27.5', around)).toBe(pod('    - image: "nginx:1.27.5"'));
   });
 });
 

@@ -1,7 +1,9 @@
 // Computes the completions at a position of a YAML file, best first: whole objects, fields, or values. Pure.
 import { kindOfType } from '../../api/custom/catalog-for.ts';
 import { formAt } from '../../api/field-lookup.ts';
-import { describeField, type FieldFacts, fieldsAt } from '../../index.ts';
+import { describeField } from '../../api/describe-field.ts';
+import type { FieldFacts } from '../../api/shared/schema/schema-lookup.ts';
+import { fieldsAt } from '../../api/field-lookup.ts';
 import { usualApiVersion } from '../../kubectl/resources.ts';
 import { stringAt } from '../../kubectl/values.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';

@@ -1,7 +1,7 @@
 // Finds the value that the API server gives to an absent field, by running the server's own defaulting on the manifest. Pure.
 import type { Kind } from '../../api/kind.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
-import type { KubeObject } from '../../index.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isMap, type JsonMap, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 

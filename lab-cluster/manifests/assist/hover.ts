@@ -1,7 +1,8 @@
 // Computes the hover text of a field: its type, its meaning, its allowed values and its default. Pure.
 import { type CatalogFor, kindOfType, onlyBuiltIn } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
-import { describeField, simplificationOf } from '../../index.ts';
+import { describeField } from '../../api/describe-field.ts';
+import { simplificationOf } from '../../api/check-manifest.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import { parseYaml, readDocument } from '../../kubectl/yaml-documents.ts';
 import { type FieldPath, pathAt, type Range } from '../field-ranges.ts';

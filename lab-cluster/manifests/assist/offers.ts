@@ -2,7 +2,7 @@
 import { type CatalogFor, groupOf } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Typed } from '../../api/field-lookup.ts';
-import { describeField, knownImages } from '../../index.ts';
+import { describeField } from '../../api/describe-field.ts';
 import { isBuiltInGroup, usualApiVersion } from '../../kubectl/resources.ts';
 import { stringAt, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
@@ -108,7 +108,7 @@ function imageOffers({ text, cursor, around }: Question): readonly Offer[] {
   const typed = text.slice(cursor.word.start, cursor.word.end);
   const others = text.slice(0, cursor.word.start) + text.slice(cursor.word.end);
   const written = [...others.matchAll(/\bimage: *["']?([\w][\w./:@-]*)/g)].map((match) => match[1] ?? '');
-  const known = knownImages().flatMap(({ name, tags }) => {
+  const known = around.knownImages().flatMap(({ name, tags }) => {
     if (typed.startsWith(`${name}:`)) return [...tags, 'latest'].map((tag) => `${name}:${tag}`);
     return [tags[0] === undefined ? name : `${name}:${tags[0]}`];
   });

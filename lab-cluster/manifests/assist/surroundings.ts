@@ -11,11 +11,19 @@ export interface Surroundings {
   objects(kinds: readonly string[]): readonly KnownObject[];
   /** The images that the workspace describes. */
   images(): readonly string[];
+  /** The images that come with the lab. Their tags are ordered newest first, and empty if every tag exists. */
+  knownImages(): readonly { readonly name: string; readonly tags: readonly string[] }[];
   /** The kinds, with the custom ones of the file, the workspace and the cluster. */
   readonly catalogFor: CatalogFor;
 }
 
-export const noSurroundings: Surroundings = { namespace: 'default', objects: () => [], images: () => [], catalogFor: onlyBuiltIn };
+export const noSurroundings: Surroundings = {
+  namespace: 'default',
+  objects: () => [],
+  images: () => [],
+  knownImages: () => [],
+  catalogFor: onlyBuiltIn,
+};
 
 /** What a reference of `object` can name. Targets in `text`, its own file, come first. */
 export function targetsOf(reference: Reference, object: JsonMap, text: string, around: Surroundings): readonly FoundTarget[] {

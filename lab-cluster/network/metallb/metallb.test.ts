@@ -8,7 +8,7 @@ import { ClusterClient } from '../../testing/cluster-client.ts';
 import { clusterNetwork } from '../../lab/cluster-network.ts';
 import { createRng } from '../../sim/rng.ts';
 import { deploymentManifest } from '../../testing/manifests.ts';
-import type { PacketWalk } from '../../view/picture-types.ts';
+import type { PacketWalk } from '../packet-walk-types.ts';
 import { walkPacket } from '../walk.ts';
 import { elect } from './speaker.ts';
 

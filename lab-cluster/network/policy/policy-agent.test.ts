@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { packetAction } from '../../lab/packet-action.ts';
 import type { Cluster } from '../../lab/cluster-types.ts';
 import { bootedCluster } from '../../testing/boot.ts';
-import type { PacketWalk } from '../../view/picture-types.ts';
+import type { PacketWalk } from '../packet-walk-types.ts';
 import { POLICY_SLOT } from './policy-rules.ts';
 
 const core = '/api/v1/namespaces/default';

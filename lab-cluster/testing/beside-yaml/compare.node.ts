@@ -4,6 +4,7 @@ import { stringAt } from '../../kubectl/values.ts';
 import { splitDocuments } from '../../kubectl/yaml-text.ts';
 import { completionsAt } from '../../manifests/assist/completion.ts';
 import { FileObjects } from '../../manifests/assist/known-objects.ts';
+import { knownImages } from '../../node/images/known-images.ts';
 import { noSurroundings } from '../../manifests/assist/surroundings.ts';
 import { readText, roleOfFile } from '../../manifests/manifest-file.node.ts';
 import { readingOf } from '../../serve/check-file.ts';
@@ -64,7 +65,7 @@ export function ourEditor(): Editor {
       // The manifest's own text on disk would give the answer away.
       const objects = (kinds: readonly string[]) =>
         filesBeside(manifest.file).flatMap((file) => file.ofKinds(kinds).filter(({ written }) => written?.segment.text !== manifest.text));
-      return Promise.resolve(completionsAt(text, offset, { ...noSurroundings, objects }).offers.map(({ name }) => name));
+      return Promise.resolve(completionsAt(text, offset, { ...noSurroundings, objects, knownImages }).offers.map(({ name }) => name));
     },
     errors: (_, text) =>
       Promise.resolve(readingOf('-', text).problems.flatMap(({ severity, message }) => (severity === 'error' ? [message] : []))),

@@ -3,7 +3,7 @@
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { SchedulerTable } from '../picture-types.ts';
+import type { SchedulerTable } from '../../scheduler/table-types.ts';
 
 export interface Finding {
   /** The state, to follow the object's name: `is pending`. */

@@ -5,7 +5,7 @@ import { podRequests } from '../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { milliValue, spellMilli } from '../../api/shared/quantities/quantity.ts';
 import { matchesLabels } from '../../api/shared/selectors/selector.ts';
-import type { SchedulerTable } from '../picture-types.ts';
+import type { SchedulerTable } from '../../scheduler/table-types.ts';
 import { differingLabels } from './nearest-labels.ts';
 import type { WhySource } from './question.ts';
 import { listed } from './words.ts';
