@@ -1,4 +1,4 @@
-// Settings for vitest, which runs all tests that need no editor. `npm run unit` bundles them first (.ci/lib/bundled-tests.mjs).
+// Settings for vitest, which runs all tests that need no editor. `npm run unit` bundles them first (scripts/lib/bundled-tests.mjs).
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({

@@ -1,8 +1,8 @@
 // The services of the extension that every command receives: the cluster, its API, live copies of objects, the manifest reader and the
 // views.
 import type * as vscode from 'vscode';
-import type { KubeApi } from '../lab-cluster/kubectl/kube-api.ts';
-import type { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
+import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
 import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';

@@ -15,7 +15,7 @@ interface Contributes {
 }
 
 /** The script has no types. */
-const script = new URL('../.ci/contributes.mjs', import.meta.url).href;
+const script = new URL('../scripts/contributes.mjs', import.meta.url).href;
 const { committedContribution, generatedContribution } = (await import(script)) as {
   committedContribution(): Promise<unknown>;
   generatedContribution(): Promise<unknown>;

@@ -1,5 +1,5 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
-import { liveLanguage, liveScheme } from '../lab-cluster/manifests/live-edit.ts';
+import { liveLanguage, liveScheme } from '../lab-cluster/clients/manifests/live-edit.ts';
 import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';

@@ -14,7 +14,7 @@ import { Refusals } from './editor/refusals.ts';
 import { KindNotes } from './kube/kind-notes.ts';
 import { LiveStore } from './kube/live-store.ts';
 import { definitionsPlural } from './kube/resources.ts';
-import { RestMapper } from '../lab-cluster/kubectl/resources.ts';
+import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import { createAccessNotices } from './lab/access-notices.ts';
 import { ClusterKeeper } from './lab/cluster-keeper.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';

@@ -1,5 +1,5 @@
 // The public interface of the simulated cluster: what other folders may import of it.
-export { createCluster } from './cluster.ts';
+export { createCluster } from './cluster/create-cluster.ts';
 export type {
   Action,
   BootStep,
@@ -10,10 +10,10 @@ export type {
   InputLimit,
   LoggedInput,
   Output,
-} from './lab/cluster-types.ts';
-export { type KeyRisk, withKeys } from './lab/cluster-keys.ts';
-export type { ReplyInput } from './lab/computer-calls.ts';
-export { savedAllowedPorts } from './lab/saved-ports.ts';
+} from './cluster/cluster-types.ts';
+export { type KeyRisk, withKeys } from './cluster/wiring/cluster-keys.ts';
+export type { ReplyInput } from './cluster/inputs/computer-calls.ts';
+export { savedAllowedPorts } from './cluster/saved/saved-ports.ts';
 export {
   type DialAnswer,
   type DialRequest,
@@ -22,42 +22,42 @@ export {
   MOST_ANSWER_BYTES,
   TIMED_OUT,
   TOO_LARGE,
-} from './apiserver/webhooks/dial.ts';
-export type { StoredChange } from './lab/observe-store.ts';
-export type { Preset } from './lab/presets/preset.ts';
-export { DEFAULT_PRESET, presetNamed, presets } from './lab/presets/registry.ts';
-export { failureLines } from './lab/observe-failure.ts';
-export { acceptsClients } from './lab/etcd-reach.ts';
-export { etcdSignature } from './lab/observe-etcd.ts';
-export { outsidePorts } from './lab/outside-ports.ts';
-export { schemeOf, type Scheme } from './lab/service-scheme.ts';
+} from './components/apiserver/webhooks/dial.ts';
+export type { StoredChange } from './cluster/observe/observe-store.ts';
+export type { Preset } from './cluster/presets/preset.ts';
+export { DEFAULT_PRESET, presetNamed, presets } from './cluster/presets/registry.ts';
+export { failureLines } from './cluster/observe/observe-failure.ts';
+export { acceptsClients } from './cluster/observe/etcd-reach.ts';
+export { etcdSignature } from './cluster/observe/observe-etcd.ts';
+export { outsidePorts } from './cluster/observe/outside-ports.ts';
+export { schemeOf, type Scheme } from './cluster/observe/service-scheme.ts';
 export { TLS_HELLO } from './unix/sockets/tls.ts';
-export type { AnyVisit, Visit } from './lab/visits.ts';
-export type { Login } from './lab/logins.ts';
-export type * from './computer/terminal-messages.ts';
-export type { MachineChange } from './lab/faults.ts';
-export type { SavedState } from './lab/saved-state.ts';
-export { type Breakpoint, readBreakpoint } from './debug/breakpoint.ts';
-export { type Frame, framesOfNewestStep, framesOfWrite } from './debug/frames.ts';
-export { finishFrames, lastWrite, revisionOfValue } from './debug/search.ts';
-export { type Write, writesSince } from './debug/write.ts';
-export { applyLasting, type LastingFault, lastingFaults } from './lab/lasting-faults.ts';
-export { createBootCheck } from './lab/boot-check.ts';
-export type { ContainerProcesses } from './node/runtime/container-processes.ts';
-export type { ImageDefinition } from './node/images/image-definition.ts';
-export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from './node/runtime/products/registry.ts';
-export { knownImages } from './node/images/known-images.ts';
-export { readImageText } from './node/images/image-file.ts';
+export type { AnyVisit, Visit } from './cluster/inputs/visits.ts';
+export type { Login } from './cluster/inputs/logins.ts';
+export type * from './features/computer/terminal-messages.ts';
+export type { MachineChange } from './cluster/faults/switches.ts';
+export type { SavedState } from './cluster/saved/saved-state.ts';
+export { type Breakpoint, readBreakpoint } from './features/debug/breakpoint.ts';
+export { type Frame, framesOfNewestStep, framesOfWrite } from './features/debug/frames.ts';
+export { finishFrames, lastWrite, revisionOfValue } from './features/debug/search.ts';
+export { type Write, writesSince } from './features/debug/write.ts';
+export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
+export { createBootCheck } from './cluster/observe/boot-check.ts';
+export type { ContainerProcesses } from './components/node/runtime/container-processes.ts';
+export type { ImageDefinition } from './components/node/images/image-definition.ts';
+export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from './components/node/runtime/products/registry.ts';
+export { knownImages } from './components/node/images/known-images.ts';
+export { readImageText } from './components/node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
-export { replay, type ReplayEnd, replaySteps } from './lab/replay.ts';
-export { savedMemberCount } from './lab/saved-etcd.ts';
-export { stateAtRevision } from './lab/time/earlier-state.ts';
-export { COMPACTION_INTERVAL_MS, historyLimits } from './lab/time/history-limits.ts';
-export { clockOf, type Reach, reachOf } from './lab/time/reach.ts';
-export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type WrittenSession } from './lab/time/session-format.ts';
-export { parseTaggedJson, taggedJson } from './lab/time/session-json.ts';
-export { RELEASE } from './release.ts';
-export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './lab/time/session-limits.ts';
+export { replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
+export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
+export { stateAtRevision } from './cluster/time/earlier-state.ts';
+export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';
+export { clockOf, type Reach, reachOf } from './cluster/time/reach.ts';
+export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type WrittenSession } from './cluster/time/session-format.ts';
+export { parseTaggedJson, taggedJson } from './cluster/time/session-json.ts';
+export { RELEASE } from './base/release.ts';
+export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './cluster/time/session-limits.ts';
 export { checkManifest, isAboutOtherErrors, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';
 export { describeField, type FieldDescription } from './api/describe-field.ts';
@@ -79,34 +79,41 @@ export {
   STREAM_WINDOW_BYTES,
 } from './api/shared/requests/session.ts';
 export { isCustomList, isTypedList, listHead, objectText, typeText } from './api/shared/go/json-text.ts';
-export type { AuditEvent } from './apiserver/audit/audit-record.ts';
-export { storesObjects } from './apiserver/request/stores-objects.ts';
+export type { AuditEvent } from './components/apiserver/audit/audit-record.ts';
+export { storesObjects } from './components/apiserver/request/stores-objects.ts';
 export type { Result, Status, StatusCause } from './api/shared/errors/status.ts';
 export { type HeaderValues, responseHeaders } from './api/shared/requests/response-headers.ts';
-export type { Micros, NetFault, SpanId, SpanKind } from './sim/sim.ts';
-export { createPictureDiffer } from './view/delta.ts';
-export { spanLines } from './view/run-output.ts';
-export { type FailedProbe, failedProbeOf } from './view/failed-probe.ts';
-export { type PodHealth, podHealth } from './view/pod-health.ts';
-export type * from './view/etcd-types.ts';
-export type * from './view/picture-types.ts';
-export type * from './network/packet-walk-types.ts';
-export type * from './scheduler/table-types.ts';
-export { type Analogy, type Role, roleOf } from './view/roles.ts';
-export { customState } from './view/custom-state.ts';
-export { taskState } from './view/task-state.ts';
-export { actorTitle } from './view/titles.ts';
-export type { Why } from './view/why/why.ts';
-export { workloadCounts } from './view/workload-counts.ts';
-export type { ClusterLink, RealForward, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from './kubectl/cluster-link.ts';
-export type { Progress } from './course/progress.ts';
-export type { SavedAttempts } from './course/saved-attempts.ts';
-export { FOLDER_LIMITS, LESSON_FILE, readLesson } from './course/read-lesson.ts';
-export { trialsOf } from './course/check-lesson.ts';
-export { failAll, grade, type GradedTask } from './course/grade.ts';
-export type * from './course/lesson.ts';
-export { earnedPoints } from './course/lesson.ts';
-export type * from './course/lesson-state.ts';
+export type { Micros, NetFault, SpanId, SpanKind } from './base/sim/sim.ts';
+export { createPictureDiffer } from './cluster/view/delta.ts';
+export { spanLines } from './cluster/view/run-output.ts';
+export { type FailedProbe, failedProbeOf } from './cluster/view/failed-probe.ts';
+export { type PodHealth, podHealth } from './cluster/view/pod-health.ts';
+export type * from './cluster/view/etcd-types.ts';
+export type * from './cluster/view/picture-types.ts';
+export type * from './components/network/packet-walk-types.ts';
+export type * from './components/scheduler/table-types.ts';
+export { type Analogy, type Role, roleOf } from './cluster/view/roles.ts';
+export { customState } from './cluster/view/custom-state.ts';
+export { taskState } from './cluster/view/task-state.ts';
+export { actorTitle } from './cluster/view/titles.ts';
+export type { Why } from './cluster/view/why/why.ts';
+export { workloadCounts } from './cluster/view/workload-counts.ts';
+export type {
+  ClusterLink,
+  RealForward,
+  RequestResult,
+  SessionLink,
+  SessionReceiver,
+  StreamReceiver,
+} from './clients/kubectl/cluster-link.ts';
+export type { Progress } from './features/course/progress.ts';
+export type { SavedAttempts } from './features/course/saved-attempts.ts';
+export { FOLDER_LIMITS, LESSON_FILE, readLesson } from './features/course/read-lesson.ts';
+export { trialsOf } from './features/course/check-lesson.ts';
+export { failAll, grade, type GradedTask } from './features/course/grade.ts';
+export type * from './features/course/lesson.ts';
+export { earnedPoints } from './features/course/lesson.ts';
+export type * from './features/course/lesson-state.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';
-export { CONTROL_PLANE_NODES } from './lab/saved-control-plane.ts';
-export { objectOf } from './lab/kubectl-process.ts';
+export { CONTROL_PLANE_NODES } from './cluster/saved/saved-control-plane.ts';
+export { objectOf } from './cluster/inputs/kubectl-process.ts';

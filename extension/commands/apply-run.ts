@@ -2,11 +2,11 @@
 // cluster view.
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
-import { applyManifests, deleteManifests, flattenLists, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
-import { apiForFile } from '../../lab-cluster/kubectl/kube-api.ts';
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { applyManifests, deleteManifests, flattenLists, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
+import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest } from '../kube/resources.ts';
-import { stringAt, valueAt } from '../../lab-cluster/kubectl/values.ts';
+import { stringAt, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showWarning } from '../notifications.ts';

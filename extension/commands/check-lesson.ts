@@ -1,6 +1,6 @@
 // Tests a lesson of the workspace as `kubelab lesson check` does, and underlines its problems.
 import { vscode } from '../vscode.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { defineCommand } from './command.ts';
 
 export const checkLesson = defineCommand({

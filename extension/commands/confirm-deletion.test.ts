@@ -1,6 +1,6 @@
 // Tests the question before a deletion: it names the objects that the cluster deletes too.
 import { expect, test } from 'vitest';
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { deletionQuestion } from './confirm-deletion.ts';
 
 const of = (plural: string, name: string): ObjectRef => ({ plural, namespace: 'default', name });

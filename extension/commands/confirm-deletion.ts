@@ -1,5 +1,5 @@
 // Asks the user before a deletion if the cluster would also delete dependent objects, and names them. Other deletions need no question.
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { App } from '../app.ts';
 import type { Question } from '../notifications.ts';

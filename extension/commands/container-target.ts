@@ -1,6 +1,6 @@
 // Finds the pod and the container that a command acts on. Users choose where several are possible.
 import { vscode } from '../vscode.ts';
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../app.ts';
 import type { Container, Pod } from '../kube/shapes.ts';
 import { type ContainerRef, podOf } from '../pods/container-ref.ts';

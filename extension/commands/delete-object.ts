@@ -1,8 +1,8 @@
 // Deletes an object of the cluster. If the cluster would delete other objects with it, it asks the user first.
 import { vscode } from '../vscode.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { objectPath } from '../../lab-cluster/kubectl/resources.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { objectPath } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import { showError } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';

@@ -2,8 +2,8 @@
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import type { KubeObject } from '../../lab-cluster/index.ts';
-import { applyManifests, type Outcome } from '../../lab-cluster/kubectl/apply.ts';
-import { refText } from '../../lab-cluster/kubectl/resources.ts';
+import { applyManifests, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
+import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { showInformation } from '../notifications.ts';
 import { type ManifestText, readTarget, showOutcomes } from './apply-run.ts';
 import { defineCommand } from './command.ts';

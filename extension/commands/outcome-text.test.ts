@@ -1,8 +1,8 @@
 // Tests the messages about applied and deleted objects: they are short, and name the first error.
 import { describe, expect, test } from 'vitest';
 import type { Status } from '../../lab-cluster/index.ts';
-import type { Outcome } from '../../lab-cluster/kubectl/apply.ts';
-import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
+import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
+import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { outcomeText } from './outcome-text.ts';
 
 const done = (name: string): Outcome => ({ ok: true, lines: [`configmap/${name} created`], change: 'created' });

@@ -1,5 +1,5 @@
 // Formats the message about applied or deleted objects: short, with the first error in the words of Kubernetes. Pure.
-import type { Outcome } from '../../lab-cluster/kubectl/apply.ts';
+import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
 
 /** A message names this many objects. The output channel has all of them. */
 const maxQuoted = 3;

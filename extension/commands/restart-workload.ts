@@ -1,5 +1,5 @@
 // Replaces all pods of a workload, as `kubectl rollout restart` does: a new annotation in the template starts a rollout.
-import { valueAt } from '../../lab-cluster/kubectl/values.ts';
+import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { defineCommand, when } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';
 

@@ -2,7 +2,7 @@
 import { loadTime } from '../time/load-time.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
-import { refText } from '../../lab-cluster/kubectl/resources.ts';
+import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 
 export const showHistory = defineCommand({
   id: 'kubelab.showHistory',

@@ -5,13 +5,13 @@ import type { ComponentRow, KubeObject, ObjectList, ServiceRow } from '../../lab
 import type { App } from '../app.ts';
 import type { Order } from '../faults/short-forms.ts';
 import type { LensTarget } from '../editor/code-lens.ts';
-import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import { collectionPath, type ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { collectionPath, type ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { refOfManifest, resourceByPlural } from '../kube/resources.ts';
 import { refOf } from '../kube/owners.ts';
 import { countOf, summarize } from '../kube/summary.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 

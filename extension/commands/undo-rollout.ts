@@ -1,10 +1,10 @@
 // Returns a workload to an earlier template, as `kubectl rollout undo` does. If there are several, the user picks one.
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { type Revision, revisionsOf } from '../../lab-cluster/kubectl/revisions.ts';
-import { valueAt } from '../../lab-cluster/kubectl/values.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { type Revision, revisionsOf } from '../../lab-cluster/clients/kubectl/revisions.ts';
+import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';

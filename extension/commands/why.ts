@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';

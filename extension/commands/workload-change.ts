@@ -1,8 +1,8 @@
 // What the commands that change a workload have in common: finding the workload, sending a patch, and reporting the result.
 import { vscode } from '../vscode.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import { objectName, refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { type ObjectRef, objectPath, type Resource, resourceByPlural } from '../../lab-cluster/kubectl/resources.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { objectName, refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { type ObjectRef, objectPath, type Resource, resourceByPlural } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../app.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import type { Workload } from '../kube/shapes.ts';

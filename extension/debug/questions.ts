@@ -1,8 +1,8 @@
 // Asks the user for a breakpoint to add, or for a field whose write the cluster runs back to.
 import { vscode } from '../vscode.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
-import type { LineField } from '../../lab-cluster/manifests/assist/field-of-line.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
+import type { LineField } from '../../lab-cluster/clients/manifests/assist/field-of-line.ts';
 import type { App } from '../app.ts';
 import { objectTarget, pickObject } from '../commands/targets.ts';
 import { parseNodeId } from '../views/tree-node.ts';

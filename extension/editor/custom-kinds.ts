@@ -2,7 +2,7 @@
 // changes. It does nothing until a manifest or a completion needs a custom kind.
 import { vscode } from '../vscode.ts';
 import type { CustomResourceDefinition, TypeName } from '../../lab-cluster/index.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { App } from '../app.ts';
 import { type Definition, definitionsPlural } from '../kube/resources.ts';
 import { throttle } from '../lab/throttle.ts';

@@ -1,7 +1,7 @@
 // Underlines errors in open manifests, with the messages of the API server, and offers quick fixes.
 import { vscode } from '../vscode.ts';
 import { type Manifests, yamlDocuments } from './manifests.ts';
-import type { Problem } from '../../lab-cluster/manifests/manifest-types.ts';
+import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 /** More problems in one file would slow down the editor. */
 const maxShown = 1000;

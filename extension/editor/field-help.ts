@@ -2,13 +2,13 @@
 // workspace and the cluster when the worker needs them.
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
-import { isFailure } from '../../lab-cluster/kubectl/kube-api.ts';
-import { collectionPath, storedResources } from '../../lab-cluster/kubectl/resources.ts';
-import type { JsonMap } from '../../lab-cluster/kubectl/values.ts';
-import { maxCheckedCharacters } from '../../lab-cluster/kubectl/yaml-text.ts';
-import type { Definition } from '../../lab-cluster/manifests/assist/definition.ts';
-import type { Offer } from '../../lab-cluster/manifests/assist/offers.ts';
-import type { Range } from '../../lab-cluster/manifests/field-ranges.ts';
+import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { collectionPath, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
+import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
+import type { Definition } from '../../lab-cluster/clients/manifests/assist/definition.ts';
+import type { Offer } from '../../lab-cluster/clients/manifests/assist/offers.ts';
+import type { Range } from '../../lab-cluster/clients/manifests/field-ranges.ts';
 import type { App } from '../app.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { CustomKinds } from './custom-kinds.ts';

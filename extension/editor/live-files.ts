@@ -2,12 +2,12 @@
 // changes follows the cluster.
 import { vscode } from '../vscode.ts';
 import type { KubeObject } from '../../lab-cluster/index.ts';
-import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
-import { objectName, refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { objectName, refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
-import { isMap, type JsonMap } from '../../lab-cluster/kubectl/values.ts';
-import { editablePart, livePath, liveScheme, refOfLivePath } from '../../lab-cluster/manifests/live-edit.ts';
+import { isMap, type JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
+import { editablePart, livePath, liveScheme, refOfLivePath } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import type { Change, LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';
 import { textOf } from '../lab/errors.ts';

@@ -1,10 +1,10 @@
 // One object of the cluster that is open for editing. It remembers which versions the user has seen, and sends the user's text as an
 // update. It does not depend on VS Code.
 import type { ApiResponse, KubeObject, Status } from '../../lab-cluster/index.ts';
-import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
-import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/kubectl/resources.ts';
-import { type JsonMap, stringAt } from '../../lab-cluster/kubectl/values.ts';
-import { changesOf, hasSameIntent, patchTypeOf, replacementOf } from '../../lab-cluster/manifests/live-edit.ts';
+import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { type JsonMap, stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import { changesOf, hasSameIntent, patchTypeOf, replacementOf } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import { readObject } from '../pods/container-ref.ts';
 
 /** Controllers may write the status between the read and the update. The update is then sent again. */

@@ -1,15 +1,15 @@
 // The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
-import type { ReadObjects } from '../../lab-cluster/kubectl/read-objects.ts';
+import type { ReadObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import type { CustomResourceDefinition, Status, TypeName } from '../../lab-cluster/index.ts';
-import type { JsonMap } from '../../lab-cluster/kubectl/values.ts';
-import type { Completions } from '../../lab-cluster/manifests/assist/completion.ts';
-import type { Definition } from '../../lab-cluster/manifests/assist/definition.ts';
-import type { LineField } from '../../lab-cluster/manifests/assist/field-of-line.ts';
-import type { FieldHelp } from '../../lab-cluster/manifests/assist/hover.ts';
-import type { RenameStart, Renaming } from '../../lab-cluster/manifests/assist/rename-label.ts';
-import type { FieldPath, Range } from '../../lab-cluster/manifests/field-ranges.ts';
-import type { Problem, Reading, TextChange } from '../../lab-cluster/manifests/manifest-types.ts';
-import type { ReadingChange } from '../../lab-cluster/manifests/reading-change.ts';
+import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
+import type { Completions } from '../../lab-cluster/clients/manifests/assist/completion.ts';
+import type { Definition } from '../../lab-cluster/clients/manifests/assist/definition.ts';
+import type { LineField } from '../../lab-cluster/clients/manifests/assist/field-of-line.ts';
+import type { FieldHelp } from '../../lab-cluster/clients/manifests/assist/hover.ts';
+import type { RenameStart, Renaming } from '../../lab-cluster/clients/manifests/assist/rename-label.ts';
+import type { FieldPath, Range } from '../../lab-cluster/clients/manifests/field-ranges.ts';
+import type { Problem, Reading, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import type { ReadingChange } from '../../lab-cluster/clients/manifests/reading-change.ts';
 
 /** A position in the text of a file. */
 export interface Position {

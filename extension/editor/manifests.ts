@@ -2,9 +2,9 @@
 import { vscode } from '../vscode.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
-import type { Problem, Reading, TextChange } from '../../lab-cluster/manifests/manifest-types.ts';
-import { liveScheme } from '../../lab-cluster/manifests/live-edit.ts';
-import { changedReading } from '../../lab-cluster/manifests/reading-change.ts';
+import type { Problem, Reading, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
+import { changedReading } from '../../lab-cluster/clients/manifests/reading-change.ts';
 
 /** The user's own files. */
 export const yamlFiles: readonly vscode.DocumentFilter[] = [

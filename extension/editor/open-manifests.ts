@@ -1,10 +1,10 @@
 // Keeps the text and the reading of each open file in the worker, and applies the user's edits to the text. So a keystroke sends neither
 // the whole file nor the whole reading between the threads.
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
-import type { FileRole } from '../../lab-cluster/manifests/file-role.ts';
-import type { ManifestReader } from '../../lab-cluster/manifests/manifest-reader.ts';
-import type { Reading, TextChange } from '../../lab-cluster/manifests/manifest-types.ts';
-import { changeBetween } from '../../lab-cluster/manifests/reading-change.ts';
+import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts';
+import type { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
+import type { Reading, TextChange } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import { changeBetween } from '../../lab-cluster/clients/manifests/reading-change.ts';
 
 interface OpenManifest {
   readonly role: FileRole;

@@ -1,10 +1,10 @@
 // Underlines the fields that the API server rejected, until the manifest is edited, closed or sent again.
 import { vscode } from '../vscode.ts';
 import type { Status } from '../../lab-cluster/index.ts';
-import type { Outcome } from '../../lab-cluster/kubectl/apply.ts';
+import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { pluralOfKind } from '../kube/resources.ts';
 import type { ManifestClient } from './manifest-client.ts';
-import type { ManifestOutline, Problem } from '../../lab-cluster/manifests/manifest-types.ts';
+import type { ManifestOutline, Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import type { Manifests } from './manifests.ts';
 
 export class Refusals implements vscode.Disposable {

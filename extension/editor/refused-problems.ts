@@ -1,8 +1,8 @@
 // Finds the text to underline for the error of a write: the field of each cause, or without causes the name of the object. Pure.
 import { isAboutOtherErrors, type ManifestProblem, problemOfCause, type Status } from '../../lab-cluster/index.ts';
-import { parseYaml, readDocument } from '../../lab-cluster/kubectl/yaml-documents.ts';
-import { findingProblems } from '../../lab-cluster/manifests/finding-problems.ts';
-import type { Problem } from '../../lab-cluster/manifests/manifest-types.ts';
+import { parseYaml, readDocument } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
+import { findingProblems } from '../../lab-cluster/clients/manifests/finding-problems.ts';
+import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 /** `text`: the manifest that was sent. Offsets count from its beginning. */
 export function refusedProblems(text: string, status: Status): readonly Problem[] {

@@ -1,7 +1,7 @@
 // Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read at the first
 // question that needs them, and again after they change.
 import { vscode } from '../vscode.ts';
-import { maxCheckedCharacters } from '../../lab-cluster/kubectl/yaml-text.ts';
+import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { ManifestClient } from './manifest-client.ts';
 

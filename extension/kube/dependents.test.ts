@@ -1,7 +1,7 @@
 // Tests that all dependents of an object are found: through its owned objects, and in a namespace.
 import { expect, test } from 'vitest';
 import type { WatchEvent } from '../../lab-cluster/index.ts';
-import { refText } from '../../lab-cluster/kubectl/resources.ts';
+import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { findDependents } from './dependents.ts';
 import { LiveStore } from './live-store.ts';
 

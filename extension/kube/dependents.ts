@@ -1,7 +1,7 @@
 // Finds the objects that the cluster deletes together with an object: those that it owns, directly or not, and the content of a namespace
 // or of a custom resource.
 import type { KubeObject } from '../../lab-cluster/index.ts';
-import { type ObjectRef, refText, storedResources } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { LiveStore } from './live-store.ts';
 import { keyText, refOf } from './owners.ts';
 import { customPlurals, isCustomObject, resourceByPlural } from './resources.ts';

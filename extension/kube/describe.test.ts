@@ -1,7 +1,7 @@
 // Tests that descriptions of objects in a simulated cluster equal those of kubectl.
 import { describe, expect, test } from 'vitest';
 import { type ApiResponse, createCluster, type ObjectList } from '../../lab-cluster/index.ts';
-import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
+import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { describe as describeObject } from './describe.ts';
 
 /** A cluster with one running pod. */

@@ -1,9 +1,9 @@
 // Reads an object from the API and describes it, with the describers of our kubectl.
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import { loadDescriber } from './load-describer.ts';
-import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
-import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { objectPath, type ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { objectPath, type ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from './resources.ts';
 
 /** `localAddresses`: where a Service is on this computer. */

@@ -1,7 +1,7 @@
 // Tests the live copies of objects: watches are shared, indexes follow changes, and a closed watch is opened again.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { KubeObject, WatchEvent } from '../../lab-cluster/index.ts';
-import type { KubeApi, WatchListener } from '../../lab-cluster/kubectl/kube-api.ts';
+import type { KubeApi, WatchListener } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { type Change, LiveStore } from './live-store.ts';
 
 beforeEach(() => vi.useFakeTimers());

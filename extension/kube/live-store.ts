@@ -1,8 +1,8 @@
 // Keeps live copies of objects, and finds them by namespace, owner and node. All users of a resource share one watch.
 import { controllerOf, failedProbeOf, type KubeObject, type WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
-import type { KubeApi, WatchSession } from '../../lab-cluster/kubectl/kube-api.ts';
-import { collectionPath, resourceByKind } from '../../lab-cluster/kubectl/resources.ts';
+import type { KubeApi, WatchSession } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { collectionPath, resourceByKind } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { type Definition, definitionsPlural, isCustomObject, resourceByPlural, setDefinitions } from './resources.ts';
 import type { KubeEvent, Pod } from './shapes.ts';
 import { keyText } from './owners.ts';

@@ -1,6 +1,6 @@
 // Finds the owners of an object, nearest first: for a pod its ReplicaSet, then its Deployment. Pure.
 import { controllerOf, type KubeObject } from '../../lab-cluster/index.ts';
-import { type ObjectRef, resourceByKind } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, resourceByKind } from '../../lab-cluster/clients/kubectl/resources.ts';
 
 export interface ObjectSource {
   get(plural: string, key: string): KubeObject | undefined;

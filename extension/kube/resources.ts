@@ -1,8 +1,8 @@
 // Finds the resources of this window's cluster: the built-in ones, and those of its CustomResourceDefinitions. The live store keeps the
 // custom ones up to date. In an `ObjectRef`, their `plural` includes the group, because two groups may have the same plural.
 import type { KubeObject } from '../../lab-cluster/index.ts';
-import * as builtIn from '../../lab-cluster/kubectl/resources.ts';
-import type { ManifestNames, ObjectRef, Resource } from '../../lab-cluster/kubectl/resources.ts';
+import * as builtIn from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { ManifestNames, ObjectRef, Resource } from '../../lab-cluster/clients/kubectl/resources.ts';
 
 export const definitionsPlural = 'customresourcedefinitions';
 

@@ -14,7 +14,7 @@ import { claimSummary, volumeSummary } from './claim-summary.ts';
 import { isCustomObject } from './resources.ts';
 import { stateWords } from './state-words.ts';
 import type { KubeEvent, Node, Pod, Service, Workload } from './shapes.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 
 /** ok: as desired · busy: not yet as desired · bad: needs attention · plain: has no health. */
 export type Health = 'ok' | 'busy' | 'bad' | 'plain';

@@ -1,6 +1,6 @@
 // Remembers why the shown objects are in their state, because VS Code asks for CodeLenses at once, and the cluster answers a little later.
 import type { Why } from '../../lab-cluster/index.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { Emitter } from '../lab/emitter.ts';
 
 interface Entry {

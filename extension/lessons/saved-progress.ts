@@ -1,5 +1,5 @@
 // The learner's progress as data: its format, how to read it from a file, and how to join that of two computers. Pure.
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { LessonRecord, Score } from '../../webview/lesson/protocol.ts';
 
 const format = 'kubelab-progress';

@@ -1,8 +1,8 @@
 // Names a container, and finds the pod for an object: the pod itself, or one of a workload or Service. Ready pods come first.
 import { type ObjectList, selectorText } from '../../lab-cluster/index.ts';
-import { isFailure, type KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
-import { refusal } from '../../lab-cluster/kubectl/kubectl-words.ts';
-import { collectionPath, type ObjectRef, objectPath } from '../../lab-cluster/kubectl/resources.ts';
+import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
+import { collectionPath, type ObjectRef, objectPath } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { LabelSelector, Pod, Service } from '../kube/shapes.ts';
 

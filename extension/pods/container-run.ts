@@ -1,5 +1,5 @@
 // Reads how a run of a container has ended. A container that restarts has several runs, each with its own id.
-import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
+import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ContainerStatus, Pod } from '../kube/shapes.ts';
 import { type ContainerRef, readObject } from './container-ref.ts';
 

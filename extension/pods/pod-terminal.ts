@@ -1,7 +1,7 @@
 // A terminal of the editor that is connected with a container. What it shows is a shell or a log. It uses VS Code's types only, so that
 // unit tests can run it.
 import type { Pseudoterminal, TerminalDimensions } from 'vscode';
-import type { KubeApi } from '../../lab-cluster/kubectl/kube-api.ts';
+import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ContainerRef } from './container-ref.ts';

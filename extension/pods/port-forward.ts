@@ -1,6 +1,6 @@
 // Forwards a port of 127.0.0.1 to a port of a pod, like `kubectl port-forward`. It does not depend on VS Code.
 import { CONNECTION_STREAM } from '../../lab-cluster/index.ts';
-import { listenLocally, type LocalPort, type LocalPortOptions } from '../../lab-cluster/serve/local-port.ts';
+import { listenLocally, type LocalPort, type LocalPortOptions } from '../../lab-cluster/host/node/ports/local-port.ts';
 import { textOf } from '../lab/errors.ts';
 import { subresourcePath } from './container-ref.ts';
 import { PodSession, type SessionLab } from './pod-session.ts';

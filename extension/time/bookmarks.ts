@@ -1,7 +1,7 @@
 // Sets, lists, renames and removes bookmarks, and continues from them.
 import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { App } from '../app.ts';
 import { showInformation } from '../notifications.ts';
 import { bookmarkFacts, bookmarkIcon } from '../views/bookmarks-view.ts';

@@ -1,6 +1,6 @@
 // Lets the user choose a point of the cluster's history: before a request, at a bookmark, or a typed revision or instant.
 import { vscode } from '../vscode.ts';
-import { isMap } from '../../lab-cluster/kubectl/values.ts';
+import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { clockText } from '../../webview/protocol.ts';
 import type { App } from '../app.ts';
 import { parseClock } from '../lab/virtual-time.ts';

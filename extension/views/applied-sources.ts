@@ -1,9 +1,9 @@
 // Remembers the file and line from which each object was last applied, so that the user can open them in the cluster view after a failure.
 import { vscode } from '../vscode.ts';
 import type { Source, SourceLines } from '../../webview/protocol.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { pluralOfKind } from '../kube/resources.ts';
-import type { ManifestOutline } from '../../lab-cluster/manifests/manifest-types.ts';
+import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 interface Place {
   readonly uri: vscode.Uri;

@@ -1,7 +1,7 @@
 // The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second at most.
 import { vscode } from '../vscode.ts';
 import type { Why } from '../../lab-cluster/index.ts';
-import { type ObjectRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { KindNotes } from '../kube/kind-notes.ts';
 import type { LiveStore } from '../kube/live-store.ts';
 import { refOf } from '../kube/owners.ts';

@@ -1,5 +1,5 @@
 // Assigns each kind to a group of the explorer, by its API group. Pure.
-import { type Resource, storedResources } from '../../lab-cluster/kubectl/resources.ts';
+import { type Resource, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { customPlurals } from '../kube/resources.ts';
 
 /** The groups below a namespace, in order. */

@@ -1,7 +1,7 @@
 // Tests the rows of the explorer, and which of them are refreshed after a change.
 import { describe, expect, test } from 'vitest';
 import type { ComponentRow, KubeObject, WatchEvent } from '../../lab-cluster/index.ts';
-import type { KubeApi, WatchListener } from '../../lab-cluster/kubectl/kube-api.ts';
+import type { KubeApi, WatchListener } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { type Change, LiveStore } from '../kube/live-store.ts';
 import { watchedByTree } from './tree-groups.ts';
 import { TreeModel, treeSource } from './tree-model.ts';

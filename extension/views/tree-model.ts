@@ -2,7 +2,7 @@
 import type { ComponentRow, FaultMark, KubeObject } from '../../lab-cluster/index.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
 import { keyText, ownerOf, ownersOf, refOf } from '../kube/owners.ts';
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
 import { summarize } from '../kube/summary.ts';
 import { clusterWidePlurals, type Group, groupOf, groups, pluralsIn } from './tree-groups.ts';

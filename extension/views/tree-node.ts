@@ -1,7 +1,7 @@
 // Defines the rows of the explorer and their ids. An id is a text, so that a row can be refreshed without the object that created it. Pure.
 import type { Group } from './tree-groups.ts';
 import type { Health } from '../kube/summary.ts';
-import { type ObjectRef, parseRef, refText } from '../../lab-cluster/kubectl/resources.ts';
+import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 
 export interface TreeNode {
   readonly label: string;

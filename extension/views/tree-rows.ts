@@ -1,7 +1,7 @@
 // Creates the rows of the explorer from their objects. The texts are short, with the important part first, because the side bar is narrow.
 // Pure.
 import { type ComponentRow, controllerOf, type FaultMark, type KubeObject } from '../../lab-cluster/index.ts';
-import type { ObjectRef } from '../../lab-cluster/kubectl/resources.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
 import { portOf } from '../lab/service-addresses.ts';

@@ -2,8 +2,8 @@
 import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, type ReplayEnd, type SavedState } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import type { Bookmark, Bookmarks } from './bookmarks.ts';
-import { withOptionsOf } from './kept-notes.ts';
-import type { KeptPast, KeptRecording } from './kept-past.ts';
+import { withOptionsOf } from './saved-notes.ts';
+import type { KeptPast, KeptRecording } from './saved-past.ts';
 
 export interface Surroundings {
   readonly time: {

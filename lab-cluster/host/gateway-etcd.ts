@@ -1,7 +1,15 @@
 // Passes the calls of etcd's clients to the running cluster as logged inputs. Responses wait until the cluster is saved.
-import { type CallEvent, type CallStart, type CallStep, CODES, type EtcdCall, type RpcStatus, STOPPED } from '../etcd-api/call-types.ts';
+import {
+  type CallEvent,
+  type CallStart,
+  type CallStep,
+  CODES,
+  type EtcdCall,
+  type RpcStatus,
+  STOPPED,
+} from '../components/etcd-api/call-types.ts';
 import { acceptsClients } from '../index.ts';
-import { memberName } from '../lab/machines.ts';
+import { memberName } from '../cluster/wiring/machines.ts';
 import type { SessionHooks } from './gateway-sessions.ts';
 
 const CLOSED: EtcdCall = { send: () => {}, close: () => {} };

@@ -1,6 +1,6 @@
 // The interface between the HTTPS server in serve/ and the cluster that it serves. The host implements `Gateway`, and the server sends
 // its requests through it, so that neither imports the other.
-import type { OpenCall } from '../etcd-api/call-types.ts';
+import type { OpenCall } from '../components/etcd-api/call-types.ts';
 import type { ApiRequest, ApiResponse, ClusterLink, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from '../index.ts';
 
 export type { RequestResult, SessionLink, SessionReceiver, StreamReceiver };

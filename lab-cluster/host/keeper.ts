@@ -1,8 +1,8 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
 import { applyLasting, type Cluster, type ClusterOptions, type Progress } from '../index.ts';
 import type { Bookmarks } from './bookmarks.ts';
-import type { KeptPast } from './kept-past.ts';
-import { type KeptCluster, optionsToContinue, withNotes } from './kept-notes.ts';
+import type { KeptPast } from './saved-past.ts';
+import { type KeptCluster, optionsToContinue, withNotes } from './saved-notes.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import type { Saver, StateSource } from './saver.ts';

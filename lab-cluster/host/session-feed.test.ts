@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LabCalls } from './lab-calls.ts';
 import { LabHost } from './lab-host.ts';
 import type { SessionChange } from './lab-messages.ts';
-import { nodePlatform } from './node-platform.ts';
+import { nodePlatform } from './node/platform.ts';
 
 const POD = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
 const PODS = '/api/v1/namespaces/default/pods';

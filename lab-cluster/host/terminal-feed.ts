@@ -1,7 +1,7 @@
 // The terminals that the editor shows of the user's computer. A computer exists while one of its terminals is open, and runs between the
 // slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
-import type { LiveComputer, Needs } from '../computer/live-computer.ts';
-import { loadComputer } from '../computer/load-computer.ts';
+import type { LiveComputer, Needs } from '../features/computer/live-computer.ts';
+import { loadComputer } from '../features/computer/load-computer.ts';
 import type { Cluster, TerminalOptions } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
 import type { Pace, Platform } from './pace.ts';

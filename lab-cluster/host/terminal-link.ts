@@ -1,5 +1,5 @@
 // Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
-import { type ComputerLink, withUser } from '../computer/computer-link.ts';
+import { type ComputerLink, withUser } from '../features/computer/computer-link.ts';
 import { type Action, type ClientMessage, CONNECTION_STREAM, type RealForward } from '../index.ts';
 import type { ClusterGateway } from './cluster-gateway.ts';
 import type { ListenLocally } from './gateway.ts';

@@ -18,7 +18,7 @@ import {
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
 import { arriveAtKept, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
-import type { KeptPast } from './kept-past.ts';
+import type { KeptPast } from './saved-past.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { Pace, Platform } from './pace.ts';
 

@@ -1,14 +1,14 @@
 // Test setup with two processes, etcd and the API server, for tests that send requests and check the responses.
 import type { ApiRequest, ApiResponse, WatchEvent } from '../api/shared/requests/request.ts';
-import type { AuditListener } from '../apiserver/audit/audit-record.ts';
-import { stampResourceVersion } from '../apiserver/storage/storage.ts';
-import { startApiServer } from '../apiserver/server.ts';
-import type { Server } from '../apiserver/server-state.ts';
-import { startEtcdMember } from '../etcd/member.ts';
-import { invariant } from '../sim/invariant.ts';
-import { createKernel, type Kernel } from '../sim/kernel.ts';
-import type { Machine } from '../sim/machine.ts';
-import type { Context, Sim, Task } from '../sim/sim.ts';
+import type { AuditListener } from '../components/apiserver/audit/audit-record.ts';
+import { stampResourceVersion } from '../components/apiserver/storage/storage.ts';
+import { startApiServer } from '../components/apiserver/server.ts';
+import type { Server } from '../components/apiserver/server-state.ts';
+import { startEtcdMember } from '../components/etcd/member.ts';
+import { invariant } from '../base/sim/invariant.ts';
+import { createKernel, type Kernel } from '../base/sim/kernel.ts';
+import type { Machine } from '../base/sim/machine.ts';
+import type { Context, Sim, Task } from '../base/sim/sim.ts';
 
 const ETCD = 'etcd-0:2379';
 const API_SERVER = 'kube-apiserver:6443';

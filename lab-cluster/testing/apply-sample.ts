@@ -4,7 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import { pathOf } from '../api/kind.ts';
 import { kindOf } from '../api/registry.ts';
 import type { KubeObject } from '../index.ts';
-import { invariant } from '../sim/invariant.ts';
+import { invariant } from '../base/sim/invariant.ts';
 import type { ClusterClient } from './cluster-client.ts';
 
 /** `file`: its path in the folder of the samples. */

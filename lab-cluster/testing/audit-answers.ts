@@ -1,5 +1,5 @@
 // Filters an audit log for the events that contain a response.
-import type { AuditEvent, AuditListener } from '../apiserver/audit/audit-record.ts';
+import type { AuditEvent, AuditListener } from '../components/apiserver/audit/audit-record.ts';
 
 export type AnsweredEvent = AuditEvent & { readonly responseStatus: NonNullable<AuditEvent['responseStatus']> };
 

@@ -1,8 +1,8 @@
 // Creates certificate signing requests as OpenSSL does, for tests of the code that reads them. Node's crypto module signs them.
 import { generateKeyPairSync, type KeyObject, sign as nodeSign } from 'node:crypto';
-import { encodeBase64 } from '../api/shared/text/base64.ts';
-import { bitString, type Bytes, integer, latin, octets, oid, sequence, tagged, TAG, write } from '../x509/der.ts';
-import { pemOf } from '../x509/pem.ts';
+import { encodeBase64 } from '../base/text/base64.ts';
+import { bitString, type Bytes, integer, latin, octets, oid, sequence, tagged, TAG, write } from '../base/x509/der.ts';
+import { pemOf } from '../base/x509/pem.ts';
 const METHODS = { ec: '1.2.840.10045.4.3.2', rsa: '1.2.840.113549.1.1.11' } as const;
 
 interface Keys {

@@ -1,11 +1,11 @@
 // The faults of a random history, each with the input that ends it.
-import { faultKinds } from '../faults/registry.ts';
+import { faultKinds } from '../cluster/faults/registry.ts';
 import type { Cluster, Input } from '../index.ts';
-import { changeableMachines } from '../lab/components.ts';
-import { INSTALLER } from '../lab/control-plane-programs.ts';
-import { controlPlaneName } from '../lab/machines.ts';
-import type { Kernel } from '../sim/kernel.ts';
-import type { Rng } from '../sim/sim.ts';
+import { changeableMachines } from '../cluster/faults/components.ts';
+import { INSTALLER } from '../cluster/wiring/control-plane-programs.ts';
+import { controlPlaneName } from '../cluster/wiring/machines.ts';
+import type { Kernel } from '../base/sim/kernel.ts';
+import type { Rng } from '../base/sim/sim.ts';
 
 export const FAULT_KINDS = [
   'killed processes',

@@ -2,7 +2,7 @@
 import type { Pod } from '../api/core/pod/types.ts';
 import type { ApiRequest, ObjectList } from '../api/shared/requests/request.ts';
 import type { Cluster } from '../index.ts';
-import type { Rng } from '../sim/sim.ts';
+import type { Rng } from '../base/sim/sim.ts';
 import { pick } from './chaos-faults.ts';
 import { jobManifest, serviceManifest } from './manifests.ts';
 

@@ -1,8 +1,8 @@
 // Runs a random history from a seed: a random kind of cluster with random workloads, changes while processes, machines and links fail,
 // then a quiet period until all is idle.
 import { type Cluster, type ClusterOptions, type Input, createCluster } from '../index.ts';
-import { createRng } from '../sim/rng.ts';
-import type { Rng } from '../sim/sim.ts';
+import { createRng } from '../base/sim/rng.ts';
+import type { Rng } from '../base/sim/sim.ts';
 import { isBooted } from './boot.ts';
 import { type FaultKind, pick, randomFault, randomNodeChange, registeredFault } from './chaos-faults.ts';
 import { ChaosWorkloads } from './chaos-workloads.ts';

@@ -2,10 +2,10 @@
 // API server as a dry run. Prints errors that the server does not confirm, rejections that the editor misses, and totals.
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { readingOf } from '../serve/check-file.ts';
-import { manifestFiles } from '../serve/manifest-folder.ts';
-import { readText, roleOfFile } from '../manifests/manifest-file.node.ts';
-import type { ManifestOutline, Problem } from '../manifests/manifest-types.ts';
+import { readingOf } from '../command/check-file.ts';
+import { manifestFiles } from '../command/manifest-folder.ts';
+import { readText, roleOfFile } from '../clients/manifests/manifest-file.node.ts';
+import type { ManifestOutline, Problem } from '../clients/manifests/manifest-types.ts';
 import { DryRuns, type Verdict } from './dry-runs.ts';
 
 const [folder, flag, kubeconfig] = process.argv.slice(2);

@@ -3,10 +3,10 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
-import type { Trial } from '../course/check-lesson.ts';
-import type { Lesson } from '../course/lesson.ts';
-import { readLesson } from '../course/read-lesson.ts';
-import { lessonAt } from '../serve/lesson-folder.ts';
+import type { Trial } from '../features/course/check-lesson.ts';
+import type { Lesson } from '../features/course/lesson.ts';
+import { readLesson } from '../features/course/read-lesson.ts';
+import { lessonAt } from '../command/lesson-folder.ts';
 
 export const COURSE_FOLDER = fileURLToPath(new URL('../../walkthroughs/', import.meta.url));
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { coverage } from '../apiserver/coverage/coverage.ts';
+import { coverage } from '../components/apiserver/coverage/coverage.ts';
 import { coverageText } from './coverage-text.ts';
 import { oracleFolder } from './recordings.ts';
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import { parse } from 'yaml';
 import type { ApiResponse } from '../api/shared/requests/request.ts';
-import { isMap, stringAt, valueAt } from '../kubectl/values.ts';
-import { readDocument } from '../kubectl/yaml-documents.ts';
-import { collectionPath, RestMapper } from '../kubectl/resources.ts';
+import { isMap, stringAt, valueAt } from '../clients/kubectl/values.ts';
+import { readDocument } from '../clients/kubectl/yaml-documents.ts';
+import { collectionPath, RestMapper } from '../clients/kubectl/resources.ts';
 
 export interface Verdict {
   /** The error of the server or of kubectl. Absent if the server would create the object. */

@@ -1,11 +1,11 @@
 // Members of etcd on machines of their own, with one client and nothing of Kubernetes.
-import type { EtcdReply, EtcdRequest, RangeResult, TxnRequest } from '../etcd/api.ts';
-import { startEtcdMember } from '../etcd/member.ts';
-import { type EtcdView, viewMembers } from '../etcd/members-view.ts';
-import { journalOf } from '../etcd/server-log.ts';
-import { createKernel } from '../sim/kernel.ts';
-import type { Machine } from '../sim/machine.ts';
-import type { Context, Sim } from '../sim/sim.ts';
+import type { EtcdReply, EtcdRequest, RangeResult, TxnRequest } from '../components/etcd/api.ts';
+import { startEtcdMember } from '../components/etcd/member.ts';
+import { type EtcdView, viewMembers } from '../components/etcd/members-view.ts';
+import { journalOf } from '../components/etcd/server-log.ts';
+import { createKernel } from '../base/sim/kernel.ts';
+import type { Machine } from '../base/sim/machine.ts';
+import type { Context, Sim } from '../base/sim/sim.ts';
 
 export class EtcdLab {
   readonly kernel;

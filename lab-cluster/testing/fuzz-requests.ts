@@ -6,8 +6,8 @@ import { kinds } from '../api/registry.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import { type StructSchema, structOfKind, type ValueSchema } from '../api/shared/schema/schema-types.ts';
-import { encodeProtobuf } from '../apiserver/protobuf/encode-protobuf.ts';
-import type { Rng } from '../sim/sim.ts';
+import { encodeProtobuf } from '../components/apiserver/protobuf/encode-protobuf.ts';
+import type { Rng } from '../base/sim/sim.ts';
 import {
   ACCEPTED_TYPES,
   BODY_TYPES,

@@ -7,10 +7,10 @@ import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import { isStored } from '../api/stored-version.ts';
 import { validateUpdate } from '../api/validate-object.ts';
-import { decodeEntries } from '../apiserver/fields/managed-entries.ts';
-import { REGISTRY, registryKey } from '../apiserver/storage/registry-key.ts';
-import { readStore } from '../etcd/data.ts';
-import { createRng } from '../sim/rng.ts';
+import { decodeEntries } from '../components/apiserver/fields/managed-entries.ts';
+import { REGISTRY, registryKey } from '../components/apiserver/storage/registry-key.ts';
+import { readStore } from '../components/etcd/data.ts';
+import { createRng } from '../base/sim/rng.ts';
 import { ADMIN, type ApiLab, createApiLab, type WatchedStream } from './api-lab.ts';
 import { RequestMaker } from './fuzz-requests.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { GATEWAY_GROUP, type Gateway, type HttpRoute } from '../api/gateway/types.ts';
 import type { Condition } from '../api/shared/object/object.ts';
-import { ScriptRunner } from '../computer/script-runner.ts';
+import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { bootedCluster } from './boot.ts';
 
 export class GatewayLab {

@@ -1,8 +1,8 @@
 // Tests that the same seed and inputs give the same history, and that a replay to an earlier time has the hash of that time.
 import { describe, expect, test } from 'vitest';
-import { packetAction } from '../lab/packet-action.ts';
+import { packetAction } from '../cluster/inputs/packet-action.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
-import { createRng } from '../sim/rng.ts';
+import { createRng } from '../base/sim/rng.ts';
 import { bootedCluster } from './boot.ts';
 import { runChaos } from './chaos.ts';
 import { deploymentManifest, serviceManifest } from './manifests.ts';

@@ -1,5 +1,5 @@
 // Generates valid and damaged HTTP/1.1 requests as bytes: broken lines, contradicting lengths, cut chunks, other hosts.
-import type { Rng } from '../sim/sim.ts';
+import type { Rng } from '../base/sim/sim.ts';
 
 /** The name of an object that exists only if a server treats part of a body as another request. */
 export const SMUGGLED = 'smuggled';

@@ -1,5 +1,5 @@
 // Generates HTTP/2 connections as bytes: a preface, settings, and frames of which some are damaged.
-import type { Rng } from '../sim/sim.ts';
+import type { Rng } from '../base/sim/sim.ts';
 import { pick } from './http1-damage.ts';
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';

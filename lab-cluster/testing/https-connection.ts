@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import { join } from 'node:path';
-import { createSigned } from '../serve/certificates.ts';
+import { createSigned } from '../host/node/https/certificates.ts';
 import type { Caller, Connection, ConnectionRequest } from './oracle-protocol.ts';
 import type { ReceivedResponse, ReceivedWatch } from './protocol-compare.ts';
 import type { ServedLab } from './served-lab.ts';

@@ -2,7 +2,7 @@
 // Arguments: the folder of the build, --kills N (in all), --seed N, --only serve or worker. Prints `N passed, N failed` last.
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { createRng } from '../sim/rng.ts';
+import { createRng } from '../base/sim/rng.ts';
 import { KillRun } from './kills/kill-run.ts';
 import { serveTarget, workerTarget } from './kills/targets.ts';
 

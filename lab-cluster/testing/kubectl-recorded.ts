@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { Gateway } from '../host/gateway.ts';
-import { serveDirectory } from '../serve/serve-directory.ts';
-import { invariant } from '../sim/invariant.ts';
+import { serveDirectory } from '../host/node/https/serve-directory.ts';
+import { invariant } from '../base/sim/invariant.ts';
 import { ADMIN, type ApiLab, createApiLab } from './api-lab.ts';
 import { runKubectl } from './kubectl.ts';
 

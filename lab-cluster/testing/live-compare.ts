@@ -1,5 +1,5 @@
 // Sends the same random requests to a real cluster and to this API server, and reports where the responses differ.
-import { createRng } from '../sim/rng.ts';
+import { createRng } from '../base/sim/rng.ts';
 import type { Kind } from '../api/kind.ts';
 import { pathOf } from '../api/kind.ts';
 import { kinds } from '../api/registry.ts';

@@ -3,7 +3,7 @@
 import type { Kind } from '../api/kind.ts';
 import { validValuesOf } from '../api/shared/schema/schema-lookup.ts';
 import { type FieldSchema, type StructSchema, structOfKind, type ValueSchema } from '../api/shared/schema/schema-types.ts';
-import type { Rng } from '../sim/sim.ts';
+import type { Rng } from '../base/sim/sim.ts';
 
 export interface LiveRequest {
   readonly method: string;

@@ -1,6 +1,6 @@
 // Tests that our API server returns the recorded responses of a real one. Also tests mutated requests whose response can be computed.
 import { describe, expect, test } from 'vitest';
-import { typescriptSources } from '../../.ci/tidy/sources.ts';
+import { typescriptSources } from '../../scripts/tidy/sources.ts';
 import { mutationsOf } from './golden-mutations.ts';
 import { type GoldenCase, type GoldenResult, readRecording, runRecording } from './oracle-golden.ts';
 

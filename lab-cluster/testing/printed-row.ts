@@ -1,7 +1,7 @@
 // Computes one row of `kubectl get -o wide` by column name, for tests of the columns with incomplete objects.
 import type { Kind } from '../api/kind.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
-import { Calendar } from '../sim/calendar.ts';
+import { Calendar } from '../base/sim/calendar.ts';
 
 const SECOND = 1_000_000;
 const NOW_US = 1_000_000 * SECOND;

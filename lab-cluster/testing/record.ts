@@ -5,8 +5,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { kinds } from '../api/registry.ts';
-import { stringAt, valueAt } from '../kubectl/values.ts';
-import { readDocument } from '../kubectl/yaml-documents.ts';
+import { stringAt, valueAt } from '../clients/kubectl/values.ts';
+import { readDocument } from '../clients/kubectl/yaml-documents.ts';
 import { type GoldenCase, readRecording } from './oracle-golden.ts';
 import type { Connection } from './oracle-protocol.ts';
 import { openApiFolder, oracleFolder } from './recordings.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { ApiRequest, UserInfo } from '../api/shared/requests/request.ts';
 import { kinds } from '../api/registry.ts';
-import { invariant } from '../sim/invariant.ts';
+import { invariant } from '../base/sim/invariant.ts';
 import { ADMIN, type ApiLab, createApiLab } from './api-lab.ts';
 
 interface Step {

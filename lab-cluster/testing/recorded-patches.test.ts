@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deployments } from '../api/apps/deployment/kind.ts';
-import { strategicMergePatch } from '../apiserver/patch/strategic-merge-patch.ts';
-import { threeWayPatch } from '../kubectl/three-way-patch.ts';
+import { strategicMergePatch } from '../components/apiserver/patch/strategic-merge-patch.ts';
+import { threeWayPatch } from '../clients/kubectl/three-way-patch.ts';
 import { replayRecordedPatches } from './recorded-patches.ts';
 import { oracleFolder } from './recordings.ts';
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import type { Kind } from '../api/kind.ts';
 import { kinds } from '../api/registry.ts';
 import type { Result } from '../api/shared/errors/status.ts';
-import { jsonPatch } from '../apiserver/patch/json-patch.ts';
-import { strategicMergePatch } from '../apiserver/patch/strategic-merge-patch.ts';
-import { invariant } from '../sim/invariant.ts';
+import { jsonPatch } from '../components/apiserver/patch/json-patch.ts';
+import { strategicMergePatch } from '../components/apiserver/patch/strategic-merge-patch.ts';
+import { invariant } from '../base/sim/invariant.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 

@@ -4,7 +4,7 @@ import type { Pod } from '../api/core/pod/types.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
 import type { ClusterOptions } from '../index.ts';
-import type { MachineChange } from '../lab/faults.ts';
+import type { MachineChange } from '../cluster/faults/switches.ts';
 import { bootedCluster } from './boot.ts';
 import { ClusterClient } from './cluster-client.ts';
 

@@ -1,6 +1,6 @@
 // Runs `kubelab serve` in the process of a test, and collects its output.
-import { parseArguments, type ServeArguments } from '../serve/arguments.ts';
-import { serve } from '../serve/serve.ts';
+import { parseArguments, type ServeArguments } from '../command/arguments.ts';
+import { serve } from '../command/serve.ts';
 
 export interface Ready {
   readonly ready: boolean;

@@ -7,11 +7,11 @@ import type { LabMethod, LabMethods } from '../host/protocol.ts';
 import { LabCalls } from '../host/lab-calls.ts';
 import type { LabExtras } from '../host/lab.ts';
 import { LabHost } from '../host/lab-host.ts';
-import { createSecret, nodePlatform } from '../host/node-platform.ts';
+import { createSecret, nodePlatform } from '../host/node/platform.ts';
 import type { Cluster } from '../index.ts';
-import type { TimeLimits } from '../serve/connections.ts';
-import { callLoopback } from '../serve/loopback-call.ts';
-import { serveDirectory } from '../serve/serve-directory.ts';
+import type { TimeLimits } from '../host/node/https/connections.ts';
+import { callLoopback } from '../host/node/ports/loopback-call.ts';
+import { serveDirectory } from '../host/node/https/serve-directory.ts';
 
 export interface HttpResponse {
   readonly code: number;

@@ -7,7 +7,7 @@ import { kindOf } from '../api/registry.ts';
 import { pathOf } from '../api/kind.ts';
 import type { ApiRequest, ObjectList } from '../api/shared/requests/request.ts';
 import type { Cluster, KubeObject } from '../index.ts';
-import { invariant } from '../sim/invariant.ts';
+import { invariant } from '../base/sim/invariant.ts';
 
 const SECOND_US = 1_000_000;
 

@@ -7,9 +7,9 @@ import type {
   ContainerProcesses,
   ProcessStreams,
   TerminalSize,
-} from '../node/runtime/container-processes.ts';
-import type { Sim, Task } from '../sim/sim.ts';
-import { Promised, sleep } from '../sim/task.ts';
+} from '../components/node/runtime/container-processes.ts';
+import type { Sim, Task } from '../base/sim/sim.ts';
+import { Promised, sleep } from '../base/sim/task.ts';
 
 const BLOCK: Bytes = 'x'.repeat(64 * 1024);
 const MOST_BYTES = 1_000_000_000;

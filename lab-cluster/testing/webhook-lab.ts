@@ -4,9 +4,9 @@ import type { Webhook } from '../api/admissionregistration/webhooks.ts';
 import type { Status } from '../api/shared/errors/status.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
-import { encodeBase64 } from '../api/shared/text/base64.ts';
+import { encodeBase64 } from '../base/text/base64.ts';
 import type { Cluster, DialAnswer, DialRequest } from '../index.ts';
-import { invariant } from '../sim/invariant.ts';
+import { invariant } from '../base/sim/invariant.ts';
 
 export interface SentReview {
   readonly uid: string;

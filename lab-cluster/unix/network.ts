@@ -1,5 +1,5 @@
 // The network as a program in a pod sees it: names, connections and listening ports.
-import type { Task } from '../sim/sim.ts';
+import type { Task } from '../base/sim/sim.ts';
 import type { Attempt, Bytes, OpenFile } from './open-file.ts';
 
 export type Protocol = 'tcp' | 'udp';

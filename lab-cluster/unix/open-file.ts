@@ -1,5 +1,5 @@
 // An open file as programs use it, the bytes in it, and the errors of its operations.
-import type { Task } from '../sim/sim.ts';
+import type { Task } from '../base/sim/sim.ts';
 
 /**
  * Data as programs read and write it: each character is one byte, from 0 to 255. Text is UTF-8 in this form. V8 stores such strings

@@ -1,5 +1,5 @@
 // What a program in a container can use: its arguments, environment, files, streams, and the other processes.
-import type { Now, Rng, Task, Timer } from '../sim/sim.ts';
+import type { Now, Rng, Task, Timer } from '../base/sim/sim.ts';
 import type { Files } from './files/files.ts';
 import type { Network } from './network.ts';
 import type { Attempt, Bytes, Errno, OpenFile } from './open-file.ts';

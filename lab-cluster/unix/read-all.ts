@@ -1,5 +1,5 @@
 // Reads the rest of an open file, for programs that need all of it at once.
-import type { Task } from '../sim/sim.ts';
+import type { Task } from '../base/sim/sim.ts';
 import type { Bytes, OpenFile, Process } from './program.ts';
 
 /** Collected bytes count as memory in steps of this size. */

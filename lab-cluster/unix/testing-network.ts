@@ -1,5 +1,5 @@
 // A network for tests of tools and servers: the container's own ports, and names that lead to it or to hosts that do not answer.
-import type { Task } from '../sim/sim.ts';
+import type { Task } from '../base/sim/sim.ts';
 import type { Connection, DnsRecord, DnsReply, Network } from './network.ts';
 import type { Attempt, Bytes, Errno } from './open-file.ts';
 import { NetworkNamespace } from './sockets/network-namespace.ts';

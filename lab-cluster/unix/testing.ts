@@ -1,7 +1,7 @@
 // Runs commands in a small container on a simulated kernel of its own, for tests.
-import { invariant } from '../sim/invariant.ts';
-import { createKernel } from '../sim/kernel.ts';
-import type { Sim, Task } from '../sim/sim.ts';
+import { invariant } from '../base/sim/invariant.ts';
+import { createKernel } from '../base/sim/kernel.ts';
+import type { Sim, Task } from '../base/sim/sim.ts';
 import { createBaseImage } from './files/base-image.ts';
 import type { Attempt } from './files/files.ts';
 import { contentFile } from './files/open-regular-file.ts';

@@ -1,7 +1,7 @@
 // Tests the answers in a real simulated cluster: for steps, for the result of a request, and for problems.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, PacketWalk } from '../../lab-cluster/index.ts';
-import { packetAction } from '../../lab-cluster/lab/packet-action.ts';
+import { packetAction } from '../../lab-cluster/cluster/inputs/packet-action.ts';
 import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
 import { viewOf } from '../dev/cluster-state.ts';

@@ -1,6 +1,6 @@
 // Lists the steps of a window that is reloaded, and whose cluster is debugged.
 import { debugging } from './debugging.ts';
-import { keptCluster, keptLesson, keptPast } from './kept-cluster.ts';
+import { keptCluster, keptLesson, keptPast } from './saved-cluster.ts';
 import { sharedSession } from './shared-session.ts';
 import type { Step } from './step.ts';
 

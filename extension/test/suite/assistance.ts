@@ -1,7 +1,7 @@
 // Tests completion, Go to Definition, Rename, the editing of live objects, and the commands that change a workload.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { valueAt } from '../../../lab-cluster/kubectl/values.ts';
+import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { deploymentText } from '../manifests.ts';
 import { exported, openText, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';

@@ -1,7 +1,7 @@
 // Tests the editor with a custom resource, whose definition is first in the workspace, then in the same file, then only in the cluster.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { valueAt } from '../../../lab-cluster/kubectl/values.ts';
+import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { definitionManifest } from '../../../lab-cluster/testing/definitions.ts';
 import { endOf, offers, replace } from './assistance.ts';
 import { exported, lensesOf, openText, problemsOf, until } from './editor.ts';

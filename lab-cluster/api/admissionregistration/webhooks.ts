@@ -1,6 +1,6 @@
 // Fields, defaults and validation that both kinds of webhook configurations share.
-import { checkExpression, conditionScope } from '../../cel/environment.ts';
-import { BOOL } from '../../cel/types.ts';
+import { checkExpression, conditionScope } from '../cel/environment.ts';
+import { BOOL } from '../cel/types.ts';
 import type { KindDefinition } from '../kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../shared/columns.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../shared/errors/field-errors.ts';

@@ -1,7 +1,7 @@
 // Validation that StorageClasses and VolumeAttributesClasses share. Models pkg/apis/storage/validation/validation.go.
 import { invalid, required, tooLong } from '../shared/errors/field-errors.ts';
 import { qualifiedName } from '../shared/names/names.ts';
-import { utf8Length } from '../shared/text/utf8.ts';
+import { utf8Length } from '../../base/text/utf8.ts';
 import { type Errors, follow } from '../shared/validation/common-rules.ts';
 
 type Parameters = Readonly<Record<string, string>>;

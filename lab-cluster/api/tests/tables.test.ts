@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { dateOf } from '../../sim/calendar.ts';
+import { dateOf } from '../../base/sim/calendar.ts';
 import type { Kind } from '../kind.ts';
 import { kinds } from '../registry.ts';
 import type { KubeObject } from '../shared/object/object.ts';

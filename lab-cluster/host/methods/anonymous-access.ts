@@ -1,7 +1,7 @@
 // Returns a sentence if clients without credentials have more rights than in a new cluster, otherwise null. No key keeps such clients out.
 import type { ClusterRole } from '../../api/rbac/cluster-role/kind.ts';
 import type { RoleBinding } from '../../api/rbac/role-binding/kind.ts';
-import { oneLine } from '../../lab/time/session-format.ts';
+import { oneLine } from '../../cluster/time/session-format.ts';
 import { defineMethod } from './method.ts';
 
 const ANONYMOUS: ReadonlySet<string> = new Set(['system:anonymous', 'system:unauthenticated']);

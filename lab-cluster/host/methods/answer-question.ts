@@ -1,5 +1,5 @@
 // Answers the question of the current task, and lets the cluster show the outcome. `files` are the learner's, for the question's script.
-import { LessonRun } from '../../course/lesson-run.ts';
+import { LessonRun } from '../../features/course/lesson-run.ts';
 import { optional, wholeFrom } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';

@@ -1,6 +1,6 @@
 // What a breakpoint can name: the components, and the fields of one object with their values.
 import { changedFields, valueText } from '../../api/shared/object/field-pattern.ts';
-import { componentNames } from '../../debug/write.ts';
+import { componentNames } from '../../features/debug/write.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,5 +1,5 @@
 // Begins to add a control-plane node, or to remove the one named in `remove`. It returns the name of the node at once.
-import * as changes from '../../lab/control-plane-changes.ts';
+import * as changes from '../../cluster/wiring/control-plane-changes.ts';
 import { optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

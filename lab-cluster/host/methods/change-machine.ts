@@ -1,8 +1,8 @@
 // Switches the machine of a node off or on, unplugs it or plugs it in, fills its disk or frees it: whichever its state allows.
-import type { MachineChange } from '../../lab/faults.ts';
-import { isDiskFilled } from '../../node/disk-use.ts';
-import type { Kernel } from '../../sim/kernel.ts';
-import type { Machine } from '../../sim/machine.ts';
+import type { MachineChange } from '../../cluster/faults/switches.ts';
+import { isDiskFilled } from '../../components/node/disk-use.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import type { Machine } from '../../base/sim/machine.ts';
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,5 +1,5 @@
 // Says what is wrong with the text of a breakpoint. The result is empty for a valid one.
-import { readBreakpoint } from '../../debug/breakpoint.ts';
+import { readBreakpoint } from '../../features/debug/breakpoint.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,6 +1,6 @@
 // Tries a lesson in clusters of its own, as `kubelab lesson check` does.
-import { trialsOf } from '../../course/check-lesson.ts';
-import { LESSON_FILE, readLesson } from '../../course/read-lesson.ts';
+import { trialsOf } from '../../features/course/check-lesson.ts';
+import { LESSON_FILE, readLesson } from '../../features/course/read-lesson.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 

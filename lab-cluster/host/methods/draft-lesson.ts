@@ -1,5 +1,5 @@
 // Returns the text of a lesson.yaml for recorded commands. It runs them in a cluster of its own.
-import { draftLesson as draft, type Recording } from '../../course/draft-lesson.ts';
+import { draftLesson as draft, type Recording } from '../../features/course/draft-lesson.ts';
 import { check, isMap, isText, optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';

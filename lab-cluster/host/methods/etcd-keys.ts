@@ -1,5 +1,5 @@
 // Lists the keys and folders directly below a prefix in etcd.
-import { listKeys } from '../../lab/etcd-keys.ts';
+import { listKeys } from '../../cluster/observe/etcd-keys.ts';
 import { amount, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

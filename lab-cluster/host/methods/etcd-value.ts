@@ -1,5 +1,5 @@
 // Describes one key of etcd as YAML: its revisions, its lease and its value.
-import { describeKey } from '../../lab/etcd-keys.ts';
+import { describeKey } from '../../cluster/observe/etcd-keys.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,5 +1,5 @@
 // Explains a step, or an object or component as it was at an instant (default: now).
-import { explainEtcd } from '../../lab/explain-etcd.ts';
+import { explainEtcd } from '../../cluster/observe/explain-etcd.ts';
 import { number, optional, text, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,6 +1,6 @@
 // Lists, forecasts, applies and repairs faults, and reports what followed.
-import { answerFaults, FAULT_ACTIONS, type FaultRequest } from '../../faults/requests.ts';
-import type { Values } from '../../faults/fault.ts';
+import { answerFaults, FAULT_ACTIONS, type FaultRequest } from '../../cluster/faults/requests.ts';
+import type { Values } from '../../cluster/faults/fault.ts';
 import { check, isMap, isText, optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,8 +1,8 @@
 // Creates the objects of another cluster in this one, with ordinary requests. It says what it left out or changed, and why.
 import type { ApiResponse, Status } from '../../index.ts';
-import { fieldsAt, mapsIn, remove } from '../../lab/time/as-manifest.ts';
-import { createRequest, type ImportRemark, type PlannedObject, planImport } from '../../lab/time/import-plan.ts';
-import { oneLine } from '../../lab/time/session-format.ts';
+import { fieldsAt, mapsIn, remove } from '../../cluster/time/as-manifest.ts';
+import { createRequest, type ImportRemark, type PlannedObject, planImport } from '../../cluster/time/import-plan.ts';
+import { oneLine } from '../../cluster/time/session-format.ts';
 import type { Lab } from '../lab.ts';
 import { optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';

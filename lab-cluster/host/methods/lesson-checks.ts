@@ -1,6 +1,6 @@
 // Checks for the parameters that the methods of lessons have in common.
-import type { Lesson, LessonFolder } from '../../course/lesson.ts';
-import { readLesson } from '../../course/read-lesson.ts';
+import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
+import { readLesson } from '../../features/course/read-lesson.ts';
 import { check, isMap, isText } from './checks.ts';
 
 export const files = check<LessonFolder>('a map from paths to texts', (value) => isMap(value) && Object.values(value).every(isText));

@@ -1,5 +1,5 @@
 // Lists the newest versions of an object, each with its writer, its reasons and its diff. `object` is `plural/namespace/name`.
-import { objectHistory as historyOf } from '../../lab/time/object-history.ts';
+import { objectHistory as historyOf } from '../../cluster/time/object-history.ts';
 import { optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 

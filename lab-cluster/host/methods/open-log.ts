@@ -1,6 +1,6 @@
 // Reads the log of a container as the cluster's administrator, and follows it if the query says so. The worker sends `session` events with
 // the returned number, which `closeSession` ends.
-import { ADMIN } from '../../lab/kubectl-process.ts';
+import { ADMIN } from '../../cluster/inputs/kubectl-process.ts';
 import { optional, text, texts } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,8 +1,8 @@
 // Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
 import type { ClusterOptions } from '../../index.ts';
-import { withSharedKeys } from '../../lab/cluster-keys.ts';
-import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../lab/time/session-format.ts';
+import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
+import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../cluster/time/session-format.ts';
 import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';

@@ -1,6 +1,6 @@
 // Opens a session with a pod as the cluster's administrator: exec, attach or port-forward, by the path of the subresource. The worker
 // sends `session` events with the returned number.
-import { ADMIN } from '../../lab/kubectl-process.ts';
+import { ADMIN } from '../../cluster/inputs/kubectl-process.ts';
 import { optional, text, texts } from './checks.ts';
 import { defineMethod } from './method.ts';
 

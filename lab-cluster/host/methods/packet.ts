@@ -1,5 +1,5 @@
 // Sends a packet to a Service or a pod, from a client on the internet, a pod or a node, and records its way hop by hop.
-import { packetAction } from '../../lab/packet-action.ts';
+import { packetAction } from '../../cluster/inputs/packet-action.ts';
 import { optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,5 +1,5 @@
 // Says which part of the past can be reached, and how exactly. With a revision or an instant, it also returns the nearest kept revision.
-import { reachText } from '../../lab/time/reach.ts';
+import { reachText } from '../../cluster/time/reach.ts';
 import { defineMethod } from './method.ts';
 import { goal } from './time-checks.ts';
 

@@ -1,5 +1,5 @@
 // Reads the files of a lesson. It needs no cluster.
-import { readLesson as read } from '../../course/read-lesson.ts';
+import { readLesson as read } from '../../features/course/read-lesson.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 

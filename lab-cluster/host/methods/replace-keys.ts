@@ -1,5 +1,5 @@
 // Gives the cluster new secret keys. Its objects and volumes stay, and every process starts again, as in a restore.
-import { withNewKeys } from '../../lab/cluster-keys.ts';
+import { withNewKeys } from '../../cluster/wiring/cluster-keys.ts';
 import { defineMethod } from './method.ts';
 
 export const replaceKeys = defineMethod({

@@ -1,5 +1,5 @@
 // Returns the text of a session file for the running cluster, with facts about it. The caller compresses and stores it.
-import { type SessionBookmark, writeSession } from '../../lab/time/session-format.ts';
+import { type SessionBookmark, writeSession } from '../../cluster/time/session-format.ts';
 import { defineMethod } from './method.ts';
 
 export const saveSessionFile = defineMethod({

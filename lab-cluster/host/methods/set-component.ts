@@ -1,7 +1,7 @@
 // Stops or starts a component. It is for callers outside the editor, which reach the cluster through the port of its API server.
-import { withFault } from '../../faults/short-form.ts';
-import * as components from '../../lab/components.ts';
-import { portOwner } from '../../lab/control-plane-programs.ts';
+import { withFault } from '../../cluster/faults/short-form.ts';
+import * as components from '../../cluster/faults/components.ts';
+import { portOwner } from '../../cluster/wiring/control-plane-programs.ts';
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,6 +1,6 @@
 // The method `fault` for callers outside the editor, which reach the cluster through the port of its API server.
-import { answerFaults } from '../../faults/requests.ts';
-import { portOwner } from '../../lab/control-plane-programs.ts';
+import { answerFaults } from '../../cluster/faults/requests.ts';
+import { portOwner } from '../../cluster/wiring/control-plane-programs.ts';
 import { faultParams } from './fault.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,8 +1,8 @@
 // Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
-import type { Lesson } from '../../course/lesson.ts';
-import { LessonRun, optionsOf, prepare, solvedRun } from '../../course/lesson-run.ts';
-import { Progress } from '../../course/progress.ts';
-import { loadAttempts } from '../../course/saved-attempts.ts';
+import type { Lesson } from '../../features/course/lesson.ts';
+import { LessonRun, optionsOf, prepare, solvedRun } from '../../features/course/lesson-run.ts';
+import { Progress } from '../../features/course/progress.ts';
+import { loadAttempts } from '../../features/course/saved-attempts.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
 import { check, isMap, optional, wholeFrom } from './checks.ts';

@@ -1,7 +1,7 @@
 // Goes back to the instant before the learner's last change. Returns false if there is none.
-import { createCluster } from '../../cluster.ts';
-import { lastChange } from '../../course/last-change.ts';
-import { replay } from '../../lab/replay.ts';
+import { createCluster } from '../../cluster/create-cluster.ts';
+import { lastChange } from '../../features/course/last-change.ts';
+import { replay } from '../../cluster/time/replay.ts';
 import { defineMethod } from './method.ts';
 
 export const undoInLesson = defineMethod({

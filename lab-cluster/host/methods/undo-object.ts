@@ -1,6 +1,6 @@
 // Writes an earlier version of an object again, as an ordinary request. Everything else in the cluster stays, and reacts to the write.
 import type { ApiResponse } from '../../index.ts';
-import { undoRequest } from '../../lab/time/undo-request.ts';
+import { undoRequest } from '../../cluster/time/undo-request.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { revision } from './time-checks.ts';

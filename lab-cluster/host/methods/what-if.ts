@@ -1,5 +1,5 @@
 // Runs a script on a copy of the lesson's cluster. `files` are the learner's.
-import { whatIf as tryOnCopy } from '../../course/what-if.ts';
+import { whatIf as tryOnCopy } from '../../features/course/what-if.ts';
 import { optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';

@@ -1,5 +1,5 @@
 // Says why an object is in its state: one sentence, the facts behind it, and what the user can do. Undefined if it does not exist.
-import { whyAnything } from '../../lab/why-anything.ts';
+import { whyAnything } from '../../cluster/observe/why-anything.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,14 +1,14 @@
 // Asks this editor and another one the same questions about manifests, and counts right, missed and false answers.
-import { readDocument } from '../../kubectl/yaml-documents.ts';
-import { stringAt } from '../../kubectl/values.ts';
-import { splitDocuments } from '../../kubectl/yaml-text.ts';
-import { completionsAt } from '../../manifests/assist/completion.ts';
-import { FileObjects } from '../../manifests/assist/known-objects.ts';
-import { knownImages } from '../../node/images/known-images.ts';
-import { noSurroundings } from '../../manifests/assist/surroundings.ts';
-import { readText, roleOfFile } from '../../manifests/manifest-file.node.ts';
-import { readingOf } from '../../serve/check-file.ts';
-import { manifestFiles } from '../../serve/manifest-folder.ts';
+import { readDocument } from '../../clients/kubectl/yaml-documents.ts';
+import { stringAt } from '../../clients/kubectl/values.ts';
+import { splitDocuments } from '../../clients/kubectl/yaml-text.ts';
+import { completionsAt } from '../../clients/manifests/assist/completion.ts';
+import { FileObjects } from '../../clients/manifests/assist/known-objects.ts';
+import { knownImages } from '../../components/node/images/known-images.ts';
+import { noSurroundings } from '../../clients/manifests/assist/surroundings.ts';
+import { readText, roleOfFile } from '../../clients/manifests/manifest-file.node.ts';
+import { readingOf } from '../../command/check-file.ts';
+import { manifestFiles } from '../../command/manifest-folder.ts';
 import { type Hidden, hiddenParts, mistakesIn } from './cases.ts';
 import type { OpenApi } from './openapi.ts';
 

@@ -1,7 +1,7 @@
 // Writes a random shell script from a small grammar: words with every kind of expansion, in commands of every kind. Each script ends,
 // and uses only builtins, `cat`, and files `f1` to `f3` in the current folder.
-import { createRng } from '../../sim/rng.ts';
-import type { Rng } from '../../sim/sim.ts';
+import { createRng } from '../../base/sim/rng.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 
 const VARIABLES = ['a', 'b', 'c', 'unset'];
 const TEXTS = [

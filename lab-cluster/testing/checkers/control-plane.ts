@@ -1,6 +1,6 @@
 // Checks a highly available control plane: at most one controller manager works at a time, and at the end all instances are back.
 import type { Endpoints } from '../../api/core/endpoints/kind.ts';
-import { openWatches } from '../../lab/collect-picture.ts';
+import { openWatches } from '../../cluster/observe/collect-picture.ts';
 import type { CheckerFactory, World } from './checker.ts';
 
 export const controlPlane: CheckerFactory = () => ({

@@ -3,11 +3,11 @@ import { isPodReady, isPodTerminal } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
-import { clusterNetwork } from '../../lab/cluster-network.ts';
-import { walkPacket } from '../../network/walk.ts';
-import type { PacketSender } from '../../network/walk-types.ts';
-import { containerTable } from '../../node/runtime/container-table.ts';
-import { createRng } from '../../sim/rng.ts';
+import { clusterNetwork } from '../../cluster/wiring/cluster-network.ts';
+import { walkPacket } from '../../components/network/walk.ts';
+import type { PacketSender } from '../../components/network/walk-types.ts';
+import { containerTable } from '../../components/node/runtime/container-table.ts';
+import { createRng } from '../../base/sim/rng.ts';
 import { type CheckerFactory, objectsOf, type World } from './checker.ts';
 
 export const machines: CheckerFactory = () => ({

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { createSigned, type KeyPair } from '../../serve/certificates.ts';
+import { createSigned, type KeyPair } from '../../host/node/https/certificates.ts';
 import { callOf } from './mock-servers.ts';
 import type { HookCall } from './recording.ts';
 

@@ -1,8 +1,8 @@
 // Damages the end of a state file as a power failure can: a batch whose flush has not finished is cut off, or has a wrong bit.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decodeLine, encodeBatch, type SavedKey, type StateRecord } from '../../serve/state-format.ts';
-import { linesOf } from '../../serve/state-lines.ts';
-import type { Rng } from '../../sim/sim.ts';
+import { decodeLine, encodeBatch, type SavedKey, type StateRecord } from '../../host/node/disk/state-format.ts';
+import { linesOf } from '../../host/node/disk/state-lines.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import type { KnownObjects, NumberedObject } from './known-objects.ts';
 
 const OWN_KEYS = '/registry/configmaps/default/client-';

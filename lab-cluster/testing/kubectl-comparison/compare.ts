@@ -3,9 +3,9 @@ import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { ScriptRunner } from '../../computer/script-runner.ts';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Cluster } from '../../index.ts';
-import { invariant } from '../../sim/invariant.ts';
+import { invariant } from '../../base/sim/invariant.ts';
 import { findAnyKubectl, findKubectl } from '../kubectl.ts';
 import { ServedLab } from '../served-lab.ts';
 

@@ -1,7 +1,7 @@
 // A small host of the Raft core for random runs: a key-value store, a disk that loses and tears writes, and a timer.
-import type { RaftNode } from '../../raft/node.ts';
-import type { Entry, MemberId, Message, RaftOptions, Ready, Snapshot, StoredState, Write } from '../../raft/types.ts';
-import type { Rng, Timer } from '../../sim/sim.ts';
+import type { RaftNode } from '../../components/etcd/raft/node.ts';
+import type { Entry, MemberId, Message, RaftOptions, Ready, Snapshot, StoredState, Write } from '../../components/etcd/raft/types.ts';
+import type { Rng, Timer } from '../../base/sim/sim.ts';
 import type { Call, History } from './history.ts';
 import { type Request, resultOf, type Value } from './linearizability.ts';
 import type { SafetyChecker } from './safety.ts';

@@ -1,7 +1,7 @@
 // Runs a slice of the random runs of the Raft core, and shows that they find planted bugs.
 import { describe, expect, test } from 'vitest';
-import { RaftNode } from '../../raft/node.ts';
-import type { StoredState } from '../../raft/types.ts';
+import { RaftNode } from '../../components/etcd/raft/node.ts';
+import type { StoredState } from '../../components/etcd/raft/types.ts';
 import type { Command, CoreMessage, CoreNode, CreateNode } from './core-member.ts';
 import { runCore } from './core-run.ts';
 import { Tally } from './tally.ts';

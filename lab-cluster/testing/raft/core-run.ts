@@ -1,10 +1,10 @@
 // One random run of the Raft core: random options, clients and faults. Then all faults end, and the members must converge.
-import { foundingState, joiningState } from '../../raft/membership.ts';
-import { RaftNode } from '../../raft/node.ts';
-import type { MemberId, MembershipChange } from '../../raft/types.ts';
-import { EventQueue } from '../../sim/event-queue.ts';
-import { createRng } from '../../sim/rng.ts';
-import type { Rng, Timer } from '../../sim/sim.ts';
+import { foundingState, joiningState } from '../../components/etcd/raft/membership.ts';
+import { RaftNode } from '../../components/etcd/raft/node.ts';
+import type { MemberId, MembershipChange } from '../../components/etcd/raft/types.ts';
+import { EventQueue } from '../../base/sim/event-queue.ts';
+import { createRng } from '../../base/sim/rng.ts';
+import type { Rng, Timer } from '../../base/sim/sim.ts';
 import { pick } from '../chaos-faults.ts';
 import { CoreMember, type CoreMessage, type CreateNode, type World } from './core-member.ts';
 import { History, KEYS } from './history.ts';

@@ -1,5 +1,5 @@
 // Invents the requests of clients, and records them with their replies for the linearizability checker.
-import type { Rng } from '../../sim/sim.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import { findViolation, type Reply, type Request, resultOf, type Value } from './linearizability.ts';
 
 export const KEYS = ['a', 'b', 'c'];

@@ -1,7 +1,7 @@
 // Shows that the checker finds planted violations, accepts correct histories, and agrees with a search of all orders.
 import { describe, expect, test } from 'vitest';
-import { createRng } from '../../sim/rng.ts';
-import type { Rng } from '../../sim/sim.ts';
+import { createRng } from '../../base/sim/rng.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import { findViolation, type Operation, type Request, type Value } from './linearizability.ts';
 
 const key = 'k';

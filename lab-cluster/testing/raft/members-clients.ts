@@ -1,6 +1,6 @@
 // The clients of a random run of etcd members. They record each request for the linearizability checker, and check their watches.
-import type { EtcdReply, EtcdRequest, RangeResult, TxnOp, TxnResult, WatchFrame } from '../../etcd/api.ts';
-import type { Context, Sim } from '../../sim/sim.ts';
+import type { EtcdReply, EtcdRequest, RangeResult, TxnOp, TxnResult, WatchFrame } from '../../components/etcd/api.ts';
+import type { Context, Sim } from '../../base/sim/sim.ts';
 import { type Call, History } from './history.ts';
 import type { Reply, Request, Value } from './linearizability.ts';
 import type { Tally } from './tally.ts';

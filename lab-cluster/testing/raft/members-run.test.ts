@@ -1,7 +1,7 @@
 // Runs a slice of the random runs of etcd members, and shows that their checks find damage in a whole cluster.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { dataOf, type EtcdData } from '../../etcd/data.ts';
-import { RaftNode } from '../../raft/node.ts';
+import { dataOf, type EtcdData } from '../../components/etcd/data.ts';
+import { RaftNode } from '../../components/etcd/raft/node.ts';
 import { bootedCluster } from '../boot.ts';
 import { WatchedRun } from '../watched-run.ts';
 import { runMembers } from './members-run.ts';

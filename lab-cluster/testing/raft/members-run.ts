@@ -1,16 +1,16 @@
 // One random run of the cluster's own etcd members, on the simulated network and disks, without Kubernetes.
-import type { EtcdRequest } from '../../etcd/api.ts';
-import { dataOf, newestData, runningNode } from '../../etcd/data.ts';
-import { startEtcdMember } from '../../etcd/member.ts';
-import { wipeMember } from '../../etcd/restore.ts';
-import { type Member, nameOf } from '../../etcd/roster.ts';
-import { journalOf } from '../../etcd/server-log.ts';
-import { type DiskCondition, diskCondition, setDiskCondition } from '../../sim/disk.ts';
-import { createKernel, type Kernel } from '../../sim/kernel.ts';
-import type { LinkDefect } from '../../sim/links.ts';
-import type { Machine } from '../../sim/machine.ts';
-import { createRng } from '../../sim/rng.ts';
-import type { Rng, Sim } from '../../sim/sim.ts';
+import type { EtcdRequest } from '../../components/etcd/api.ts';
+import { dataOf, newestData, runningNode } from '../../components/etcd/data.ts';
+import { startEtcdMember } from '../../components/etcd/member.ts';
+import { wipeMember } from '../../components/etcd/restore.ts';
+import { type Member, nameOf } from '../../components/etcd/roster.ts';
+import { journalOf } from '../../components/etcd/server-log.ts';
+import { type DiskCondition, diskCondition, setDiskCondition } from '../../base/sim/disk.ts';
+import { createKernel, type Kernel } from '../../base/sim/kernel.ts';
+import type { LinkDefect } from '../../base/sim/links.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import { createRng } from '../../base/sim/rng.ts';
+import type { Rng, Sim } from '../../base/sim/sim.ts';
 import { pick } from '../chaos-faults.ts';
 import { KEYS } from './history.ts';
 import { MembersChecker } from './members-checker.ts';

@@ -1,6 +1,6 @@
 // Checks the four safety properties of Raft. The caller shows it a member after each of that member's steps.
-import type { RaftNode } from '../../raft/node.ts';
-import type { Entry, MemberId } from '../../raft/types.ts';
+import type { RaftNode } from '../../components/etcd/raft/node.ts';
+import type { Entry, MemberId } from '../../components/etcd/raft/types.ts';
 
 export type ObservedNode = Pick<
   RaftNode<unknown, unknown>,

@@ -5,7 +5,7 @@ import { LabHost } from '../../host/lab-host.ts';
 import type { Platform } from '../../host/pace.ts';
 import type { LabState } from '../../host/protocol.ts';
 import type { Cluster } from '../../index.ts';
-import { invariant } from '../../sim/invariant.ts';
+import { invariant } from '../../base/sim/invariant.ts';
 
 /** Real time stands still, so only fast runs make progress. */
 const platform: Platform = {

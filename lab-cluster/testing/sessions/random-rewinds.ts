@@ -1,5 +1,5 @@
 // Rewinds or forks a recorded session at random points, and compares each result with the original history.
-import { createRng } from '../../sim/rng.ts';
+import { createRng } from '../../base/sim/rng.ts';
 import { pick } from '../chaos-faults.ts';
 import { fingerprintOf, type RecordedSession } from './random-session.ts';
 

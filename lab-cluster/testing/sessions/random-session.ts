@@ -1,13 +1,13 @@
 // Records a random session as a user would make it: kubectl, shells in pods, traffic and faults, on a random kind of cluster.
-import { ScriptRunner } from '../../computer/script-runner.ts';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { LabOptions } from '../../host/protocol.ts';
 import { type Cluster, presets, runtimeNames } from '../../index.ts';
-import { packetAction } from '../../lab/packet-action.ts';
-import { createRng } from '../../sim/rng.ts';
-import type { Rng } from '../../sim/sim.ts';
+import { packetAction } from '../../cluster/inputs/packet-action.ts';
+import { createRng } from '../../base/sim/rng.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import { pick } from '../chaos-faults.ts';
 import { DirectLab } from './direct-lab.ts';
-import { faultKinds } from '../../faults/registry.ts';
+import { faultKinds } from '../../cluster/faults/registry.ts';
 
 /** What the cluster was like at a point of the session. */
 export interface Moment {

@@ -2,7 +2,7 @@
 //   record FOLDER SESSIONS REWINDS   writes session files, and checks random rewinds and forks
 //   replay FILE…                     prints the fingerprint of each
 import path from 'node:path';
-import { readSessionFile, writeSessionFile } from '../../serve/session-file.ts';
+import { readSessionFile, writeSessionFile } from '../../host/node/disk/session-file.ts';
 import { checkRewinds } from './random-rewinds.ts';
 import { fingerprintOf, recordSession } from './random-session.ts';
 import { replayAll } from './replay-all.ts';

@@ -1,5 +1,5 @@
 // A started lab into whose cluster tests type commands.
-import { ScriptRunner } from '../../computer/script-runner.ts';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { LabExtras } from '../../host/lab.ts';
 import type { BookmarkRow, LabOptions } from '../../host/protocol.ts';
 import { DirectLab } from './direct-lab.ts';

@@ -1,5 +1,5 @@
 // Splits a typed kubectl command into its words and flags.
-import { invariant } from '../../sim/invariant.ts';
+import { invariant } from '../../base/sim/invariant.ts';
 
 export interface CommandLine {
   /** The words after `kubectl`, without flags. */

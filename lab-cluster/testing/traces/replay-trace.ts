@@ -2,8 +2,8 @@
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import type { Cluster, ImageDefinition } from '../../index.ts';
-import { ImageCatalogue } from '../../node/images/image-catalogue.ts';
-import { readImage } from '../../node/images/image-file.ts';
+import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
+import { readImage } from '../../components/node/images/image-file.ts';
 import { bootedCluster } from '../boot.ts';
 import { type Comparison, compareWrites } from '../compare-writes.ts';
 import { readCommandLine } from './command-line.ts';

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import type { KubeApi } from '../../kubectl/kube-api.ts';
+import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 
 /** No request takes longer. */
 const ANSWER_LIMIT_US = 60_000_000;

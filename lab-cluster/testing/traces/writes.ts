@@ -1,9 +1,9 @@
 // Turns recorded and simulated writes into the same form, without those that say nothing about Kubernetes' rules.
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import { findKind } from '../../api/registry.ts';
-import { controllers } from '../../controllers/registry.ts';
+import { controllers } from '../../components/controllers/registry.ts';
 import type { Cluster } from '../../index.ts';
-import type { SpanRow } from '../../view/picture-types.ts';
+import type { SpanRow } from '../../cluster/view/picture-types.ts';
 import { type Write, withoutRandomParts } from '../compare-writes.ts';
 import type { RecordedWrite, Recording } from './recording.ts';
 

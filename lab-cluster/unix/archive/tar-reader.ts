@@ -1,5 +1,5 @@
 // Reads a tar archive from a stream, one entry after the other.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../program.ts';
 import { BLOCK_BYTES, paddingOf, readExtended, readHeader, type TarEntry } from './tar-header.ts';
 

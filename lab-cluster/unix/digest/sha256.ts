@@ -1,4 +1,4 @@
-// The hash function SHA-256, RFC 6234, for messages that arrive in parts. `sim/sha256.ts` needs the whole message.
+// The hash function SHA-256, RFC 6234, for messages that arrive in parts. `base/text/sha256.ts` needs the whole message.
 import { type HashFunction, rotateLeft } from './block-hash.ts';
 
 const CONSTANTS = Int32Array.from([

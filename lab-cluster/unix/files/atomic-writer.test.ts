@@ -1,6 +1,6 @@
 // Tests how the content of ConfigMap and Secret volumes appears and changes.
 import { expect, test } from 'vitest';
-import { createRng } from '../../sim/rng.ts';
+import { createRng } from '../../base/sim/rng.ts';
 import { type Payload, writeAtomically } from './atomic-writer.ts';
 import { Volume } from './volume.ts';
 import { filesOf } from './volume-files.ts';

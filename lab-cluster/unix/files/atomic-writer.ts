@@ -1,7 +1,7 @@
 // Updates the files of a ConfigMap, Secret or projected volume all at once, as the kubelet does it.
 // Models pkg/volume/util/atomic_writer.go: the files stand in a folder with a date. The link `..data` leads to it, and the files that users
 // see are links through `..data`. A new link replaces `..data` in one step.
-import type { Rng } from '../../sim/sim.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import type { Attempt } from './files.ts';
 import type { Bytes } from '../program.ts';
 import type { Volume } from './volume.ts';

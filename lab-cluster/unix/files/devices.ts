@@ -1,5 +1,5 @@
 // The devices in /dev.
-import type { Rng, Task } from '../../sim/sim.ts';
+import type { Rng, Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { Attempt } from './files.ts';
 import type { FilesUser } from './files-user.ts';

@@ -1,5 +1,5 @@
 // An open file of a volume: a position in its content.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { Attempt } from './files.ts';
 import type { FileMemory } from './file-memory.ts';

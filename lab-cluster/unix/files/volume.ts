@@ -1,5 +1,5 @@
 // A file system in memory: an image layer, a container's writable layer, an emptyDir. It checks limits, but no permissions.
-import { invariant } from '../../sim/invariant.ts';
+import { invariant } from '../../base/sim/invariant.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { Disk } from './disk.ts';
 import type { FileMemory } from './file-memory.ts';

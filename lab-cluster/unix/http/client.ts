@@ -1,5 +1,5 @@
 // Sends an HTTP request on an open connection and reads the response.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes } from '../open-file.ts';
 import { formatHead, type Headers, MessageReader } from './message.ts';

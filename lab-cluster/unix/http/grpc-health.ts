@@ -1,6 +1,6 @@
 // The gRPC method grpc.health.v1.Health/Check: the call of a client and the answers of a server.
 // Simplified: HTTP/2 is only its beginning, the first bytes of both sides. After that, the call travels as a message of HTTP/1.1.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes } from '../open-file.ts';
 import { exchange } from './client.ts';

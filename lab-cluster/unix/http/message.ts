@@ -1,5 +1,5 @@
 // Requests and responses of HTTP/1.1 as bytes: the head with its headers, and the reader of bodies.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../open-file.ts';
 
 export type Headers = readonly (readonly [name: Bytes, value: Bytes])[];

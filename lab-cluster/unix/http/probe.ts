@@ -1,6 +1,6 @@
 // Sends the HTTP and TCP probes of a kubelet, and says what upstream's prober says.
 // Models pkg/probe/http/http.go and pkg/probe/tcp/tcp.go.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Attempt, Bytes } from '../open-file.ts';
 import { startTls } from '../sockets/tls.ts';

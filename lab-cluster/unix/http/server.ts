@@ -1,5 +1,5 @@
 // An HTTP/1.1 server on a connection: reads requests, asks a handler for the answers, and keeps the connection open between them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';
 import { acceptTls, type CertificateOf, type TlsUse } from '../sockets/tls.ts';

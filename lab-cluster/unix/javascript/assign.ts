@@ -1,5 +1,5 @@
 // Assigns values to variables, properties and patterns.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { itemsOf } from './iteration.ts';
 import { getProperty, keyOf, keysOf, setProperty } from './properties.ts';
 import type { Realm } from './realm.ts';

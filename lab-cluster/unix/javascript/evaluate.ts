@@ -1,5 +1,5 @@
 // Evaluates the expressions of JavaScript.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { assignTo, declareTargets } from './assign.ts';
 import { createPattern } from './builtins/pattern.ts';
 import { itemsOf } from './iteration.ts';

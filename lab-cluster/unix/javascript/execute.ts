@@ -1,5 +1,5 @@
 // Runs the statements of JavaScript.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { assignTo } from './assign.ts';
 import { evaluate, makeFunction } from './evaluate.ts';
 import { itemsOf } from './iteration.ts';

@@ -1,5 +1,5 @@
 // The items of JavaScript values, for spreads and `for … of`. Simplified: objects with their own iterators are not supported.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Realm } from './realm.ts';
 import { JsArray, JsBuffer, JsCollection, type Value } from './values.ts';
 

@@ -1,5 +1,5 @@
 // node: runs programs from `-e`, a file or standard input.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../bytes.ts';
 import type { Process } from '../program.ts';
 import { readAll } from '../read-all.ts';

@@ -1,5 +1,5 @@
 // Promises and async functions.
-import type { Task, Wait } from '../../sim/sim.ts';
+import type { Task, Wait } from '../../base/sim/sim.ts';
 import type { Realm } from './realm.ts';
 import { JsFunction, JsObject, JsPromise, Thrown, type Value } from './values.ts';
 

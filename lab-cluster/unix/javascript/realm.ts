@@ -1,6 +1,6 @@
 // The state of a running JavaScript program: its built-in prototypes, its event loop, and how it calls functions.
-import type { Task, Wait } from '../../sim/sim.ts';
-import { Signal as Wakeup } from '../../sim/task.ts';
+import type { Task, Wait } from '../../base/sim/sim.ts';
+import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Process } from '../program.ts';
 import type { Statement } from './syntax.ts';
 import { isTask, JsArray, JsFunction, JsObject, type JsPromise, NotSimulated, type Scope, Thrown, type Value } from './values.ts';

@@ -1,5 +1,5 @@
 // The values of JavaScript programs. Objects are never those of the lab's own JavaScript, so a program cannot reach out of its container.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 
 export type Value = undefined | null | boolean | number | string | bigint | JsObject;
 export type Key = string;

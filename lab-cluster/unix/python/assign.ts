@@ -1,5 +1,5 @@
 // Assigns a value to a variable, an attribute, an item, or to several of them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { setAttribute } from './attributes.ts';
 import { raise, typeName } from './errors.ts';
 import { callCarefully, type Frame, type Interpreter } from './interpreter.ts';

@@ -1,5 +1,5 @@
 // The built-in types of Python, which are also functions: `int('5')`, `list(range(3))`.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import { objectClass, raise, typeName } from './errors.ts';
 import { callCarefully, type Interpreter } from './interpreter.ts';

@@ -1,5 +1,5 @@
 // The built-in functions of Python.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { findAttribute, getAttribute, setAttribute, Wrapped } from './attributes.ts';
 import { types } from './builtin-types.ts';
 import { createException, exceptions, NotSimulated, objectClass, PyError, raise, typeName } from './errors.ts';

@@ -1,5 +1,5 @@
 // Evaluates the expressions of Python.
-import type { Task, Wait } from '../../sim/sim.ts';
+import type { Task, Wait } from '../../base/sim/sim.ts';
 import { getAttribute, Super } from './attributes.ts';
 import { raise, typeName } from './errors.ts';
 import { formatValue } from './format.ts';

@@ -1,5 +1,5 @@
 // Runs the statements of Python.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { assign } from './assign.ts';
 import { deleteAttribute, getAttribute, setAttribute } from './attributes.ts';
 import { createException, keepTraceback, NotSimulated, objectClass, PyError, raise, tracebackOf, typeName } from './errors.ts';

@@ -1,5 +1,5 @@
 // Open files, pipes and connections as Python programs see them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../bytes.ts';
 import type { Bytes, OpenFile } from '../open-file.ts';
 import { raise, typeName } from './errors.ts';

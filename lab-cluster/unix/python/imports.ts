@@ -1,5 +1,5 @@
 // Finds the modules that a Python program imports: those of the interpreter, those of its library, and files beside the program.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../bytes.ts';
 import { createException, NotSimulated, PyError } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';

@@ -1,5 +1,5 @@
 // The state of a running Python program: its process, modules, output and memory. Calls functions.
-import type { Task, Wait } from '../../sim/sim.ts';
+import type { Task, Wait } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import type { Child, Process, Signal } from '../program.ts';
 import { createException, NotSimulated, type Place, PyError, raise, typeName } from './errors.ts';

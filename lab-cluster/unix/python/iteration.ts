@@ -1,5 +1,5 @@
 // Goes through the items of Python values: lists, dicts, ranges, generators, objects with `__iter__`.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { PyError, raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
 import { checkOperationIsUnreal } from './missing-parts.ts';

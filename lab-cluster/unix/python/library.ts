@@ -1,5 +1,5 @@
 // The modules that the interpreter has.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { NotSimulated, PyError, raise } from './errors.ts';
 import type { Library, RunModule } from './imports.ts';
 import type { Interpreter } from './interpreter.ts';

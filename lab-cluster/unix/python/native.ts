@@ -1,5 +1,5 @@
 // Defines functions, classes and modules that the interpreter itself has.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Attempt, Errno } from '../open-file.ts';
 import { createException, objectClass, PyError } from './errors.ts';

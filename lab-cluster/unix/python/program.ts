@@ -1,5 +1,5 @@
 // python3: runs programs from `-c`, a file or standard input, and modules with `-m`.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../bytes.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Process } from '../program.ts';

@@ -1,5 +1,5 @@
 // The prompt of Python in a terminal: runs what a user types, and prints the values of expressions.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import { NotSimulated, PyError } from './errors.ts';
 import { runBody } from './execute.ts';

@@ -1,5 +1,5 @@
 // The values of Python programs. An int is a bigint, a float a number, a str a text, and a list an array.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../open-file.ts';
 import type { FunctionSyntax } from './syntax.ts';
 

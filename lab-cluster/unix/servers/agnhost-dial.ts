@@ -1,5 +1,5 @@
 // The parts of `agnhost netexec` that test the network between pods: its UDP commands, and /dial, which asks another pod.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import { exchange } from '../http/client.ts';
 import { type HttpResponse, textResponse } from '../http/server.ts';

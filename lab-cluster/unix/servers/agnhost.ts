@@ -1,5 +1,5 @@
 // agnhost: the tool of the Kubernetes tests. Its command line says what it does: netexec, serve-hostname, porter, pause …
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { fileResponse } from '../http/file-response.ts';
 import { formValues, normalPath } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, jsonResponse, textResponse } from '../http/server.ts';

@@ -1,5 +1,5 @@
 // Finds the services that a program's environment variables name, and tries to connect with them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, Process } from '../program.ts';
 import { withDeadline } from '../sockets/deadline.ts';

@@ -1,5 +1,5 @@
 // Runs a command for a server, and collects what it prints.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, Process } from '../program.ts';
 
 export interface CommandOutput {

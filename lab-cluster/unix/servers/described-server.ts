@@ -1,5 +1,5 @@
 // The server of an image that is only described: one page for all paths, or no protocol at all.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
 import { headerOf } from '../http/message.ts';
 import { formValues } from '../http/paths.ts';

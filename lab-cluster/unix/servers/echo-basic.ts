@@ -1,5 +1,5 @@
 // echo-basic, the backend of the Gateway API's examples: answers with the request that arrived, as JSON.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { headerOf } from '../http/message.ts';
 import { formValues } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';

@@ -1,6 +1,6 @@
 // etcd: keeps keys for clients of its JSON interface, and tells its health over HTTP and gRPC.
 // Simplified: one member, only the newest version of each key, and no gRPC besides its health.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { healthyServices } from '../http/grpc-health.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';

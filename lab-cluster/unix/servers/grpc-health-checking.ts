@@ -1,5 +1,5 @@
 // `agnhost grpc-health-checking`: a gRPC server whose health changes with time, or by requests to its HTTP port.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { HealthReply } from '../http/grpc-health.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';

@@ -1,5 +1,5 @@
 // http-echo: answers every request with the same text.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Process } from '../program.ts';
 import { defineServer } from '../tool.ts';

@@ -1,5 +1,5 @@
 // Makes the program of a server from a function that answers HTTP requests.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { type HealthCheck, serveHealth } from '../http/grpc-health.ts';
 import type { Headers } from '../http/message.ts';
 import { type HttpHandler, serveHttp } from '../http/server.ts';

@@ -1,5 +1,5 @@
 // httpd: the Apache web server, which serves the files of its DocumentRoot.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { fileResponse } from '../http/file-response.ts';
 import { headerOf } from '../http/message.ts';
 import { normalPath } from '../http/paths.ts';

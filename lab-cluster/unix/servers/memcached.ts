@@ -1,5 +1,5 @@
 // memcached: keeps values for clients of its text protocol.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';
 import { serveConnections } from '../sockets/serve-connections.ts';

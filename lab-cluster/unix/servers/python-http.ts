@@ -1,5 +1,5 @@
 // python, with the server of `python -m http.server`, which serves the files of a folder.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { toText } from '../bytes.ts';
 import { contentType } from '../http/content-types.ts';
 import { fileResponse } from '../http/file-response.ts';

@@ -1,6 +1,6 @@
 // rabbitmq-server: keeps messages in queues for the amqp tools. Simplified: it speaks the protocol of Redis with them, not AMQP.
-import type { Task } from '../../sim/sim.ts';
-import { Signal as Wakeup } from '../../sim/task.ts';
+import type { Task } from '../../base/sim/sim.ts';
+import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';
 import { serveConnections } from '../sockets/serve-connections.ts';

@@ -1,5 +1,5 @@
 // A server whose answers are scripts of its image. The variable SCRIPT_2181 names the script for port 2181.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';

@@ -1,5 +1,5 @@
 // whoami: answers with the name of its pod and with the request that arrived.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Headers } from '../http/message.ts';
 import { type HttpRequest, type HttpResponse, jsonResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';

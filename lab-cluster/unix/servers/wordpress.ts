@@ -1,6 +1,6 @@
 // WordPress: its set-up page, and the site that this creates. It keeps the site in MySQL, like the real one.
 // Simplified: the pages have their titles and forms, but no styles, and nobody can log in.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { headerOf } from '../http/message.ts';
 import { formValues } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';

@@ -1,5 +1,5 @@
 // The program `sh`: reads its options, then runs a text, a file, its standard input, or what a user types.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, OpenFile, Process } from '../program.ts';
 import { readOptions } from './builtins/options.ts';

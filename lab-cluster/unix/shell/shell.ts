@@ -1,5 +1,5 @@
 // The state of one shell process, and what its parts use of each other.
-import type { Rng, Task } from '../../sim/sim.ts';
+import type { Rng, Task } from '../../base/sim/sim.ts';
 import type { TerminalControl } from '../open-file.ts';
 import type { Bytes, Child, Process, Signal } from '../program.ts';
 import { sayInBash } from './bash-messages.ts';

@@ -1,5 +1,5 @@
 // A TCP connection: two pipes, one for each direction. Its ends are open files of the two sides.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Attempt, Bytes, OpenFile } from '../open-file.ts';
 import { createPipe } from '../system/pipe.ts';

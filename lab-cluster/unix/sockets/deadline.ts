@@ -1,5 +1,5 @@
 // Limits how long a task may take, as the options -T, -w and -m of network tools do it.
-import type { Task, Timer } from '../../sim/sim.ts';
+import type { Task, Timer } from '../../base/sim/sim.ts';
 
 interface Timers {
   after(ms: number, act: () => void): Timer;

@@ -1,5 +1,5 @@
 // Gives a socket to a process: it gets the lowest free descriptor, and closes when the process ends.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection, Listener, Protocol } from '../network.ts';
 import type { Attempt, Bytes } from '../open-file.ts';
 import type { Process } from '../program.ts';

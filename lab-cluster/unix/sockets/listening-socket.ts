@@ -1,6 +1,6 @@
 // A listening socket: keeps connections until the server accepts them.
-import type { Task } from '../../sim/sim.ts';
-import { Signal } from '../../sim/task.ts';
+import type { Task } from '../../base/sim/sim.ts';
+import { Signal } from '../../base/sim/task.ts';
 import type { Connection, Listener } from '../network.ts';
 import type { Attempt, Bytes } from '../open-file.ts';
 import type { ConnectionEnd } from './connection.ts';

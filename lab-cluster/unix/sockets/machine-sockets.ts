@@ -1,6 +1,6 @@
 // The sockets of all pods of a machine, by address. They are a part of its kernel, so they survive a restart of the container runtime.
-import { type Machine, slot } from '../../sim/machine.ts';
-import type { Task } from '../../sim/sim.ts';
+import { type Machine, slot } from '../../base/sim/machine.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../open-file.ts';
 import { NetworkNamespace } from './network-namespace.ts';
 

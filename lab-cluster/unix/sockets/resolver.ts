@@ -1,5 +1,5 @@
 // Resolves host names as the C library does: /etc/hosts first, then the DNS servers and search list of /etc/resolv.conf.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { DnsReply } from '../network.ts';
 import type { Bytes } from '../open-file.ts';
 import type { Process } from '../program.ts';

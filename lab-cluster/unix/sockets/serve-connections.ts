@@ -1,5 +1,5 @@
 // The main loop of a server: accepts connections, and handles each in a process of its own. While it waits, it costs no events.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes, Child, Process } from '../program.ts';

@@ -1,5 +1,5 @@
 // Simplified: TLS is only its beginning, the first bytes of both sides. After that, the data travels unencrypted.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import { toBytes, toText } from '../bytes.ts';
 import type { Bytes } from '../open-file.ts';

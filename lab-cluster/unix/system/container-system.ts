@@ -1,5 +1,5 @@
 // The kernel of a container: its processes, and what they share.
-import type { Sim, Task, Timer } from '../../sim/sim.ts';
+import type { Sim, Task, Timer } from '../../base/sim/sim.ts';
 import { openDevice } from '../files/devices.ts';
 import { FileMemory } from '../files/file-memory.ts';
 import type { Attempt } from '../files/files.ts';

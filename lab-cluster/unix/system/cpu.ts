@@ -1,5 +1,5 @@
 // The CPU time of a container. Busy processes share its limit, and wait in virtual time for what they use.
-import type { Clock, Timer } from '../../sim/sim.ts';
+import type { Clock, Timer } from '../../base/sim/sim.ts';
 import { CpuPool, type CpuUser } from './cpu-pool.ts';
 import { UsageMeter } from './usage-meter.ts';
 

@@ -1,6 +1,6 @@
 // Tests volumes that are mounted into a container.
 import { expect, test } from 'vitest';
-import { createRng } from '../../sim/rng.ts';
+import { createRng } from '../../base/sim/rng.ts';
 import { writeAtomically } from '../files/atomic-writer.ts';
 import { Volume } from '../files/volume.ts';
 import { filesOf } from '../files/volume-files.ts';

@@ -1,6 +1,6 @@
 // A pipe between processes: a limited buffer, with an end for writers and one for readers.
-import { Signal } from '../../sim/task.ts';
-import type { Task } from '../../sim/sim.ts';
+import { Signal } from '../../base/sim/task.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Attempt } from '../files/files.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 

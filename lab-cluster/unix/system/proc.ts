@@ -1,5 +1,5 @@
 // The file system /proc: the processes of the container, and facts about the machine.
-import type { Rng } from '../../sim/sim.ts';
+import type { Rng } from '../../base/sim/sim.ts';
 import { type ComputedFolder, type ComputedNode, computedFolder, ComputedVolume } from '../files/computed-volume.ts';
 import type { FilesUser } from '../files/files-user.ts';
 import type { Mount } from '../files/mounts.ts';

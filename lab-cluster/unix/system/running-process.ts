@@ -1,6 +1,6 @@
 // A process of a container: runs its program as a task, and reacts to signals.
-import type { Micros, Sim, Task, Timer, Wait } from '../../sim/sim.ts';
-import { Promised, Signal as Wakeup } from '../../sim/task.ts';
+import type { Micros, Sim, Task, Timer, Wait } from '../../base/sim/sim.ts';
+import { Promised, Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Attempt, Errno } from '../files/files.ts';
 import { type FileHost, ProcessFiles } from '../files/process-files.ts';
 import type { RootPowers } from '../files/rights.ts';

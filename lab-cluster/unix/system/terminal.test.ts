@@ -1,6 +1,6 @@
 // Tests what a terminal does with typed characters.
 import { expect, test } from 'vitest';
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { Terminal } from './terminal.ts';
 
 function createTerminal(): { terminal: Terminal; shown: () => string; signals: string[] } {

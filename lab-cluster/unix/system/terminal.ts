@@ -1,6 +1,6 @@
 // A terminal: what the user types becomes input and signals for the processes, and what they print goes to the user.
-import type { Task } from '../../sim/sim.ts';
-import { Signal as Wakeup } from '../../sim/task.ts';
+import type { Task } from '../../base/sim/sim.ts';
+import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Attempt, Bytes, OpenFile, TerminalControl } from '../open-file.ts';
 import type { Signal } from '../program.ts';
 

@@ -1,5 +1,5 @@
 // Remembers how much CPU time was used in the last windows of time, for programs that ask for an average. It needs no events.
-import type { Micros } from '../../sim/sim.ts';
+import type { Micros } from '../../base/sim/sim.ts';
 
 /** The interval at which metrics servers read what containers use. */
 export const WINDOW_US = 15_000_000;

@@ -1,5 +1,5 @@
 // Reads a file row by row, for od, hexdump and xxd. Equal rows can be folded.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { ToolIo } from './tool-io.ts';
 

@@ -1,5 +1,5 @@
 // Cuts a stream into lines, and keeps only the line that is not complete yet.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../program.ts';
 import { REPORTED_AT_ONCE } from '../read-all.ts';
 

@@ -1,5 +1,5 @@
 // What the text tools share: buffered output, input by lines, and messages in the form of busybox or of the GNU tools.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Attempt } from '../files/files.ts';
 import { contentFile } from '../files/open-regular-file.ts';

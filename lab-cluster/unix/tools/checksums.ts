@@ -1,5 +1,5 @@
 // md5sum, sha1sum and sha256sum: print digests of files, and check them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { BlockHash, type HashFunction } from '../digest/block-hash.ts';
 import { md5 } from '../digest/md5.ts';
 import { sha1 } from '../digest/sha1.ts';

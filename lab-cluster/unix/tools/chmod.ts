@@ -1,5 +1,5 @@
 // chmod: changes the permissions of files.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes } from '../program.ts';
 import type { Options } from '../text/options.ts';

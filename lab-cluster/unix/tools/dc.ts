@@ -1,5 +1,5 @@
 // dc: a calculator with a stack.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes } from '../program.ts';
 import { ToolFailure } from '../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../text/tool-io.ts';

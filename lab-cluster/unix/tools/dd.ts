@@ -1,5 +1,5 @@
 // dd: copies blocks of bytes.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import { ToolFailure, UsageFailure } from '../text/tool-failure.ts';

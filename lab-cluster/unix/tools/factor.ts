@@ -1,5 +1,5 @@
 // factor: prints the prime factors of numbers.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { UsageFailure } from '../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';

@@ -1,5 +1,5 @@
 // find: walks through folders, and tests and treats each file.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes } from '../program.ts';
 import { ToolFailure } from '../text/tool-failure.ts';

@@ -1,5 +1,5 @@
 // grep, egrep and fgrep: print the lines that match a pattern.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import { errorText } from '../files/error-text.ts';
 import { compilePattern, matches } from '../shell/expand/pattern.ts';

@@ -1,5 +1,5 @@
 // gzip, gunzip and zcat: compress and decompress files.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { compress, decompress, GZIP_START } from '../compress/gzip-format.ts';
 import { DamagedData } from '../compress/inflate.ts';
 import { errorText } from '../files/error-text.ts';

@@ -1,5 +1,5 @@
 // head: prints the first lines or bytes of files.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import { expandNumberOption, parseSize } from '../text/numbers.ts';
 import { textTool, type ToolIo } from '../text/tool-io.ts';

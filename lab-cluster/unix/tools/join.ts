@@ -3,7 +3,7 @@ import type { Bytes } from '../program.ts';
 import { ToolFailure, UsageFailure } from '../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Options } from '../text/options.ts';
 
 interface Row {

@@ -1,5 +1,5 @@
 // kill, killall and pkill: send signals to processes.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, ProcessFacts, Signal } from '../program.ts';
 import { signalNumbers } from '../system/signals.ts';

@@ -1,5 +1,5 @@
 // ls: lists files and folders.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { FileFacts } from '../files/files.ts';
 import type { Bytes } from '../program.ts';

@@ -1,5 +1,5 @@
 // sysctl: reads and writes the settings of the kernel, which are the files of /proc/sys.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Errno } from '../files/files.ts';
 import type { Bytes } from '../program.ts';

@@ -1,5 +1,5 @@
 // tail: prints the last lines or bytes of files, and with -f what is added to them.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import { expandNumberOption, parseSize } from '../text/numbers.ts';

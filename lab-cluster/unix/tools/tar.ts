@@ -1,5 +1,5 @@
 // tar: packs files into an archive, and unpacks them. `kubectl cp` uses it on both sides.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes } from '../program.ts';
 import type { Options } from '../text/options.ts';

@@ -1,5 +1,5 @@
 // timeout: ends a command that takes too long.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, Child, Process } from '../program.ts';
 import { ToolFailure, UsageFailure } from '../text/tool-failure.ts';
 import { textTool } from '../text/tool-io.ts';

@@ -1,5 +1,5 @@
 // touch: changes the times of files, and creates missing ones.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes } from '../program.ts';
 import type { Options } from '../text/options.ts';

@@ -1,5 +1,5 @@
 // wc: counts lines, words and bytes.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { OpenFile } from '../program.ts';
 import { textTool, type ToolIo } from '../text/tool-io.ts';
 import { defineTool } from '../tool.ts';

@@ -1,5 +1,5 @@
 // xargs: runs a command with words of the standard input as arguments.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, Child } from '../program.ts';
 import { parseCount } from '../text/numbers.ts';
 import type { Options } from '../text/options.ts';

@@ -1,5 +1,5 @@
 // xxd: prints bytes in base 16, and reads them back.
-import type { Task } from '../../sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import { dumpRows, printable } from '../text/dump.ts';
 import { parseSize } from '../text/numbers.ts';

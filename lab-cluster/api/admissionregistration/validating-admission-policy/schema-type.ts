@@ -1,5 +1,5 @@
 // Converts a kind's schema to a CEL type, so that expressions can be type-checked. Models apiserver/pkg/cel/common/schemas.go.
-import { BOOL, BYTES, type CelType, DOUBLE, DYN, INT, listType, mapType, STRING, structType, TIMESTAMP } from '../../../cel/types.ts';
+import { BOOL, BYTES, type CelType, DOUBLE, DYN, INT, listType, mapType, STRING, structType, TIMESTAMP } from '../../cel/types.ts';
 import type { Kind } from '../../kind.ts';
 import { type StructSchema, structOfKind, type ValueSchema } from '../../shared/schema/schema-types.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';

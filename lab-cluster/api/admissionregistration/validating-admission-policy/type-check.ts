@@ -1,8 +1,8 @@
 // Type-checks a policy's expressions against the kinds that it matches. Errors become warnings and never reject the policy.
 // Models apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
-import { compileExpression } from '../../../cel/environment.ts';
-import { policyScope } from '../../../cel/policy-scope.ts';
-import type { CelType } from '../../../cel/types.ts';
+import { compileExpression } from '../../cel/environment.ts';
+import { policyScope } from '../../cel/policy-scope.ts';
+import type { CelType } from '../../cel/types.ts';
 import type { Kind } from '../../kind.ts';
 import type { Rule } from '../match-rules.ts';
 import { typeOfKind } from './schema-type.ts';

@@ -1,8 +1,8 @@
 // Validates policies: the rules that select requests must be complete, and every expression must compile.
 // Models pkg/apis/admissionregistration/validation ValidateValidatingAdmissionPolicy.
-import { type CelScope, checkExpression, conditionScope, isCelIdentifier } from '../../../cel/environment.ts';
-import { policyScope } from '../../../cel/policy-scope.ts';
-import { BOOL, type CelType, NULL, STRING } from '../../../cel/types.ts';
+import { type CelScope, checkExpression, conditionScope, isCelIdentifier } from '../../cel/environment.ts';
+import { policyScope } from '../../cel/policy-scope.ts';
+import { BOOL, type CelType, NULL, STRING } from '../../cel/types.ts';
 import { type FieldError, duplicate, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label, dns1123Subdomain, qualifiedName } from '../../shared/names/names.ts';
 import { validateConditions } from '../../shared/object/validate-conditions.ts';

@@ -1,7 +1,7 @@
 // Tests the rules of definitions that dry runs cannot show: updates, warnings, and protobuf.
 import { expect, test } from 'vitest';
-import { decodeProtobuf } from '../../../apiserver/protobuf/decode-protobuf.ts';
-import { encodeProtobuf } from '../../../apiserver/protobuf/encode-protobuf.ts';
+import { decodeProtobuf } from '../../../components/apiserver/protobuf/decode-protobuf.ts';
+import { encodeProtobuf } from '../../../components/apiserver/protobuf/encode-protobuf.ts';
 import { createApiLab } from '../../../testing/api-lab.ts';
 import { DEFINITIONS, definitionManifest } from '../../../testing/definitions.ts';
 import type { Status } from '../../shared/errors/status.ts';

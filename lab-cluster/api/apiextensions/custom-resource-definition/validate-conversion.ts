@@ -1,8 +1,8 @@
 // Validates how a CustomResourceDefinition converts between versions. The paths in the errors are those of upstream's internal type.
-import { pemBlocks } from '../../../x509/pem.ts';
+import { pemBlocks } from '../../../base/x509/pem.ts';
 import { forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label } from '../../shared/names/names.ts';
-import { latinOfBase64 } from '../../shared/text/base64.ts';
+import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { validateWebhookClient } from '../../shared/validation/webhook-client.ts';
 import type { CustomResourceDefinitionSpec } from './types.ts';

@@ -5,7 +5,7 @@ import { append } from '../../shared/append.ts';
 import { duplicate, invalid, required, tooMany } from '../../shared/errors/field-errors.ts';
 import { dns1035Label } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 import { internalVersion } from './internal-form.ts';
 import { conversionProblem } from './structural.ts';

@@ -7,7 +7,7 @@ import { dns1035Label, dns1123Subdomain, pathSegment } from '../../shared/names/
 import { keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { decodedLength } from '../../shared/text/base64.ts';
+import { decodedLength } from '../../../base/text/base64.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 
 export interface APIServiceSpec {

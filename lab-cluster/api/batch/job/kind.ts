@@ -1,5 +1,5 @@
 // Job: runs pods until enough of them have succeeded.
-import { dateOf } from '../../../sim/calendar.ts';
+import { dateOf } from '../../../base/sim/calendar.ts';
 import { templateColumns } from '../../core/pod/template/columns.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../../shared/columns.ts';

@@ -1,6 +1,6 @@
 // Validates a Job's status: a finished Job stays finished, counters only grow, and the fields agree with each other.
 // Models validateJobStatus and ValidateJobStatusUpdate of pkg/apis/batch/validation, with the options of its strategy.
-import { dateOf } from '../../../sim/calendar.ts';
+import { dateOf } from '../../../base/sim/calendar.ts';
 import { type FieldError, duplicate, invalid, invalidTogether, required } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { type Errors, notNegative } from '../../shared/validation/common-rules.ts';

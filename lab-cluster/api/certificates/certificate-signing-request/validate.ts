@@ -1,7 +1,7 @@
 // Rules for CertificateSigningRequests. Models pkg/apis/certificates/validation/validation.go.
-import { parseRequest } from '../../../x509/certificate-request.ts';
-import { elementsOf } from '../../../x509/der.ts';
-import { pemBlocks } from '../../../x509/pem.ts';
+import { parseRequest } from '../../../base/x509/certificate-request.ts';
+import { elementsOf } from '../../../base/x509/der.ts';
+import { pemBlocks } from '../../../base/x509/pem.ts';
 import {
   type FieldError,
   duplicate,
@@ -13,7 +13,7 @@ import {
   tooLong,
 } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
-import { latinOfBase64 } from '../../shared/text/base64.ts';
+import { latinOfBase64 } from '../../../base/text/base64.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 import { KEY_USAGES } from './key-usages.ts';
 import type { CertificateRequestCondition, CertificateSigningRequest } from './types.ts';

@@ -1,5 +1,5 @@
 // The port on which a component answers health checks. Models the /healthz of kube-scheduler and kube-controller-manager.
-import type { Sim } from '../../../sim/sim.ts';
+import type { Sim } from '../../../base/sim/sim.ts';
 
 export const HEALTH_PORTS = { 'kube-scheduler': 10_259, 'kube-controller-manager': 10_257 } as const;
 

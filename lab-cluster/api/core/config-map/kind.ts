@@ -6,8 +6,8 @@ import { type FieldError, forbidden, invalid, tooLong } from '../../shared/error
 import { configMapKey } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
-import { decodedLength } from '../../shared/text/base64.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { decodedLength } from '../../../base/text/base64.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 
 export interface ConfigMap extends KubeObject {

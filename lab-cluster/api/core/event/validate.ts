@@ -1,7 +1,7 @@
 // Rules for Events of the core group. Models pkg/apis/core/validation/events.go.
 import { type FieldError, invalid, required } from '../../shared/errors/field-errors.ts';
 import { dns1123Subdomain, qualifiedName } from '../../shared/names/names.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import type { KubeEvent } from './types.ts';
 

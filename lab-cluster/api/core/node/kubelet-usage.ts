@@ -1,7 +1,7 @@
 // What the containers of a node use: the answer of a kubelet to the metrics server, and that of the metrics server to the API server.
 // Simplified: upstream, a metrics server reads `/metrics/resource` every 15 s, and computes averages. Here the node remembers them, so
 // that a cluster without clients that ask has nothing to do.
-import type { Micros } from '../../../sim/sim.ts';
+import type { Micros } from '../../../base/sim/sim.ts';
 
 /** Where the kubelet of a node answers the metrics server. */
 export function usageAddress(nodeName: string): string {

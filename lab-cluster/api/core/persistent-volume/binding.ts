@@ -1,6 +1,6 @@
 // The rules by which volumes and claims belong together, for the controller that binds them and for the scheduler.
 // Models component-helpers/storage/volume.
-import { invariant } from '../../../sim/invariant.ts';
+import { invariant } from '../../../base/sim/invariant.ts';
 import { compareQuantities } from '../../shared/quantities/quantity.ts';
 import { matchesSelector } from '../../shared/selectors/selector.ts';
 import { storageClassOf } from '../../storage/storage-class-name.ts';

@@ -1,6 +1,6 @@
 // Tests the columns READY, STATUS and RESTARTS of `kubectl get pods`.
 import { describe, expect, it } from 'vitest';
-import { Calendar } from '../../../sim/calendar.ts';
+import { Calendar } from '../../../base/sim/calendar.ts';
 import { printedReadiness, printedRestarts, printedStatus } from './printed-status.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { ContainerStatus, Pod, PodStatus } from './types.ts';

@@ -1,6 +1,6 @@
 // The columns READY, STATUS and RESTARTS of `kubectl get pods`. Tables, tree view and cluster view all use these functions.
 // Models pkg/printers/internalversion/printers.go printPod.
-import { dateOf } from '../../../sim/calendar.ts';
+import { dateOf } from '../../../base/sim/calendar.ts';
 import { ageOf } from '../../shared/time/age.ts';
 import { isPodReady, podCondition } from './readiness.ts';
 import type { Container } from './spec/container.ts';

@@ -1,6 +1,6 @@
 // Tests when a pod is available.
 import { expect, it } from 'vitest';
-import { Calendar } from '../../../sim/calendar.ts';
+import { Calendar } from '../../../base/sim/calendar.ts';
 import { isPodAvailable, isPodReady } from './readiness.ts';
 import type { Pod } from './types.ts';
 

@@ -1,5 +1,5 @@
 // Whether a pod is ready, available or finished. Models pkg/api/v1/pod/util.go.
-import type { Now } from '../../../sim/sim.ts';
+import type { Now } from '../../../base/sim/sim.ts';
 import type { Condition } from '../../shared/object/object.ts';
 import type { Pod } from './types.ts';
 

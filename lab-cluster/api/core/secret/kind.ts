@@ -1,6 +1,6 @@
 // Secret: like a ConfigMap, for confidential data. Its values are in base64, which is not encryption.
 // Models pkg/apis/core/validation ValidateSecret.
-import { keyPairProblem } from '../../../x509/key-pair.ts';
+import { keyPairProblem } from '../../../base/x509/key-pair.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { type FieldError, forbidden, invalid, required, tooLong } from '../../shared/errors/field-errors.ts';
@@ -10,7 +10,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { decodedLength, encodeBase64, latinOfBase64 } from '../../shared/text/base64.ts';
+import { decodedLength, encodeBase64, latinOfBase64 } from '../../../base/text/base64.ts';
 import { type Errors, follow, IMMUTABLE } from '../../shared/validation/common-rules.ts';
 
 export interface Secret extends KubeObject {

@@ -2,13 +2,13 @@
 // Models pkg/serviceaccount/{jwt,claims,legacy}.go.
 // The RSA key (RS256) is derived from a text, which `tokenKey` returns. Inside the simulation tokens are not verified, so the key
 // is computed only when a token leaves the cluster or comes from outside.
-import { slot } from '../../../sim/machine.ts';
-import { sha256Of } from '../../../sim/sha256.ts';
-import type { Now, Sim } from '../../../sim/sim.ts';
-import { latin } from '../../../x509/der.ts';
-import { modulusBytes, type RsaKey, rsaKeyFrom, rsaPublicKeyDer, rsaSign, rsaVerify } from '../../../x509/rsa.ts';
-import { base64Of, bytesOfBase64 } from '../../shared/text/base64.ts';
-import { base64Url, fromBase64Url } from '../../shared/text/base64url.ts';
+import { slot } from '../../../base/sim/machine.ts';
+import { sha256Of } from '../../../base/text/sha256.ts';
+import type { Now, Sim } from '../../../base/sim/sim.ts';
+import { latin } from '../../../base/x509/der.ts';
+import { modulusBytes, type RsaKey, rsaKeyFrom, rsaPublicKeyDer, rsaSign, rsaVerify } from '../../../base/x509/rsa.ts';
+import { base64Of, bytesOfBase64 } from '../../../base/text/base64.ts';
+import { base64Url, fromBase64Url } from '../../../base/text/base64url.ts';
 
 export const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 const LEGACY_ISSUER = 'kubernetes/serviceaccount';

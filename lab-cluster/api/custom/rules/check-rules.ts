@@ -1,6 +1,6 @@
 // Validates the `x-kubernetes-validations` of a CustomResourceDefinition: their fields, their expressions and their estimated cost.
 // Models apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go.
-import { times } from '../../../cel/estimate-call.ts';
+import { times } from '../../cel/estimate-call.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { type CompiledRule, compileRules } from './compile-rules.ts';

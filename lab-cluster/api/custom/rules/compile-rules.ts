@@ -1,9 +1,9 @@
 // Compiles the rules of one node of a schema. Models apiextensions-apiserver/pkg/apiserver/schema/cel/compilation.go.
-import { readExpression } from '../../../cel/environment.ts';
-import { estimateCost } from '../../../cel/estimate.ts';
-import { type Program, programOf } from '../../../cel/program.ts';
-import { type Expr, partsOf } from '../../../cel/syntax.ts';
-import { BOOL, type CelType, optionalType, STRING } from '../../../cel/types.ts';
+import { readExpression } from '../../cel/environment.ts';
+import { estimateCost } from '../../cel/estimate.ts';
+import { type Program, programOf } from '../../cel/program.ts';
+import { type Expr, partsOf } from '../../cel/syntax.ts';
+import { BOOL, type CelType, optionalType, STRING } from '../../cel/types.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
 import { celTypeOf, maxSizeAt } from './schema-types.ts';
 

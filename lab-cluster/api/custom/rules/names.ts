@@ -1,5 +1,5 @@
 // The names by which rules select properties: `x-y` is `x__dash__y`, `if` is `__if__`. Models apiserver/pkg/cel/escaping.go.
-import { isReservedWord } from '../../../cel/environment.ts';
+import { isReservedWord } from '../../cel/environment.ts';
 
 const WORDS = new Map([
   ['__', 'underscores'],

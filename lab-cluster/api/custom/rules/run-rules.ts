@@ -1,10 +1,10 @@
 // Runs the `x-kubernetes-validations` of a schema on a custom resource, or on a default value.
 // Models apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
-import { CelError, CelOptional, NONE, type Value } from '../../../cel/values.ts';
+import { CelError, CelOptional, NONE, type Value } from '../../cel/values.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
 import { duplicate, type FieldError, forbidden, goQuote, invalid, printFieldErrors, required } from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { correlate, type Correlation } from '../schema/correlation.ts';
 import type { CompiledRule } from './compile-rules.ts';
 import { validFieldPath } from './field-path.ts';

@@ -1,5 +1,5 @@
 // The CEL type of a structural schema, and the sizes that its values can have. Models apiserver/pkg/cel/common/schemas.go.
-import { isReservedWord } from '../../../cel/environment.ts';
+import { isReservedWord } from '../../cel/environment.ts';
 import {
   BOOL,
   BYTES,
@@ -13,9 +13,9 @@ import {
   STRING,
   structType,
   TIMESTAMP,
-} from '../../../cel/types.ts';
+} from '../../cel/types.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { escapedName, propertyName } from './names.ts';
 
 const MAX_REQUEST_BYTES = 3 * 1024 * 1024;

@@ -1,13 +1,13 @@
 // Converts the values of a custom resource to CEL values of the types that their schema declares.
 // Models apiserver/pkg/cel/common/valuesunstructured.go.
-import { parseTimestamp } from '../../../cel/functions/time.ts';
-import { unorderedList } from '../../../cel/unordered-lists.ts';
-import { CelDuration, CelError, CelMap, fromJson, isEqual, type Value } from '../../../cel/values.ts';
+import { parseTimestamp } from '../../cel/functions/time.ts';
+import { unorderedList } from '../../cel/unordered-lists.ts';
+import { CelDuration, CelError, CelMap, fromJson, isEqual, type Value } from '../../cel/values.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
-import { bytesOfBase64, firstIllegalByte, isBase64 } from '../../shared/text/base64.ts';
+import { bytesOfBase64, firstIllegalByte, isBase64 } from '../../../base/text/base64.ts';
 import { durationNanos } from '../schema/duration-format.ts';
 import { escapedName, propertyName } from './names.ts';
 import { asSeen, elementSchema, propertySchema } from './schema-types.ts';

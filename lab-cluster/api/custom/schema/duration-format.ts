@@ -1,7 +1,7 @@
 // Reads a string of the format `duration`: Go's form, such as `1h30m`, or one with words, such as `3 days`.
 // Models kube-openapi/pkg/validation/strfmt/duration.go.
-import { parseDuration } from '../../../cel/functions/time.ts';
-import { CelDuration } from '../../../cel/values.ts';
+import { parseDuration } from '../../cel/functions/time.ts';
+import { CelDuration } from '../../cel/values.ts';
 
 const LONGEST_GO_DURATION = 100;
 const SECOND = 1_000_000_000n;

@@ -1,6 +1,6 @@
 // Validates names as Kubernetes does. Each function returns the error messages, and an empty list for a valid name.
 // Models staging/src/k8s.io/apimachinery/pkg/util/validation/validation.go.
-import { utf8Length } from '../text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 
 const LABEL_FMT = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const SUBDOMAIN_FMT = `${LABEL_FMT}(\\.${LABEL_FMT})*`;

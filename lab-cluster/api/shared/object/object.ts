@@ -17,7 +17,7 @@ export interface ObjectMeta {
   /** The etcd revision of the last change, in decimal. */
   readonly resourceVersion: string;
   readonly generation?: number;
-  /** The date in the cluster (`sim/calendar.ts`), in RFC 3339 with whole seconds, in UTC. */
+  /** The date in the cluster (`base/sim/calendar.ts`), in RFC 3339 with whole seconds, in UTC. */
   readonly creationTimestamp: string;
   readonly deletionTimestamp?: string;
   readonly deletionGracePeriodSeconds?: number;

@@ -1,7 +1,7 @@
 // Validates `metav1.Condition`, which newer kinds have in their status. Models apimachinery/pkg/apis/meta/v1/validation ValidateConditions.
 import { duplicate, invalid, notSupported, required, tooLong } from '../errors/field-errors.ts';
 import { conditionReason, qualifiedName } from '../names/names.ts';
-import { utf8Length } from '../text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { type Errors, follow } from '../validation/common-rules.ts';
 import type { Condition } from './object.ts';
 

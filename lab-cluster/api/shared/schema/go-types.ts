@@ -1,4 +1,4 @@
-// Reads the facts about each field of Kubernetes' Go types from go-types.json, which .ci/generate-go-types.mjs writes.
+// Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate-go-types.mjs writes.
 import data from './go-types.json' with { type: 'json' };
 
 export interface GoField {

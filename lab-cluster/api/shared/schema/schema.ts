@@ -5,7 +5,7 @@ import { nearestName } from '../names/nearest-name.ts';
 import { ManagedFieldsList } from '../object/managed-fields.ts';
 import { sortedValue } from '../object/sorted-value.ts';
 import { QUANTITY_SHAPE_PROBLEM, parseQuantity, roundedUp, spellQuantity } from '../quantities/quantity.ts';
-import { base64Of, firstIllegalByte, isBase64 } from '../text/base64.ts';
+import { base64Of, firstIllegalByte, isBase64 } from '../../../base/text/base64.ts';
 import { type GoTimeType, readGoTime } from '../time/go-time.ts';
 import { converterMessage } from './converter-message.ts';
 import { type Path, printPath } from './field-path.ts';

@@ -1,5 +1,5 @@
 // Prints an age like kubectl: 5s, 3m12s, 4d. Models pkg/util/duration HumanDuration.
-import { dateOf } from '../../../sim/calendar.ts';
+import { dateOf } from '../../../base/sim/calendar.ts';
 
 /** `dateUs` is the current date in microseconds since 1970. Prints `<unknown>` if the time is absent, as in tables. */
 export function ageOf(time: string | null | undefined, dateUs: number): string {

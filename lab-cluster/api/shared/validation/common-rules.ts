@@ -3,7 +3,7 @@ import { type FieldError, forbidden, invalid, required, tooLong } from '../error
 import { dns1123Subdomain, labelValue, percentString, qualifiedName } from '../names/names.ts';
 import { deepEqual } from '../object/equal-and-clone.ts';
 import type { LabelSelector } from '../selectors/label-selector.ts';
-import { utf8Length } from '../text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 
 export type Errors = FieldError[];
 type Labels = Readonly<Record<string, string>>;

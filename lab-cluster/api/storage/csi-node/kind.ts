@@ -9,7 +9,7 @@ import { qualifiedName } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { type Errors, follow, IMMUTABLE, NOT_NEGATIVE } from '../../shared/validation/common-rules.ts';
 
 export interface CSINodeDriver {

@@ -12,7 +12,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { utf8Length } from '../../shared/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { type Errors, follow, IMMUTABLE } from '../../shared/validation/common-rules.ts';
 
 export interface VolumeError {

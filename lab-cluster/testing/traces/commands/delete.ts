@@ -1,7 +1,7 @@
 // kubectl delete and wait.
 import type { Condition, KubeObject } from '../../../api/shared/object/object.ts';
 import { flagOf } from '../command-line.ts';
-import { valueAt } from '../../../kubectl/values.ts';
+import { valueAt } from '../../../clients/kubectl/values.ts';
 import { defineCommand, targetsOf } from '../define-command.ts';
 import { namedManifests } from './manifests.ts';
 

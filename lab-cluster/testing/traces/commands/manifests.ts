@@ -1,10 +1,10 @@
 // Commands with a manifest: apply, create and replace.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { lastApplied } from '../../../kubectl/apply-object.ts';
-import { applyManifests, flattenLists } from '../../../kubectl/apply.ts';
-import { readObjects } from '../../../kubectl/read-objects.ts';
-import { RestMapper } from '../../../kubectl/resources.ts';
-import { sortedJson } from '../../../kubectl/values.ts';
+import { lastApplied } from '../../../clients/kubectl/apply-object.ts';
+import { applyManifests, flattenLists } from '../../../clients/kubectl/apply.ts';
+import { readObjects } from '../../../clients/kubectl/read-objects.ts';
+import { RestMapper } from '../../../clients/kubectl/resources.ts';
+import { sortedJson } from '../../../clients/kubectl/values.ts';
 import { type CommandLine, flagOf } from '../command-line.ts';
 import { defineCommand, kindNamed, type TargetName } from '../define-command.ts';
 import type { Terminal } from '../terminal.ts';

@@ -5,7 +5,7 @@ import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
-import { lastApplied } from '../../../kubectl/apply-object.ts';
+import { lastApplied } from '../../../clients/kubectl/apply-object.ts';
 import { type CommandLine, flagOf } from '../command-line.ts';
 import { defineCommand, kindNamed, targetsOf } from '../define-command.ts';
 import type { Terminal } from '../terminal.ts';

@@ -1,5 +1,5 @@
 // The methods of arrays.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { itemsOf } from '../iteration.ts';
 import { isTrue, toNumber, toText } from '../operators.ts';
 import type { Realm } from '../realm.ts';

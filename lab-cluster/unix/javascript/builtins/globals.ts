@@ -1,6 +1,6 @@
 // The global objects of JavaScript: Object, Array, Math, JSON, Promise …
-import { parseDateMs } from '../../../sim/parse-date.ts';
-import type { Task } from '../../../sim/sim.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { decodeBase64 } from '../../text/base64.ts';
 import { base64Of } from '../../tools/network/base64-text.ts';

@@ -1,5 +1,5 @@
 // What Node adds to JavaScript: console, process, timers, fetch.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import type { Signal } from '../../program.ts';
 import { formatLog } from '../inspect.ts';

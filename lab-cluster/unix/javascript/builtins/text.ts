@@ -1,5 +1,5 @@
 // The methods of strings.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toText } from '../operators.ts';
 import type { Realm } from '../realm.ts';
 import { JsFunction, JsPattern, type Value } from '../values.ts';

@@ -1,5 +1,5 @@
 // Event emitters, which servers, requests and responses are.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toText } from '../operators.ts';
 import type { Realm } from '../realm.ts';
 import { JsFunction, JsObject, Thrown, type Value } from '../values.ts';

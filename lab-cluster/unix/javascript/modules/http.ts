@@ -1,6 +1,6 @@
 // The modules http and https, and `fetch`.
-import type { Task } from '../../../sim/sim.ts';
-import { Promised } from '../../../sim/task.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';

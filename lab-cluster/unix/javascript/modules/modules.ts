@@ -1,5 +1,5 @@
 // What `require` and `import` find: modules of Node, JSON files, and the program's own files.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { parseJson } from '../builtins/json.ts';
 import { getProperty } from '../properties.ts';

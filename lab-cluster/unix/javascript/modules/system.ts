@@ -1,5 +1,5 @@
 // The modules fs, os, path, child_process, util and timers/promises.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Attempt, OpenFile } from '../../open-file.ts';

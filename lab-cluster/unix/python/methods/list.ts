@@ -1,5 +1,5 @@
 // The methods of list and tuple.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { raise, typeName } from '../errors.ts';
 import { sortItems } from '../items.ts';
 import { itemsOf } from '../iteration.ts';

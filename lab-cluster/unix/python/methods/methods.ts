@@ -1,5 +1,5 @@
 // How the methods of Python's own types are written.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { raise, typeName } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import type { Named, Value } from '../values.ts';

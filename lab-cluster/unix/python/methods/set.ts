@@ -1,5 +1,5 @@
 // The methods of set and frozenset.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { raise } from '../errors.ts';
 import { itemsOf } from '../iteration.ts';
 import { ofSets } from '../operators.ts';

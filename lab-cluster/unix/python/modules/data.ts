@@ -1,5 +1,5 @@
 // The modules json, random, math and base64.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toText } from '../../bytes.ts';
 import { decodeBase64 } from '../../text/base64.ts';
 import { base64Of } from '../../tools/network/base64-text.ts';

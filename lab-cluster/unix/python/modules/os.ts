@@ -1,5 +1,5 @@
 // The modules os and os.path.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
 import type { FileFacts } from '../../files/files.ts';
 import type { Signal } from '../../program.ts';

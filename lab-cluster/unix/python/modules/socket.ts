@@ -1,5 +1,5 @@
 // The module socket, and how `urllib.request` sends a request.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
 import { exchange } from '../../http/client.ts';
 import { hostWithPort, parseUrl } from '../../http/url.ts';

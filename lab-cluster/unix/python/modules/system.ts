@@ -1,5 +1,5 @@
 // The modules sys, time, signal, threading and subprocess.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
 import type { Child, OpenFile, Process } from '../../program.ts';
 import { readAll } from '../../read-all.ts';

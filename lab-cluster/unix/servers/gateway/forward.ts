@@ -1,5 +1,5 @@
 // Answers the requests to a proxy's listeners, as its routing table says.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import type { HttpRequest, HttpResponse } from '../../http/server.ts';
 import type { Process } from '../../program.ts';

@@ -1,6 +1,6 @@
 // The proxy of a Gateway. It knows nothing of the API server: its controller sends it a routing table, and it opens the ports of that table.
 // It keeps the last table while the controller is away.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { type HttpRequest, type HttpResponse, serveHttp, textResponse } from '../../http/server.ts';
 import type { Connection } from '../../network.ts';
 import type { Child, Process } from '../../program.ts';

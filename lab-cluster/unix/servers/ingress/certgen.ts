@@ -1,6 +1,6 @@
 // kube-webhook-certgen: stores a certificate for a webhook in a Secret, and writes its authority into the webhook's configuration.
 // Simplified: the certificate is that of the cluster's authority, because TLS in the lab shows none.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { defineServer } from '../../tool.ts';
 import { optionValue } from '../option-values.ts';

@@ -1,6 +1,6 @@
 // ingress-nginx: routes requests as the Ingresses of the cluster say. It reads them from the API server, like any other client.
 // Simplified: it asks every 10 s and before it answers, instead of watching.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import { type HttpRequest, type HttpResponse, jsonResponse, textResponse } from '../../http/server.ts';
 import type { Bytes, Process } from '../../program.ts';

@@ -1,5 +1,5 @@
 // Reads the Ingresses that belong to a controller, and the Services and endpoints behind them.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { type Certificate, readCertificate } from '../../sockets/certificate.ts';
 import { decodeBase64 } from '../../text/base64.ts';
 import type { ApiClient } from './api-client.ts';

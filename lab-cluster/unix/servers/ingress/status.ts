@@ -1,5 +1,5 @@
 // Writes the controller's address into the status of its Ingresses, and an event for each new one.
-import type { Now, Task } from '../../../sim/sim.ts';
+import type { Now, Task } from '../../../base/sim/sim.ts';
 import type { ApiClient } from './api-client.ts';
 import { type Address, type IngressObject, type IngressState, keyOf, type ServiceObject } from './objects.ts';
 

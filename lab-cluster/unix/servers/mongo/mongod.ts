@@ -1,6 +1,6 @@
 // mongod: keeps documents for mongosh, in a file of its data folder.
 // Simplified: it runs what people type into mongosh, and sends what mongosh prints. It does not speak the protocol of MongoDB.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { serveConnections } from '../../sockets/serve-connections.ts';

@@ -1,5 +1,5 @@
 // The access log: for each request a line in the format that the configuration names.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { HttpResponse } from '../../http/server.ts';
 import type { Bytes } from '../../program.ts';
 import { ConfigurationError } from './configuration.ts';

@@ -1,5 +1,5 @@
 // Answers a request as nginx's configuration says: chooses the server and location, and follows internal redirects.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { fileResponse } from '../../http/file-response.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import { encodePath, normalPath } from '../../http/paths.ts';

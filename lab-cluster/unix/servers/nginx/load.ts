@@ -1,5 +1,5 @@
 // Makes the virtual servers of nginx from its configuration, and checks what nginx checks when it starts.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { parseUrl } from '../../http/url.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { isLoopback } from '../../sockets/loopback.ts';

@@ -1,5 +1,5 @@
 // nginx: the web server and proxy, with the configuration and files of its container.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { type HttpRequest, type HttpResponse, serveHttp } from '../../http/server.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { serveConnections } from '../../sockets/serve-connections.ts';

@@ -1,5 +1,5 @@
 // `proxy_pass`: sends the request to another server and returns its answer.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { exchange } from '../../http/client.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import { encodePath } from '../../http/paths.ts';

@@ -1,5 +1,5 @@
 // The channels of Redis: messages go to the clients that listen at that moment.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes } from '../../program.ts';
 import { encodeReply, type Reply } from './protocol.ts';

@@ -1,5 +1,5 @@
 // The protocol of Redis (RESP 2), between its server, redis-cli and other clients.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import { LineReader } from '../../text/line-reader.ts';
 

@@ -1,6 +1,6 @@
 // redis-server: keeps keys in memory. A replica passes reads on to its leader, so that both have the same keys.
-import type { Task } from '../../../sim/sim.ts';
-import { Signal as Wakeup } from '../../../sim/task.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { Signal as Wakeup } from '../../../base/sim/task.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { withDeadline } from '../../sockets/deadline.ts';

@@ -1,6 +1,6 @@
 // Keeps the keys of a Redis server in the files of its folder, so that they survive a restart: a dump, and with `appendonly` every write.
 // Simplified: both files contain the commands that create the keys. A real dump is binary.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { contentFile } from '../../files/open-regular-file.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { floatText } from './command.ts';

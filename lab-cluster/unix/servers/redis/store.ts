@@ -1,5 +1,5 @@
 // The keys of a Redis server, with the times at which they expire.
-import type { Now } from '../../../sim/sim.ts';
+import type { Now } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 
 export type Value = Bytes | Bytes[] | Map<Bytes, Bytes> | Set<Bytes> | SortedSet;

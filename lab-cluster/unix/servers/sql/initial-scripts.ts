@@ -1,5 +1,5 @@
 // Fills the tables of a new database server with the scripts that the official images run once.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../program.ts';
 import { runStatement, splitStatements, type SqlSession } from './statement.ts';
 import { SqlError } from './errors.ts';

@@ -1,5 +1,5 @@
 // A connection to a MySQL server, for its clients and for applications that keep their data there.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { openConnection, type OpenConnection } from '../../sockets/descriptors.ts';
 import { resolveHost } from '../../sockets/resolver.ts';

@@ -1,5 +1,5 @@
 // mysqld: speaks MySQL's protocol, so that other clients than mysql can use it too.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { BlockHash } from '../../digest/block-hash.ts';
 import { sha1 } from '../../digest/sha1.ts';
 import type { Connection } from '../../network.ts';

@@ -1,5 +1,5 @@
 // Numbers as binary protocols send them, and a reader that waits for a given number of bytes.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 
 /** The most significant byte first, as PostgreSQL sends numbers. */

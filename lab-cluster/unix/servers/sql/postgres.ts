@@ -1,5 +1,5 @@
 // postgres: speaks version 3 of PostgreSQL's protocol, so that other clients than psql can use it too.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { serveConnections } from '../../sockets/serve-connections.ts';

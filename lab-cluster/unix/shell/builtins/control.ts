@@ -1,5 +1,5 @@
 // Builtins that decide what runs next: `break`, `return`, `exit`, `eval`, `exec`, `.`, `command`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError, ShellExit } from '../errors.ts';

@@ -1,5 +1,5 @@
 // Builtins for the current folder: `cd`, `pwd`, and bash's `pushd`, `popd` and `dirs`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';

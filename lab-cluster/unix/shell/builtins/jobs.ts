@@ -1,5 +1,5 @@
 // Builtins for processes: `wait`, `jobs`, `kill`, `fg`, `bg`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Signal } from '../../program.ts';
 import { signalNumbers } from '../../system/signals.ts';

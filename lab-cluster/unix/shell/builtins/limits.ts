@@ -1,5 +1,5 @@
 // `ulimit`: prints and remembers the limits of a process. Simplified: nothing enforces them.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import type { Shell } from '../shell.ts';

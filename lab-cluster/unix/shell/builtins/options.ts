@@ -1,5 +1,5 @@
 // Builtins for the shell's own settings: `set`, `shopt`, `alias`, `umask`, `ulimit`, `trap`, `times`, `help`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { signalNumbers } from '../../system/signals.ts';
 import { ShellError } from '../errors.ts';

@@ -1,5 +1,5 @@
 // Builtins that also exist as programs: `echo`, `printf`, `test` and `[`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Builtin, Shell } from '../shell.ts';
 import { echo, plainEcho } from './echo.ts';

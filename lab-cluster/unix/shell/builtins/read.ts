@@ -1,5 +1,5 @@
 // Builtins that read input and options: `read`, `getopts`, and bash's `mapfile`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import { type LineOptions, readLine, readLineInTime } from '../run/read-line.ts';

@@ -1,5 +1,5 @@
 // Builtins that change variables: `export`, `readonly`, `local`, `declare`, `unset`, `set`, `shift`, `let`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import { calculate } from '../expand/arithmetic.ts';

@@ -1,5 +1,5 @@
 // Expands words: `~`, parameters, commands and arithmetic, then fields and file names.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Shell } from '../shell.ts';
 import type { Word, WordPart } from '../syntax.ts';

@@ -1,5 +1,5 @@
 // Expands a parameter: a variable, `$1`, `$@`, `$?`, an array, and the operations in `${…}`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import { OPTION_LETTERS, type OptionName, type Shell } from '../shell.ts';

@@ -1,5 +1,5 @@
 // Asks a program what its next argument can be, as bash does for programs that are built with cobra, such as kubectl.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import { readAll } from '../../read-all.ts';
 import type { Shell } from '../shell.ts';

@@ -1,5 +1,5 @@
 // Runs what a user types: prompts, reads commands until they are complete, and continues after errors.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import { parse } from '../parse/parse.ts';

@@ -1,5 +1,5 @@
 // Reads keys from a terminal in raw mode: characters, and the escape sequences of arrows and other keys.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 
 export type KeyName =

@@ -1,5 +1,5 @@
 // Assigns values to variables, elements and arrays.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { arithmeticVariables, expandArithmetic, expandFields, expandText } from '../expand/expand.ts';
 import { calculate } from '../expand/arithmetic.ts';

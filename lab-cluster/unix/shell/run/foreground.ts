@@ -1,5 +1,5 @@
 // Job control: commands that a user types have a process group of their own, so that Ctrl-C and Ctrl-Z reach only that.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Child } from '../../program.ts';
 import { codeOfSignal } from '../../system/signals.ts';
 import type { Job, Shell } from '../shell.ts';

@@ -1,6 +1,6 @@
 // What a shell knows of the background commands that it started.
-import { invariant } from '../../../sim/invariant.ts';
-import type { Task } from '../../../sim/sim.ts';
+import { invariant } from '../../../base/sim/invariant.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Child, Signal } from '../../program.ts';
 import type { Job, Shell } from '../shell.ts';
 

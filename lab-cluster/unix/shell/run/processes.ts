@@ -1,5 +1,5 @@
 // Runs commands in processes of their own: subshells, pipelines, background jobs and substitutions.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Child, OpenFile, StartOptions } from '../../program.ts';
 import { readAll } from '../../read-all.ts';

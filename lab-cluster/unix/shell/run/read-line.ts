@@ -1,5 +1,5 @@
 // Reads one line of an input that others read too, so nothing after its end may be taken.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import type { Shell } from '../shell.ts';
 

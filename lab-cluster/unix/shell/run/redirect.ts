@@ -1,5 +1,5 @@
 // Connects descriptors to files for one command, or for good.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Attempt, Errno, OpenOptions } from '../../files/files.ts';
 import type { Bytes, OpenFile } from '../../program.ts';

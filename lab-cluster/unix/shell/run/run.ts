@@ -1,6 +1,6 @@
 // Runs commands of every kind.
-import type { Task } from '../../../sim/sim.ts';
-import { finished } from '../../../sim/task.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { finished } from '../../../base/sim/task.ts';
 import { RedirectError, ShellError, ShellExit } from '../errors.ts';
 import { expandArithmetic, expandFields, expandPattern, expandText } from '../expand/expand.ts';
 import { compilePattern, matches } from '../expand/pattern.ts';

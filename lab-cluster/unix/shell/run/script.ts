@@ -1,5 +1,5 @@
 // Runs the lines of a parsed script, and reports its syntax error after the lines before it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { ShellError } from '../errors.ts';
 import type { Place, Shell } from '../shell.ts';
 import type { Script } from '../syntax.ts';

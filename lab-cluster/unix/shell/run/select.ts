@@ -1,5 +1,5 @@
 // Runs bash's `select`: prints a numbered list, reads a number, and runs the body with the chosen word.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Shell } from '../shell.ts';
 import { readLine } from './read-line.ts';

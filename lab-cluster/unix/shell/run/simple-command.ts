@@ -1,5 +1,5 @@
 // Runs a simple command: expands it, connects its files, and finds the function, builtin or program of its name.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Errno } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';

@@ -1,5 +1,5 @@
 // Evaluates bash's `[[ … ]]`: words are not split, and `==` and `=~` match patterns.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { calculate } from '../expand/arithmetic.ts';
 import { arithmeticVariables, expandPattern, expandText } from '../expand/expand.ts';

@@ -1,5 +1,5 @@
 // Measures commands for the keyword `time`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Shell } from '../shell.ts';
 

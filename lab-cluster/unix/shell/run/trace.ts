@@ -1,5 +1,5 @@
 // Prints commands before they run, as `set -x` asks for it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { quote } from '../expand/edit.ts';
 import type { Shell } from '../shell.ts';

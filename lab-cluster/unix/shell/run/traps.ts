@@ -1,5 +1,5 @@
 // Runs the commands that `trap` has set, and ends shells.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Signal } from '../../program.ts';
 import { ShellError, ShellExit } from '../errors.ts';
 import { parse } from '../parse/parse.ts';

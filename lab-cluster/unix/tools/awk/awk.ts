@@ -1,5 +1,5 @@
 // awk: runs a program for each line of its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Options } from '../../text/options.ts';
 import { UsageFailure } from '../../text/tool-failure.ts';

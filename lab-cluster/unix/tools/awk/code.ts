@@ -1,5 +1,5 @@
 // Compiled code. Most of it never waits and runs as plain functions, which is several times faster than a generator for each operator.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 
 export type Code<T> =
   | { readonly now: () => T; readonly wait?: undefined }

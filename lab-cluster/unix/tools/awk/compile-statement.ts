@@ -1,5 +1,5 @@
 // Turns awk's statements into functions, and runs them.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import { type Code, choose, lift, liftAll, runCode } from './code.ts';
 import { compileKey, compileTest, findCell, type Scope } from './scope.ts';

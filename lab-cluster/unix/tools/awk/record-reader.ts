@@ -1,5 +1,5 @@
 // Cuts a stream into records. RS may change between two of them.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 import { awkRegex } from './patterns.ts';

@@ -1,5 +1,5 @@
 // Runs an awk program: BEGIN, the rules for each record, END.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import { type Code, lift, runCode } from './code.ts';

@@ -1,5 +1,5 @@
 // The state of a running awk program: variables, the current record, and its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

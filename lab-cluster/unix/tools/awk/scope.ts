@@ -1,5 +1,5 @@
 // What compiled code shares: the runtime, the parameters of its function, and the places that expressions name.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Regex } from '../../text/regex/regex.ts';
 import { type Code, lift, liftAll } from './code.ts';

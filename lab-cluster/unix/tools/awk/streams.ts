@@ -1,5 +1,5 @@
 // The files and commands that an awk program reads and writes besides its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Child, OpenFile } from '../../program.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

@@ -1,5 +1,5 @@
 // bc: a calculator with as many digits as needed.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';

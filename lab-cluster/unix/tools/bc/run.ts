@@ -1,5 +1,5 @@
 // Runs a bc program.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 import {

@@ -1,5 +1,5 @@
 // diff: compares files or folders line by line. busybox's knows only the unified format.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import { lowerCase } from '../../text/line-pattern.ts';

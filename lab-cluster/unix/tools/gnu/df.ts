@@ -1,5 +1,5 @@
 // df of the GNU system: prints how full the file systems are.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { MountFacts } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';

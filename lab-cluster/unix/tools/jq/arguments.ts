@@ -1,5 +1,5 @@
 // The options of jq that take two arguments or set variables, which getopt cannot read.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toText } from '../../bytes.ts';
 import type { Bytes } from '../../program.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

@@ -1,5 +1,5 @@
 // jq's functions for dates. All are in UTC.
-import { parseDateMs } from '../../../sim/parse-date.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { formatTime } from '../shared/time-text.ts';
 import type { Builtin } from './items.ts';
 import { isArray, JqError, type Json, typeOf } from './json.ts';

@@ -1,5 +1,5 @@
 // The values that jq reads: from files or standard input, as JSON or as lines of text.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toText } from '../../bytes.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, OpenFile } from '../../program.ts';

@@ -1,5 +1,5 @@
 // jq: runs a filter for each JSON value of its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
 import type { Bytes } from '../../program.ts';
 import type { Options } from '../../text/options.ts';

@@ -1,5 +1,5 @@
 // amqp-declare-queue, amqp-publish, amqp-get and amqp-consume: the clients with which tutorials use RabbitMQ.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import { contentFile } from '../../files/open-regular-file.ts';
 import type { Bytes, Process } from '../../program.ts';

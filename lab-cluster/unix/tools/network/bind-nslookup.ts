@@ -1,5 +1,5 @@
 // nslookup of BIND, which comes with dig: it uses the search list for every name.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { DnsRecord, DnsReply } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { askServers, isAddress, namesToTry, resolverSettings, resolveHost } from '../../sockets/resolver.ts';

@@ -1,5 +1,5 @@
 // dig and host: ask a DNS server, and print its answer in full or in words.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { DnsRecord, DnsReply } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { askServers, isAddress, namesToTry, resolveHost, resolverSettings } from '../../sockets/resolver.ts';

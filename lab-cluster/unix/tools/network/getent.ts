@@ -1,5 +1,5 @@
 // getent: looks hosts, users and groups up as the C library does it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { askServers, isAddress, resolverSettings, resolveHost } from '../../sockets/resolver.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';

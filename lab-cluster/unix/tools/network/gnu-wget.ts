@@ -1,5 +1,5 @@
 // GNU Wget: downloads a page, tries again after timeouts, and has an exit code for each kind of failure.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
 import { headerOf } from '../../http/message.ts';

@@ -1,5 +1,5 @@
 // httpd of busybox: serves the files of a folder, and runs the scripts in its cgi-bin.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { fileResponse } from '../../http/file-response.ts';
 import { normalPath } from '../../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../../http/server.ts';

@@ -1,5 +1,5 @@
 // mongosh and the older mongo: send what people type to a MongoDB server, and print its answers.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { MONGO_PORT } from '../../servers/mongo/mongod.ts';

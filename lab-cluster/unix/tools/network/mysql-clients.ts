@@ -1,5 +1,5 @@
 // mysql and mysqladmin, the clients of MySQL.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { connectMysql, type MysqlClient, MysqlError, type QueryResult } from '../../servers/sql/mysql-client.ts';
 import { MYSQL_PORT, mysqlVersion } from '../../servers/sql/mysql.ts';

@@ -1,5 +1,5 @@
 // nc of busybox and of OpenBSD: opens a connection, or waits for one, and connects it with its own input and output or with a program.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Connection, Protocol } from '../../network.ts';
 import type { Bytes } from '../../program.ts';

@@ -1,5 +1,5 @@
 // nslookup of busybox: asks a DNS server for a name or address.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { DnsRecord } from '../../network.ts';
 import type { Bytes } from '../../program.ts';
 import { askServers, isAddress, resolverSettings, resolveHost } from '../../sockets/resolver.ts';

@@ -1,5 +1,5 @@
 // nslookup of busybox before 1.29: it resolves a name as all programs do, and looks up the names of the addresses.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { askServers, isAddress, namesToTry, resolverSettings } from '../../sockets/resolver.ts';
 import { reverseName } from './reverse-name.ts';

@@ -1,5 +1,5 @@
 // ping of busybox and of iputils, and traceroute of busybox.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { parseCount, parseDecimal } from '../../text/numbers.ts';

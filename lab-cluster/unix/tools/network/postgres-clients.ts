@@ -1,5 +1,5 @@
 // psql and pg_isready, the clients of PostgreSQL.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { bigEndian, numberOf, PacketReader } from '../../servers/sql/packets.ts';

@@ -1,5 +1,5 @@
 // redis-cli: sends commands to a Redis server, from its arguments or from its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { encodeReply, type Reply, RespReader } from '../../servers/redis/protocol.ts';

@@ -1,5 +1,5 @@
 // Copies standard input to a connection and the connection to standard output, as nc and telnet do it.
-import type { Task, Timer } from '../../../sim/sim.ts';
+import type { Task, Timer } from '../../../base/sim/sim.ts';
 import type { Connection } from '../../network.ts';
 import type { Process } from '../../program.ts';
 

@@ -1,5 +1,5 @@
 // wget of busybox: downloads a page, and prints its messages.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
 import { headerOf } from '../../http/message.ts';

@@ -1,5 +1,5 @@
 // The lines that sed reads: of all files as one stream, or of one file at a time.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { LineReader } from '../../text/line-reader.ts';

@@ -1,5 +1,5 @@
 // Where sed writes: standard output or the edited file, and the files of `w`.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import { errorText } from '../../files/error-text.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

@@ -1,5 +1,5 @@
 // Runs a sed script over the lines of its input.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { Regex } from '../../text/regex/regex.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

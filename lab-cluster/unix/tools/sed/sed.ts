@@ -1,5 +1,5 @@
 // sed: edits a stream of lines with a script, or files in place.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Options } from '../../text/options.ts';

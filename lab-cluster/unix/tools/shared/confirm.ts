@@ -1,5 +1,5 @@
 // Asks the user before a tool overwrites or removes something.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 

@@ -1,5 +1,5 @@
 // Copies a file, or a folder with everything in it, for cp and mv.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Errno, FileFacts } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';

@@ -1,5 +1,5 @@
 // The expressions of find: tests, actions, and how they are connected.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { parseCount } from '../../text/numbers.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';

@@ -1,5 +1,5 @@
 // What the parts of find share.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { FileFacts } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';
 

@@ -1,5 +1,5 @@
 // Calls a function for a path, and with -R for everything below it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 import { joinPath } from './paths.ts';

@@ -1,5 +1,5 @@
 // Opens and reads files, for tools that report folders, and that do not look at each line.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Attempt } from '../../files/files.ts';
 import type { Bytes, OpenFile } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';

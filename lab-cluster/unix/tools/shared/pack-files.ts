@@ -1,5 +1,5 @@
 // Writes files and folders into a tar archive.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { padded, type TarEntry, writeHeader } from '../../archive/tar-header.ts';
 import { compress } from '../../compress/gzip-format.ts';
 import { errorText } from '../../files/error-text.ts';

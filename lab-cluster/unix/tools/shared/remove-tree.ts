@@ -1,5 +1,5 @@
 // Removes a file, or a folder with everything in it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';

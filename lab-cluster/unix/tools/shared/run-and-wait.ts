@@ -1,5 +1,5 @@
 // Runs a command for another tool: find, xargs, env, time.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, StartOptions } from '../../program.ts';
 import type { ToolIo } from '../../text/tool-io.ts';

@@ -1,5 +1,5 @@
 // Durations as sleep and timeout read them, and waiting for a child with a limit.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Child, Process } from '../../program.ts';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };

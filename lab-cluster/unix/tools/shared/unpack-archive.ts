@@ -1,5 +1,5 @@
 // Lists a tar archive, or creates the files in it.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { TarEntry } from '../../archive/tar-header.ts';
 import { TarReader, type TarStep } from '../../archive/tar-reader.ts';
 import { decompress, GZIP_START } from '../../compress/gzip-format.ts';

@@ -1,5 +1,5 @@
 // Workers that use CPU time and memory, for the programs that put load on a machine. They need few events.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Process, Program } from '../../program.ts';
 
 /** How long a worker computes before it looks again at what it should do. */

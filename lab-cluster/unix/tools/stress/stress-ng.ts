@@ -1,5 +1,5 @@
 // stress-ng: like stress, with more options and percentages. Simplified: all kinds of workers but `vm` and those of disks compute.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process, Program } from '../../program.ts';
 import { defineTool } from '../../tool.ts';
 import { parseBytes, parseTimeMs } from './amounts.ts';

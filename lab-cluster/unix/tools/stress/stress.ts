@@ -1,5 +1,5 @@
 // stress: puts load on CPU, memory and disk with workers.
-import type { Task } from '../../../sim/sim.ts';
+import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { type Options, type OptionSpec, parseOptions } from '../../text/options.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';

@@ -2,7 +2,7 @@
 // Models ComputeHash of pkg/controller/controller_utils.go.
 import { fnv32a, safeEncode } from '../../../shared/go/hash.ts';
 import { spewed } from '../../../shared/go/spew.ts';
-import { utf8Bytes } from '../../../shared/text/utf8.ts';
+import { utf8Bytes } from '../../../../base/text/utf8.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 
 /** The label that ties a Deployment's ReplicaSet to its pods. */

@@ -2,7 +2,7 @@
 // Models pkg/apis/core/validation ValidateSecurityContext and validatePodSpecSecurityContext.
 import { duplicate, invalid, notSupported, required, tooLong } from '../../../shared/errors/field-errors.ts';
 import { internalForm } from '../../../shared/go/internal-form.ts';
-import { utf8Length } from '../../../shared/text/utf8.ts';
+import { utf8Length } from '../../../../base/text/utf8.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
 import type { SecurityContext } from '../spec/container.ts';
 import type { PodSpec } from '../spec/pod-spec.ts';

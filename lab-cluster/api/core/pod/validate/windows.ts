@@ -3,7 +3,7 @@
 // validateLinux and validateWindows.
 import { forbidden, invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
 import { dns1123Subdomain } from '../../../shared/names/names.ts';
-import { utf8Length } from '../../../shared/text/utf8.ts';
+import { utf8Length } from '../../../../base/text/utf8.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodSpec } from '../spec/pod-spec.ts';

@@ -1,6 +1,6 @@
 // Tests when a change of a pod frees quota.
 import { describe, expect, test } from 'vitest';
-import { Calendar } from '../../../../sim/calendar.ts';
+import { Calendar } from '../../../../base/sim/calendar.ts';
 import type { Pod } from '../../pod/types.ts';
 import { podEvaluator } from './pods.ts';
 

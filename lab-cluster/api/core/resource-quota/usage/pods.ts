@@ -1,5 +1,5 @@
 // Computes what a pod uses of a quota: the number of pods, and its resources until it ends. Models pkg/quota/v1/evaluator/core/pods.go.
-import type { Now } from '../../../../sim/sim.ts';
+import type { Now } from '../../../../base/sim/sim.ts';
 import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
 import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
 import { isExtendedResource } from '../../../shared/quantities/resource-names.ts';

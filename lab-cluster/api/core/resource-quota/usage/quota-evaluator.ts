@@ -1,6 +1,6 @@
 // The interface by which quotas measure objects of a kind: how much an object uses, and whether it is in a scope.
 // Models apiserver/pkg/quota/v1 Evaluator.
-import type { Now } from '../../../../sim/sim.ts';
+import type { Now } from '../../../../base/sim/sim.ts';
 import type { KubeObject } from '../../../shared/object/object.ts';
 import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
 import type { ScopeRequirement } from '../kind.ts';

@@ -1,5 +1,5 @@
 // curl: sends HTTP requests, with its messages and exit codes.
-import type { Task } from '../../../../sim/sim.ts';
+import type { Task } from '../../../../base/sim/sim.ts';
 import { errorText } from '../../../files/error-text.ts';
 import { headerOf } from '../../../http/message.ts';
 import { parseUrl, resolveLocation, type Url } from '../../../http/url.ts';

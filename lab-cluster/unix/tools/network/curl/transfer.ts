@@ -1,6 +1,6 @@
 // One request of curl: resolves, connects, sends, and reports failures with curl's exit codes.
 import { errorText } from '../../../files/error-text.ts';
-import type { Task } from '../../../../sim/sim.ts';
+import type { Task } from '../../../../base/sim/sim.ts';
 import { type ClientResponse, exchange, requestHead } from '../../../http/client.ts';
 import { headerOf } from '../../../http/message.ts';
 import type { Url } from '../../../http/url.ts';

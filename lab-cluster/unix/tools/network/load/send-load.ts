@@ -1,5 +1,5 @@
 // Sends many HTTP requests from several threads, and counts the answers: the work of ab and hey.
-import type { Task } from '../../../../sim/sim.ts';
+import type { Task } from '../../../../base/sim/sim.ts';
 import { type ClientResponse, exchange } from '../../../http/client.ts';
 import type { Headers } from '../../../http/message.ts';
 import type { Url } from '../../../http/url.ts';

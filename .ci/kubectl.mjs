@@ -1,9 +1,0 @@
-// npm run kubectl: runs a scripted session with each kubectl version on this computer. Passes on its flags.
-import { bundleForNode } from './lib/bundle.mjs';
-import { mustRun, run } from './lib/exec.mjs';
-
-await mustRun(process.execPath, ['.ci/generate.mjs']);
-const result = await run(process.execPath, [await bundleForNode('lab-cluster/testing/kubectl.node.ts'), ...process.argv.slice(2)], {
-  show: true,
-});
-process.exit(result.code);

@@ -1,0 +1,141 @@
+// Creates certificate requests, and issues certificates with any key and authority that is given as PEM.
+import { utf8Bytes } from '../text/utf8.ts';
+import { extension, keyIdOf, serialOf, signedCertificate, usageExtensions } from './authority.ts';
+import { parseRequest } from './certificate-request.ts';
+import {
+  bitString,
+  type Bytes,
+  type Element,
+  elementsOf,
+  integer,
+  octets,
+  oid,
+  oidText,
+  sequence,
+  TAG,
+  tagged,
+  trueValue,
+  write,
+} from './der.ts';
+import { pemBlocks, pemOf } from './pem.ts';
+import { partsOf, readPrivateKey } from './private-key.ts';
+
+export interface Names {
+  readonly commonName: string;
+  /** By the field names in `SUBJECT_FIELDS`. */
+  readonly subject: Readonly<Record<string, readonly string[]>>;
+  readonly dnsNames: readonly string[];
+  readonly ipAddresses: readonly Bytes[];
+  readonly uris: readonly string[];
+  readonly emailAddresses: readonly string[];
+}
+
+export interface IssueOptions {
+  readonly request: string;
+  readonly issuerKey: string;
+  /** Empty for a self-signed certificate. */
+  readonly issuerCertificate: string;
+  readonly isCA: boolean;
+  readonly usages: readonly string[];
+  readonly notBeforeMs: number;
+  readonly notAfterMs: number;
+}
+
+/** One of the two is empty. */
+export interface Issued {
+  readonly pem: string;
+  readonly error: string;
+}
+
+interface CertificateFacts {
+  readonly subject: Bytes;
+  readonly keyId: Bytes | undefined;
+  /** RFC 3339. */
+  readonly notBefore: string;
+  readonly notAfter: string;
+  readonly isCA: boolean;
+}
+
+const SUBJECT_FIELDS = {
+  countries: 6,
+  provinces: 8,
+  localities: 7,
+  streetAddresses: 9,
+  postalCodes: 17,
+  organizations: 10,
+  organizationalUnits: 11,
+};
+const COMMON_NAME = 3;
+const PRINTABLE_TAG = 0x13;
+const BAD_KEY: Issued = { pem: '', error: 'the private key must be an RSA key, or an ECDSA key of the curve P-256' };
+
+export function createRequest(keyPem: string, names: Names): Issued {
+  const key = readPrivateKey(keyPem);
+  if (key === undefined) return BAD_KEY;
+  const attribute = (id: number, text: string): Bytes =>
+    write(TAG.set, sequence(oid(`2.5.4.${id}`), write(/^[A-Za-z0-9 .-]*$/.test(text) ? PRINTABLE_TAG : TAG.utf8, utf8Bytes(text))));
+  const subject = sequence(
+    ...Object.entries(SUBJECT_FIELDS).flatMap(([field, id]) => (names.subject[field] ?? []).map((text) => attribute(id, text))),
+    names.commonName === '' ? [] : attribute(COMMON_NAME, names.commonName),
+  );
+  const alternatives = [
+    ...names.dnsNames.map((text) => write(0x82, utf8Bytes(text))),
+    ...names.emailAddresses.map((text) => write(0x81, utf8Bytes(text))),
+    ...names.ipAddresses.map((bytes) => write(0x87, bytes)),
+    ...names.uris.map((text) => write(0x86, utf8Bytes(text))),
+  ];
+  const requested = sequence(
+    oid('1.2.840.113549.1.9.14'),
+    write(TAG.set, sequence(extension('2.5.29.17', false, sequence(...alternatives)))),
+  );
+  const body = sequence(integer([0]), subject, key.publicKeyInfo(), tagged(0, alternatives.length === 0 ? [] : requested));
+  return { pem: pemOf('CERTIFICATE REQUEST', sequence(body, key.algorithm, bitString(key.sign(body)))), error: '' };
+}
+
+export function issueCertificate(options: IssueOptions): Issued {
+  const { isCA, usages, notBeforeMs: from, notAfterMs: to } = options;
+  const key = readPrivateKey(options.issuerKey);
+  const parsed = parseRequest(options.request);
+  const issuer = readCertificate(options.issuerCertificate);
+  if (key === undefined) return BAD_KEY;
+  if (!parsed.ok) return { pem: '', error: parsed.why };
+  if (issuer === undefined && options.issuerCertificate !== '') return { pem: '', error: 'x509: malformed certificate' };
+  const { subject, publicKey, alternativeNames, signatureProblem } = parsed.value;
+  if (signatureProblem !== undefined) return { pem: '', error: signatureProblem };
+  const extensions = [
+    ...usageExtensions(isCA ? [...usages, 'cert sign'] : usages),
+    extension('2.5.29.19', true, sequence(isCA ? trueValue() : [])),
+    ...(isCA ? [extension('2.5.29.14', false, octets(keyIdOf(publicKey)))] : []),
+    ...(issuer?.keyId === undefined ? [] : [extension('2.5.29.35', false, sequence(write(0x80, issuer.keyId)))]),
+    // RFC 5280: without a subject, the alternative names are critical.
+    ...(alternativeNames === undefined ? [] : [extension('2.5.29.17', subject.length === 2, alternativeNames)]),
+  ];
+  const serial = serialOf(parsed.value, from);
+  return {
+    pem: signedCertificate(key, { serial, issuer: issuer?.subject ?? subject, subject, publicKey, from, to, extensions }),
+    error: '',
+  };
+}
+
+/** Reads the first certificate. Undefined if there is none, or it is damaged. */
+export function readCertificate(pem: string): CertificateFacts | undefined {
+  const block = pemBlocks(pem).find(({ type }) => type === 'CERTIFICATE');
+  const body = elementsOf(partsOf(block?.bytes ?? [])[0]?.content ?? []) ?? [];
+  // The version is optional.
+  const [, , , validity, subject] = body.slice(body[0]?.tag === 0xa0 ? 1 : 0);
+  const [notBefore, notAfter] = (elementsOf(validity?.content ?? []) ?? []).map(timeOf);
+  if (subject === undefined || notBefore === undefined || notAfter === undefined) return undefined;
+  const extensions = partsOf(body.find(({ tag }) => tag === 0xa3)?.content ?? []).map(({ content }) => elementsOf(content) ?? []);
+  const valueOf = (id: string): Bytes =>
+    extensions.find(([name]) => name !== undefined && oidText(name.content) === id)?.at(-1)?.content ?? [];
+  const [flag] = partsOf(valueOf('2.5.29.19'));
+  const isCA = flag?.tag === 0x01 && flag.content[0] !== 0;
+  return { subject: subject.whole, keyId: elementsOf(valueOf('2.5.29.14'))?.[0]?.content, notBefore, notAfter, isCA };
+}
+
+function timeOf({ content }: Element): string | undefined {
+  const text = String.fromCharCode(...content.slice(0, 15));
+  const full = text.length === 13 ? `${Number(text.slice(0, 2)) < 50 ? 20 : 19}${text}` : text;
+  const time = full.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z');
+  return time === full ? undefined : time;
+}

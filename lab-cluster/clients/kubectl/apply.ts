@@ -1,0 +1,184 @@
+// Applies and deletes the objects of manifests like `kubectl apply -f` and `kubectl delete -f`: in order, and continuing after
+// errors.
+// Models staging/src/k8s.io/kubectl/pkg/cmd/apply.
+import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { userAgentOf } from '../../api/shared/requests/release.ts';
+import { neededDefinitions, untilEstablished } from './apply-definitions.ts';
+import { applyObject, type ApplyTarget } from './apply-object.ts';
+import { isFailure, type KubeApi } from './kube-api.ts';
+import { objectName, refusal, warning } from './kubectl-words.ts';
+import { collectionName, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
+import { isMap, stringAt } from './values.ts';
+
+const headers = { 'user-agent': userAgentOf('kubectl') };
+const fieldManager = 'kubectl-client-side-apply';
+
+export interface ApplyOptions {
+  /** Name of the file in messages. */
+  readonly source: string;
+  /** Namespace of namespaced objects whose manifest names none. */
+  readonly namespace: string;
+  /** Like `--dry-run=server`: the server returns the result but stores nothing. */
+  readonly dryRun?: boolean;
+}
+
+/** The result for one object. `lines` are printed unchanged. */
+export interface Outcome {
+  readonly ok: boolean;
+  readonly lines: readonly string[];
+  readonly ref?: ObjectRef;
+  readonly change: 'created' | 'configured' | 'unchanged' | 'deleted' | 'failed';
+  /** The object before the change, if it existed. */
+  readonly before?: KubeObject;
+  /** The object that the server returned. */
+  readonly after?: KubeObject;
+  /** The error that the server returned. */
+  readonly status?: Status;
+}
+
+/** Replaces each list (`List`, `PodList`, …) by its items. */
+export function flattenLists(manifests: readonly unknown[]): readonly unknown[] {
+  return manifests.flatMap((manifest) => {
+    if (!isMap(manifest) || !stringAt(manifest, 'kind')?.endsWith('List')) return [manifest];
+    const { items } = manifest;
+    if (Array.isArray(items)) return flattenLists(items);
+    // A List without items has no objects.
+    return manifest['kind'] === 'List' && (items === undefined || items === null) ? [] : [manifest];
+  });
+}
+
+export async function applyManifests(
+  api: KubeApi,
+  mapper: RestMapper,
+  manifests: readonly unknown[],
+  options: ApplyOptions,
+): Promise<readonly Outcome[]> {
+  const [definitions, others] = definitionsApart(manifests);
+  const apply = (target: ApplyTarget): Promise<Outcome> => applyOne(api, target, options);
+  const first = await forEachTarget(mapper, definitions, options, apply);
+  if (options.dryRun !== true) await untilEstablished(api, first.flatMap(({ after }) => after ?? []) as CustomResourceDefinition[]);
+  const outcomes = [...first, ...(await forEachTarget(mapper, others, options, apply))];
+  return outcomes.length > 0 ? outcomes : [failed(['error: no objects passed to apply'])];
+}
+
+/** Deletes the objects of the manifests in order, and the definitions of their kinds last. */
+export async function deleteManifests(
+  api: KubeApi,
+  mapper: RestMapper,
+  manifests: readonly unknown[],
+  options: ApplyOptions,
+): Promise<readonly Outcome[]> {
+  const [definitions, others] = definitionsApart(manifests);
+  return forEachTarget(mapper, [...others, ...definitions], options, (target) => deleteOne(api, target, options));
+}
+
+function definitionsApart(manifests: readonly unknown[]): readonly [definitions: readonly unknown[], others: readonly unknown[]] {
+  const all = flattenLists(manifests);
+  const needed = neededDefinitions(all);
+  return [[...needed], all.filter((manifest) => !needed.has(manifest))];
+}
+
+async function forEachTarget(
+  mapper: RestMapper,
+  manifests: readonly unknown[],
+  options: ApplyOptions,
+  act: (target: ApplyTarget) => Promise<Outcome>,
+): Promise<readonly Outcome[]> {
+  const outcomes: Outcome[] = [];
+  mapper.forgetCustom();
+  for (const manifest of manifests) {
+    const target = await resolve(mapper, manifest, options);
+    outcomes.push(typeof target === 'string' ? failed([target]) : await act(target));
+  }
+  return outcomes;
+}
+
+function failed(lines: readonly string[], ref?: ObjectRef, status?: Status): Outcome {
+  return { ok: false, lines, change: 'failed', ...(ref && { ref }), ...(status && { status }) };
+}
+
+/** The query parameters of a write. */
+function writeQuery({ dryRun }: ApplyOptions): Readonly<Record<string, string>> {
+  return { fieldManager, fieldValidation: 'Strict', ...(dryRun === true && { dryRun: 'All' }) };
+}
+
+/** The text that kubectl prints after an object's name. */
+function changeText(change: string, { dryRun }: ApplyOptions): string {
+  return dryRun === true ? `${change} (server dry run)` : change;
+}
+
+/** Finds the resource, namespace and name for a manifest. Returns kubectl's error text if that fails. */
+async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<ApplyTarget | string> {
+  const file = JSON.stringify(options.source);
+  if (!isMap(manifest)) return `error: error parsing ${file}: a manifest must be a map of fields`;
+  const apiVersion = stringAt(manifest, 'apiVersion');
+  const kind = stringAt(manifest, 'kind');
+  if (!kind) return `error: error validating ${file}: error validating data: kind not set`;
+  if (!apiVersion) return `error: error validating ${file}: error validating data: apiVersion not set`;
+  const metadata = isMap(manifest['metadata']) ? manifest['metadata'] : {};
+  const name = stringAt(metadata, 'name') ?? '';
+  const resource = await mapper.find(apiVersion, kind);
+  const ownNamespace = stringAt(metadata, 'namespace');
+  if (resource === undefined) {
+    return (
+      `error: resource mapping not found for name: ${JSON.stringify(name)} namespace: ${JSON.stringify(ownNamespace ?? '')} from ${file}: ` +
+      `no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`
+    );
+  }
+  const generated = stringAt(metadata, 'generateName');
+  if (name === '' && generated) return `error: from ${generated}: cannot use generate name with apply`;
+  if (name === '') return `error: error when retrieving current configuration of: ${kind} from ${file}: resource name may not be empty`;
+  const namespace = resource.namespaced ? (ownNamespace ?? options.namespace) : undefined;
+  return {
+    resource,
+    namespace,
+    name,
+    manifest: namespace === undefined ? manifest : { ...manifest, metadata: { ...metadata, namespace } },
+  };
+}
+
+function refOf(target: ApplyTarget): ObjectRef {
+  const { namespace, name } = target;
+  return { plural: collectionName(target.resource), name, ...(namespace !== undefined && { namespace }) };
+}
+
+async function applyOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {
+  const lines: string[] = [];
+  const steps = applyObject(target, writeQuery(options));
+  let step = steps.next();
+  while (step.done !== true) {
+    if (typeof step.value === 'string') {
+      lines.push(step.value);
+      step = steps.next();
+      continue;
+    }
+    const response = await api.request({ ...step.value, headers: { ...headers, ...step.value.headers } });
+    lines.push(...(response.warnings ?? []).map(warning));
+    step = steps.next(response);
+  }
+  const applied = step.value;
+  if (applied.change === 'failed')
+    return failed([...lines, refusal(applied.status, applied.doing, options.source)], refOf(target), applied.status);
+  lines.push(`${objectName(target.resource, target.name)} ${changeText(applied.change, options)}`);
+  return { ok: true, lines, ref: refOf(target), ...applied };
+}
+
+async function deleteOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {
+  const { resource, namespace, name } = target;
+  const response = await api.request({
+    method: 'DELETE',
+    path: objectPath(resource, namespace, name),
+    headers: { ...headers, 'content-type': 'application/json' },
+    body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
+  });
+  if (isFailure(response)) return failed([refusal(response.body, 'deleting', options.source)], refOf(target), response.body);
+  const line = `${qualifiedKind(resource)} ${JSON.stringify(name)} deleted${namespace === undefined ? '' : ` from ${namespace} namespace`}`;
+  return { ok: true, lines: [line], ref: refOf(target), change: 'deleted' };
+}
+
+function qualifiedKind(resource: Resource): string {
+  const kind = resource.kind.toLowerCase();
+  return resource.group === '' ? kind : `${kind}.${resource.group}`;
+}

@@ -1,0 +1,268 @@
+// What a running kubectl command uses: its streams, its namespace and the API server. All texts here are Unicode, not bytes.
+import type { Status } from '../../../api/shared/errors/status.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { type FileMark, withFileMark } from '../../../api/shared/requests/file-mark.ts';
+import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import type { ApiRequest, ApiResponse, StreamFrame } from '../../../api/shared/requests/request.ts';
+import type { ServerMessage } from '../../../api/shared/requests/session.ts';
+import type { NetFault, Task } from '../../../base/sim/sim.ts';
+import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
+import { MOST_RETRIES, throttledMs } from '../../../api/shared/requests/throttling.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import { atExit } from '../../../unix/at-exit.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Bytes, Process } from '../../../unix/program.ts';
+import { readAll } from '../../../unix/read-all.ts';
+import type { ClusterLink, RequestResult, SessionLink } from '../cluster-link.ts';
+import { type ClientConfig, clientConfig } from '../config/client-config.ts';
+import { SERVER } from '../config/kubeconfig.ts';
+import { fail, KubectlError, statusError } from './errors.ts';
+import { parseDurationMs } from './flags.ts';
+import type { GlobalFlags } from './global-flags.ts';
+import { Inbox } from './inbox.ts';
+import { requestLog, responseLog, urlOf } from './request-log.ts';
+
+/** A streamed response. If `response` has a body or a raw text, that is all, and no frames follow. */
+export interface ResponseStream {
+  readonly response: ApiResponse;
+  /** Returns undefined at the end, and after `close`. */
+  next(): Task<StreamFrame | undefined>;
+  close(): void;
+}
+
+export interface Session extends SessionLink {
+  /** Returns undefined at the end, and after `close`. */
+  next(): Task<ServerMessage | undefined>;
+}
+
+/** The links over which a command has changed a CustomResourceDefinition or an APIService. */
+export const extendingLinks: WeakSet<ClusterLink> = new WeakSet();
+
+export class Context {
+  readonly process: Process;
+  readonly link: ClusterLink;
+  /** While this is set, the cluster view shows all writes as one request. */
+  file: FileMark | undefined;
+  readonly globals: GlobalFlags;
+  /** `kubectl create secret`. */
+  readonly commandPath: string;
+  /** The server's warnings so far. Each is printed once. */
+  readonly warnings = new Set<string>();
+  #config: ClientConfig | undefined;
+
+  constructor(process: Process, link: ClusterLink, globals: GlobalFlags, commandPath: string) {
+    this.process = process;
+    this.link = link;
+    this.globals = globals;
+    this.commandPath = commandPath;
+  }
+
+  get config(): ClientConfig {
+    this.#config ??= clientConfig(this.process, this.globals);
+    return this.#config;
+  }
+
+  /** From `-n` or the kubeconfig's context. */
+  get namespace(): string {
+    return this.config.namespace;
+  }
+
+  /** The user wrote `-n`. */
+  get isNamespaceGiven(): boolean {
+    return this.globals.namespace !== '';
+  }
+
+  get dateMs(): number {
+    return this.link.dateMs;
+  }
+
+  /** Writes to standard output. Adds no line break. */
+  *print(text: string): Task<void> {
+    if (text !== '') yield* this.process.print(toBytes(text));
+  }
+
+  /** Writes to standard error. Adds no line break. */
+  *complain(text: string): Task<void> {
+    if (text !== '') yield* this.process.complain(toBytes(text));
+  }
+
+  /** Writes the line `Warning: TEXT` to standard error. */
+  warn(text: string): Task<void> {
+    return this.complain(`Warning: ${text}\n`);
+  }
+
+  *readInputBytes(): Task<Bytes> {
+    const input = this.process.descriptors.get(0);
+    return input === undefined ? '' : yield* readAll(this.process, input);
+  }
+
+  *readInput(): Task<string> {
+    return toText(yield* this.readInputBytes());
+  }
+
+  /** The error for a wrong use of the command, which points to its help. */
+  usageError(message: string): KubectlError {
+    return new KubectlError(`${message}\nSee '${this.commandPath} -h' for help and examples`);
+  }
+
+  /** Returns any response, also a refusal, and prints its warnings. Fails only if no response arrives. */
+  *send(request: ApiRequest): Task<ApiResponse> {
+    return yield* this.#exchange(request, (whole, done) => this.link.send(withFileMark(whole, this.file), done));
+  }
+
+  /** Returns the body of the response. Fails if the server refuses. */
+  *request<T = KubeObject>(request: ApiRequest): Task<T> {
+    return accepted(yield* this.send(request)).body as T;
+  }
+
+  /** Opens a watch or a log. Fails if the server refuses. The stream closes when the process ends. */
+  *stream(request: ApiRequest): Task<ResponseStream> {
+    const inbox = new Inbox<StreamFrame>();
+    let close = (): void => undefined;
+    const response = yield* this.#exchange(request, (whole, opened) => {
+      const end = (): void => {
+        opened('reset');
+        inbox.end();
+      };
+      const cancel = this.link.open(whole, { opened, frame: (frame) => inbox.put(frame), end });
+      close = this.#closer(inbox, cancel);
+    });
+    return { response: accepted(response), next: () => inbox.next(), close };
+  }
+
+  /** Opens a session for exec, attach or port-forward. Fails if the server refuses. The session closes when the process ends. */
+  *connect(request: ApiRequest): Task<Session> {
+    const inbox = new Inbox<ServerMessage>();
+    let session: SessionLink | undefined;
+    let close = (): void => undefined;
+    const response = yield* this.#exchange(request, (whole, opened) => {
+      const end = (): void => {
+        opened('reset');
+        inbox.end();
+      };
+      session = this.link.connect(whole, { opened, message: (message) => inbox.put(message), end });
+      close = this.#closer(inbox, () => session?.close());
+    });
+    accepted(response);
+    return { send: (messages) => session?.send(messages), next: () => inbox.next(), close };
+  }
+
+  /** Calls `act` once when the process ends, also if a signal kills it. The returned function calls it earlier. */
+  atExit(act: () => void): () => void {
+    return atExit(this.process, act);
+  }
+
+  #closer(inbox: Inbox<unknown>, cancel: () => void): () => void {
+    const close = this.atExit(cancel);
+    const timeoutMs = this.#timeoutMs;
+    const stop = (): void => {
+      timer?.cancel();
+      close();
+      inbox.end();
+    };
+    const timer = timeoutMs > 0 ? this.process.system.after(timeoutMs, stop) : undefined;
+    return stop;
+  }
+
+  get #timeoutMs(): number {
+    const text = this.globals['request-timeout'];
+    const ms = parseDurationMs(/^\d+$/.test(text) ? `${text}s` : text);
+    if (typeof ms === 'number') return ms;
+    return fail(
+      'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
+    );
+  }
+
+  *#exchange(
+    request: ApiRequest,
+    start: (whole: ApiRequest, done: (result: RequestResult) => void) => void,
+    retries = 0,
+  ): Task<ApiResponse> {
+    const { server } = this.config;
+    const timeoutMs = this.#timeoutMs;
+    if (server.replace(/\/$/, '') !== SERVER) throw faultError('refused', server, request);
+    if (request.method !== 'GET' && /^\/apis\/api(?:extensions|registration)\.k8s\.io\//.test(request.path)) extendingLinks.add(this.link);
+    const credentials = this.config.credentials();
+    const whole = {
+      ...credentials,
+      ...request,
+      headers: { 'user-agent': userAgentOf('kubectl'), ...credentials.headers, ...request.headers },
+    };
+    const log = { level: this.globals.v, server, dateMs: this.dateMs, pid: this.process.pid };
+    yield* this.complain(requestLog(log, whole));
+    const answer = new Promised<RequestResult>();
+    const timer = timeoutMs > 0 ? this.process.system.after(timeoutMs, () => answer.settle('timeout')) : undefined;
+    start(whole, (result) => answer.settle(result));
+    const result = yield* answer.wait();
+    timer?.cancel();
+    if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
+    if (typeof result === 'string') throw faultError(result, server, request);
+    if (result.code === TLS_FAILURE) throw connectionError((result.body as Status | undefined)?.message ?? '', server, request);
+    const waitMs = retries < MOST_RETRIES ? throttledMs(result) : undefined;
+    if (waitMs !== undefined) {
+      const waited = new Promised<void>();
+      this.process.system.after(waitMs, () => waited.settle());
+      yield* waited.wait();
+      return yield* this.#exchange(request, start, retries + 1);
+    }
+    for (const text of result.warnings ?? []) {
+      if (!this.warnings.has(text)) yield* this.warn(text);
+      this.warnings.add(text);
+    }
+    return result;
+  }
+}
+
+/** Returns the response unless it is a refusal. */
+export function accepted(response: ApiResponse): ApiResponse {
+  if (response.code >= 400) throw statusError(statusOf(response));
+  return response;
+}
+
+/** The Status of a refusal. Models how client-go describes a response that has none. */
+export function statusOf({ code, body, raw }: ApiResponse): Status {
+  // The answers for an unknown path and for an aggregated server that is away are plain text over HTTP.
+  const isPlain = raw?.contentType.startsWith('text/') === true || (body as Status | undefined)?.message === '404 page not found';
+  if (body?.kind === 'Status' && !isPlain) return body as Status;
+  const text = raw?.text.trim() ?? 'unknown';
+  const known: Readonly<Record<number, readonly [string, string]>> = {
+    400: ['BadRequest', 'the server rejected our request for an unknown reason'],
+    401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
+    403: ['Forbidden', text],
+    404: ['NotFound', 'the server could not find the requested resource'],
+    405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
+    429: ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'],
+    503: ['ServiceUnavailable', 'the server is currently unable to handle the request'],
+    504: ['Timeout', 'the server was unable to return a response in the time allotted, but may still be processing the request'],
+  };
+  const [reason, message] = known[code] ?? [
+    'InternalError',
+    `an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`,
+  ];
+  return { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason, message, code };
+}
+
+function faultError(fault: NetFault, server: string, request: ApiRequest): KubectlError {
+  const host = server.replace(/^\w+:\/\/|\/$/g, '');
+  const cause = { refused: `dial tcp ${host}: connect: connection refused`, reset: 'unexpected EOF', timeout: 'context deadline exceeded' }[
+    fault
+  ];
+  if (fault !== 'refused') return connectionError(cause, server, request);
+  return connectionError(
+    cause,
+    server,
+    request,
+    `The connection to the server ${host} was refused - did you specify the right host or port?`,
+  );
+}
+
+function connectionError(
+  cause: string,
+  server: string,
+  request: ApiRequest,
+  printed = `Unable to connect to the server: ${cause}`,
+): KubectlError {
+  return new KubectlError(`${request.method.charAt(0)}${request.method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${cause}`, {
+    printed,
+  });
+}

@@ -1,0 +1,28 @@
+// Reads and writes the files of the user's computer for kubectl, with Go's error messages.
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import { errorText } from '../../../unix/files/error-text.ts';
+import type { Errno } from '../../../unix/files/files.ts';
+import type { Bytes, Process } from '../../../unix/program.ts';
+import { fail } from './errors.ts';
+
+/** `open web.yaml: no such file or directory`. */
+export function pathProblem(operation: string, path: string, error: Errno): string {
+  return `${operation} ${path}: ${errorText(error).toLowerCase()}`;
+}
+
+export function readBytes(process: Pick<Process, 'files'>, path: string): Bytes {
+  const read = process.files.readFile(toBytes(path));
+  return read.ok ? read.value : fail(pathProblem(read.error === 'EISDIR' ? 'read' : 'open', path, read.error));
+}
+
+export function readText(process: Pick<Process, 'files'>, path: string): string {
+  return toText(readBytes(process, path));
+}
+
+/** Also creates the folders above the file. */
+export function writeText(process: Pick<Process, 'files'>, path: string, text: string): void {
+  const whole = toBytes(path);
+  for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) process.files.makeFolder(whole.slice(0, at));
+  const written = process.files.writeFile(whole, toBytes(text));
+  if (!written.ok) fail(pathProblem('open', path, written.error));
+}

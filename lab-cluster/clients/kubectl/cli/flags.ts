@@ -1,0 +1,133 @@
+// Defines and parses the flags of a command line.
+// Models spf13/pflag.
+import { goQuote } from '../../../api/shared/errors/field-errors.ts';
+import { fail } from './errors.ts';
+
+interface FlagTypes {
+  readonly string: string;
+  readonly boolean: boolean;
+  readonly int: number;
+  /** Written as in Go, `1m30s`. The value is in milliseconds. */
+  readonly duration: number;
+  /** May be repeated, and commas separate values. */
+  readonly strings: readonly string[];
+  /** May be repeated, and commas are part of a value. */
+  readonly array: readonly string[];
+}
+
+export interface Flag {
+  readonly type: keyof FlagTypes;
+  readonly help: string;
+  readonly short?: string;
+  /** Without it: an empty text or list, false or 0. */
+  readonly default?: FlagTypes[keyof FlagTypes];
+  /** The value of the flag without `=`. Such a flag never takes the next word. */
+  readonly bare?: string;
+  /** The values that the terminal offers. */
+  readonly values?: readonly string[];
+  readonly isHidden?: boolean;
+}
+
+export type Flags = Readonly<Record<string, Flag>>;
+export type FlagValues<F extends Flags> = { readonly [Name in keyof F]: FlagTypes[F[Name]['type']] };
+
+export interface CommandLine<F extends Flags = Flags> {
+  /** The words that are not flags, including those after `--`. */
+  readonly args: readonly string[];
+  /** The number of `args` before `--`, if the line has it. */
+  readonly dashAt: number | undefined;
+  readonly flags: FlagValues<F>;
+  /** The long names of the flags that the user wrote. */
+  readonly given: ReadonlySet<string>;
+}
+
+const EMPTY: FlagTypes = { string: '', boolean: false, int: 0, duration: 0, strings: [], array: [] };
+const UNIT_MS: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+
+export function parseFlags<F extends Flags>(known: F, words: readonly string[]): CommandLine<F> {
+  const values = new Map(Object.entries(known).map(([name, flag]) => [name, flag.default ?? EMPTY[flag.type]]));
+  const given = new Set<string>();
+  const args: string[] = [];
+  const rest = [...words];
+  let dashAt: number | undefined;
+  const set = (name: string, flag: Flag, text: string): void => {
+    const value = readValue(name, flag, text);
+    const before = given.has(name) ? values.get(name) : [];
+    values.set(name, typeof value === 'object' && typeof before === 'object' ? [...before, ...value] : value);
+    given.add(name);
+  };
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') {
+      dashAt = args.length;
+      args.push(...rest.splice(0));
+    } else if (word.startsWith('--')) {
+      const [, written, text] = /^--([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+      const name = written?.replaceAll('_', '-') ?? fail(`bad flag syntax: ${word}`);
+      const flag = flagNamed(known, name) ?? fail(`unknown flag: --${written}`);
+      set(name, flag, text ?? bareValue(flag) ?? rest.shift() ?? fail(`flag needs an argument: ${word}`));
+    } else if (word.startsWith('-') && word.length > 1) {
+      for (let letters = word.slice(1); letters !== ''; ) {
+        const [name, flag] = shortFlag(known, letters.charAt(0)) ?? fail(`unknown shorthand flag: '${letters[0]}' in -${letters}`);
+        const hasValue = letters.length > 2 && letters[1] === '=';
+        const bare = hasValue ? undefined : bareValue(flag);
+        const attached = letters.slice(hasValue ? 2 : 1) || undefined;
+        set(name, flag, bare ?? attached ?? rest.shift() ?? fail(`flag needs an argument: '${letters[0]}' in -${letters}`));
+        letters = bare === undefined ? '' : letters.slice(1);
+      }
+    } else args.push(word);
+  }
+  return { args, dashAt, given, flags: Object.fromEntries(values) as FlagValues<F> };
+}
+
+export function flagNamed(known: Flags, name: string): Flag | undefined {
+  return Object.hasOwn(known, name) ? known[name] : undefined;
+}
+
+export function shortFlag(known: Flags, letter: string): readonly [string, Flag] | undefined {
+  return Object.entries(known).findLast(([, flag]) => flag.short === letter);
+}
+
+export function bareValue(flag: Flag): string | undefined {
+  return flag.bare ?? (flag.type === 'boolean' ? 'true' : undefined);
+}
+
+/** Models time.ParseDuration. Returns milliseconds, or Go's error text. */
+export function parseDurationMs(text: string): number | string {
+  let rest = text.replace(/^[-+]/, '');
+  if (rest === '0') return 0;
+  let ms = 0;
+  do {
+    const [part, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([^\d.]*)/.exec(rest) ?? [];
+    if (part === undefined) return `time: invalid duration ${goQuote(text)}`;
+    if (unit === '') return `time: missing unit in duration ${goQuote(text)}`;
+    if (!Object.hasOwn(UNIT_MS, unit)) return `time: unknown unit ${goQuote(unit)} in duration ${goQuote(text)}`;
+    ms += Number(number) * (UNIT_MS[unit] ?? 0);
+    rest = rest.slice(part.length);
+  } while (rest !== '');
+  return text.startsWith('-') ? -ms : ms;
+}
+
+function readValue(name: string, flag: Flag, text: string): FlagTypes[keyof FlagTypes] {
+  const names = flag.short === undefined ? `--${name}` : `-${flag.short}, --${name}`;
+  const reject = (why: string): never => fail(`invalid argument ${goQuote(text)} for "${names}" flag: ${why}`);
+  if (flag.type === 'string') return text;
+  if (flag.type === 'array') return [text];
+  if (flag.type === 'strings') return text === '' ? [] : splitAtCommas(text);
+  if (flag.type === 'duration') {
+    const ms = parseDurationMs(text);
+    return typeof ms === 'string' ? reject(ms) : ms;
+  }
+  if (flag.type === 'int') {
+    if (!/^[-+]?\d+$/.test(text)) return reject(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`);
+    return Math.abs(Number(text)) > 2 ** 63 ? reject(`strconv.ParseInt: parsing ${goQuote(text)}: value out of range`) : Number(text);
+  }
+  if (/^(1|t|T|true|True|TRUE)$/.test(text)) return true;
+  return /^(0|f|F|false|False|FALSE)$/.test(text) ? false : reject(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
+}
+
+/** Reads one line of CSV: a value in double quotes may contain commas. */
+function splitAtCommas(text: string): readonly string[] {
+  return [...`,${text}`.matchAll(/,(?:"((?:[^"]|"")*)"(?=,|$)|([^,]*))/g)].map(
+    ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain ?? '',
+  );
+}

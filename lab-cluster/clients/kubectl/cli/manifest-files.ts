@@ -1,0 +1,87 @@
+// Reads the objects that `-f` names: files, folders and standard input.
+// Models cli-runtime/pkg/resource/visitor.go.
+import type { Task } from '../../../base/sim/sim.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Bytes } from '../../../unix/program.ts';
+import { isMap, type JsonMap } from '../values.ts';
+import { readDocument } from '../yaml-documents.ts';
+import { splitDocuments } from '../yaml-text.ts';
+import type { Context } from './context.ts';
+import { failIfAny, KubectlError } from './errors.ts';
+import { readBytes } from './files.ts';
+
+export interface ManifestFile {
+  /** The path, or `STDIN`. */
+  readonly source: string;
+  readonly text: string;
+}
+
+/** Fails if a path does not exist. */
+export function* readManifestFiles(
+  ctx: Context,
+  paths: readonly string[],
+  options: { readonly recursive?: boolean },
+): Task<ManifestFile[]> {
+  const files: ManifestFile[] = [];
+  const errors: KubectlError[] = [];
+  for (const path of paths) {
+    if (path === '-') files.push({ source: 'STDIN', text: yield* ctx.readInput() });
+    else if (/^https?:\/\//.test(path))
+      errors.push(new KubectlError(`unable to read URL "${path}": this kubectl has no internet access. Save the file in the workspace`));
+    else if (!ctx.process.files.facts(toBytes(path)).ok) errors.push(new KubectlError(`the path "${path}" does not exist`));
+    else {
+      const sources = isFolder(ctx, path) ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0) : [path];
+      files.push(...sources.map((source) => ({ source, text: decoded(readBytes(ctx.process, source)) })));
+    }
+  }
+  if (files.length === 0 && errors.length === 0)
+    errors.push(new KubectlError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`));
+  failIfAny(errors);
+  return files;
+}
+
+/** UTF-8, or UTF-16 if there is a byte order mark, as in files from PowerShell. */
+function decoded(bytes: Bytes): string {
+  const highByte = ['\xfe\xff', '\xff\xfe'].indexOf(bytes.slice(0, 2));
+  if (highByte < 0) return toText(bytes);
+  return bytes.replace(/../gs, (pair) => String.fromCharCode(pair.charCodeAt(highByte) * 256 + pair.charCodeAt(1 - highByte)));
+}
+
+/** The objects of a file in order, with the items of a List in its place. Reading stops at a document with a syntax error. */
+export function objectsOfFile({ source, text }: ManifestFile): readonly (JsonMap | KubectlError)[] {
+  const objects: (JsonMap | KubectlError)[] = [];
+  for (const document of documentsOf(text.replace(/^\ufeff/, ''))) {
+    const read = readDocument(document);
+    if (!read.ok) return [...objects, new KubectlError(`error parsing ${source}: ${read.problem}`)];
+    if (isMap(read.value)) objects.push(...flattened(read.value));
+    else if (read.value !== null)
+      objects.push(new KubectlError(`error validating "${source}": error validating data: invalid object to validate`));
+  }
+  return objects;
+}
+
+/** Several JSON objects may follow each other without a separator, as `-o json` prints them. */
+function documentsOf(text: string): readonly string[] {
+  const isJson = /^\s*\{\s*"/.test(text) && !/^---/m.test(text);
+  return isJson ? text.split(/(?<=^\}|^\{.*\})\s*\n(?=\{)/m) : splitDocuments(text).map((segment) => segment.text);
+}
+
+function flattened(object: JsonMap): readonly JsonMap[] {
+  const { items } = object;
+  return Array.isArray(items) && String(object['kind']).endsWith('List') ? items.filter(isMap).flatMap(flattened) : [object];
+}
+
+function isFolder(ctx: Context, path: string): boolean {
+  const facts = ctx.process.files.facts(toBytes(path));
+  return facts.ok && facts.value.type === 'folder';
+}
+
+function filesIn(ctx: Context, folder: string, depth: number): readonly string[] {
+  const listed = ctx.process.files.list(toBytes(folder));
+  return (listed.ok ? listed.value : []).flatMap((name) => {
+    const path = `${folder.replace(/\/+$/, '')}/${toText(name)}`.replace(/^(\.\/)+/, '');
+    const facts = ctx.process.files.linkFacts(toBytes(path));
+    if (facts.ok && facts.value.type === 'folder') return depth > 0 ? filesIn(ctx, path, depth - 1) : [];
+    return /\.(json|ya?ml)$/.test(path) ? [path] : [];
+  });
+}

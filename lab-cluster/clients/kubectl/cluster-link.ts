@@ -1,0 +1,49 @@
+// How a program on the user's computer reaches the API server. Requests without credentials are those of the cluster's administrator.
+import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
+import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
+import type { NetFault } from '../../base/sim/sim.ts';
+
+/** The response, or the fault of the simulated network if none arrived. */
+export type RequestResult = ApiResponse | NetFault;
+
+export interface StreamReceiver {
+  /** Called first. If the response has a body or a code other than 200, it is not a stream, and `end` follows. */
+  opened(result: RequestResult): void;
+  frame(frame: StreamFrame): void;
+  /** Called once, at the end: the API server ended the stream, or the cluster was rewound, replaced or stopped. */
+  end(): void;
+}
+
+export interface SessionReceiver {
+  /** Called first. The session is open if the response has the code 101. Otherwise `end` follows. */
+  opened(result: RequestResult): void;
+  message(message: ServerMessage): void;
+  /** Called once, at the end. */
+  end(): void;
+}
+
+/** The client's end of a session. */
+export interface SessionLink {
+  send(messages: readonly ClientMessage[]): void;
+  close(): void;
+}
+
+export interface RealForward {
+  /** Opens a port-forward session. */
+  readonly request: ApiRequest;
+  readonly local: number;
+  readonly remote: number;
+}
+
+export interface ClusterLink {
+  /** The date in the cluster, in milliseconds since 1970. */
+  readonly dateMs: number;
+  /** Sends a request. It cannot be cancelled. */
+  send(request: ApiRequest, done: (result: RequestResult) => void): void;
+  /** Sends a request that may open a stream. The returned function closes the stream. */
+  open(request: ApiRequest, receiver: StreamReceiver): () => void;
+  /** Sends a request for exec, attach or port-forward, which opens a session. */
+  connect(request: ApiRequest, receiver: SessionReceiver): SessionLink;
+  /** Also forwards a port of the real computer, if the link can. `opened` gets its number. The returned function closes it. */
+  forwardRealPort?(forward: RealForward, opened: (port: number) => void): () => void;
+}

@@ -1,0 +1,55 @@
+// `kubectl describe`: prints objects with their related objects and events.
+// Models kubectl/pkg/cmd/describe.
+import type { Task } from '../../../base/sim/sim.ts';
+import { allNamespacesFlag, fileFlags, findObjects, selectorFlag, type Target } from '../cli/builder.ts';
+import { defineCommand } from '../cli/command.ts';
+import type { Context } from '../cli/context.ts';
+import { fail, failIfAny } from '../cli/errors.ts';
+import { describeObject } from '../describe/describe.ts';
+import type { Reading } from '../describe/describer.ts';
+
+export const describe = defineCommand({
+  name: 'describe',
+  summary: 'Show details of a specific resource or group of resources',
+  usage: '(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME)',
+  example: `# Describe a node
+kubectl describe node node-1
+
+# Describe the pods whose names begin with web
+kubectl describe pods web`,
+  completes: 'objects',
+  flags: {
+    ...fileFlags,
+    ...selectorFlag,
+    ...allNamespacesFlag,
+    'chunk-size': { type: 'int', default: 500, help: 'Has no effect: lists are read in one request.' },
+    'show-events': { type: 'boolean', default: true, help: 'Also print the events of each object.' },
+  },
+  *run(ctx, { args, flags }) {
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '' && flags.kustomize === '')
+      fail('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n');
+    const textOf = ({ object }: Target): Task<string> =>
+      read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents: flags['show-events'] }));
+    const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
+    const [type = '', prefix = ''] = args;
+    if (args.length === 2 && !type.includes('/') && errors.length === 1 && errors[0]?.status?.reason === 'NotFound') {
+      const all = yield* findObjects(ctx, { args: [type], listsByDefault: true });
+      const matching = all.targets.filter(({ name }) => name.startsWith(prefix));
+      for (const target of matching) yield* ctx.print(`${yield* textOf(target)}\n`);
+      if (matching.length > 0) return;
+    }
+    for (const [at, target] of targets.entries()) {
+      const text = yield* textOf(target);
+      yield* ctx.print(at === 0 ? text : `\n\n${text}`);
+    }
+    failIfAny(errors);
+    if (targets.length === 0)
+      yield* ctx.complain(flags['all-namespaces'] ? 'No resources found\n' : `No resources found in ${ctx.namespace} namespace.\n`);
+  },
+});
+
+function* read<T>(ctx: Context, reading: Reading<T>): Task<T> {
+  let step = reading.next();
+  while (step.done !== true) step = reading.next(yield* ctx.send(step.value));
+  return step.value;
+}

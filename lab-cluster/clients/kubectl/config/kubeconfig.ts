@@ -1,0 +1,113 @@
+// Reads, merges and writes the kubeconfig files of the user's computer.
+// Models client-go/tools/clientcmd.
+import { encodeBase64 } from '../../../base/text/base64.ts';
+import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
+import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Process } from '../../../unix/program.ts';
+import { fail } from '../cli/errors.ts';
+import { pathProblem, readText, writeText } from '../cli/files.ts';
+import { isMap, type JsonMap, stringAt } from '../values.ts';
+
+export const SERVER = 'https://kube-apiserver:6443';
+
+/** Simplified: this text stands in for the administrator's certificate, because the simulated connection has no TLS. */
+export const ADMIN_CERTIFICATE = 'The certificate of kubernetes-admin, in the group kubeadm:cluster-admins.\n';
+
+export const SECTIONS = ['clusters', 'contexts', 'users'] as const;
+export type Section = (typeof SECTIONS)[number];
+
+export interface Kubeconfig extends Readonly<Record<Section, Map<string, JsonMap>>> {
+  currentContext: string;
+}
+
+export interface KubeconfigFile {
+  readonly path: string;
+  readonly config: Kubeconfig;
+  readonly exists: boolean;
+}
+
+/** The content of `~/.kube/config` on a new computer. The names are those that `kubelab serve` uses. */
+export const initialKubeconfig = yamlText(
+  kubeconfigObject({
+    clusters: new Map([['kubelab', { server: SERVER, 'certificate-authority-data': encodeBase64('The authority of the cluster.\n') }]]),
+    contexts: new Map([['kubernetes-admin@kubelab', { cluster: 'kubelab', user: 'kubelab-admin' }]]),
+    users: new Map([
+      [
+        'kubelab-admin',
+        { 'client-certificate-data': encodeBase64(ADMIN_CERTIFICATE), 'client-key-data': encodeBase64('The key of kubernetes-admin.\n') },
+      ],
+    ]),
+    currentContext: 'kubernetes-admin@kubelab',
+  }),
+);
+
+/**
+ * The files of `--kubeconfig`, of KUBECONFIG or in the home folder, in order of precedence.
+ * Simplified: a missing `~/.kube/config` is created, so that deleting it restores access to the cluster.
+ */
+export function loadKubeconfigFiles(process: Process, explicitPath: string): readonly KubeconfigFile[] {
+  if (explicitPath !== '') return [loadFile(process, explicitPath)];
+  const listed = toText(process.environment.get('KUBECONFIG') ?? '').split(':');
+  if (listed.some((path) => path !== '')) return [...new Set(listed)].filter((path) => path !== '').map((path) => loadFile(process, path));
+  const path = `${toText(process.environment.get('HOME') ?? '/root')}/.kube/config`;
+  if (!process.files.facts(toBytes(path)).ok) writeText(process, path, initialKubeconfig);
+  return [loadFile(process, path)];
+}
+
+/** The first file that has an entry decides it. */
+export function loadKubeconfig(process: Process, explicitPath: string): Kubeconfig {
+  const files = loadKubeconfigFiles(process, explicitPath);
+  if (explicitPath !== '' && !files[0]?.exists) fail(pathProblem('stat', explicitPath, 'ENOENT'));
+  return mergeKubeconfigs(files);
+}
+
+export function mergeKubeconfigs(files: readonly KubeconfigFile[]): Kubeconfig {
+  const merged = (section: Section): Map<string, JsonMap> => new Map(files.toReversed().flatMap(({ config }) => [...config[section]]));
+  const currentContext = files.find(({ config }) => config.currentContext !== '')?.config.currentContext ?? '';
+  return { clusters: merged('clusters'), contexts: merged('contexts'), users: merged('users'), currentContext };
+}
+
+/** The form in which a kubeconfig is stored and printed. */
+export function kubeconfigObject(config: Kubeconfig): JsonMap {
+  // These fields are always written, and come first.
+  const required = { clusters: { server: '' }, contexts: { cluster: '', user: '' }, users: {} };
+  const list = (section: Section): unknown =>
+    config[section].size === 0
+      ? null
+      : [...config[section].keys()]
+          .sort()
+          .map((name) => ({ name, [section.slice(0, -1)]: { ...required[section], ...config[section].get(name) } }));
+  return {
+    kind: 'Config',
+    apiVersion: 'v1',
+    clusters: list('clusters'),
+    users: list('users'),
+    contexts: list('contexts'),
+    'current-context': config.currentContext,
+  };
+}
+
+function loadFile(process: Process, path: string): KubeconfigFile {
+  const exists = process.files.facts(toBytes(path)).ok;
+  const read = readYaml(exists ? readText(process, path) : '');
+  if (!read.ok) return fail(`error loading config file "${path}": yaml: ${read.problem}`);
+  const { value } = read;
+  if (value !== null && !isMap(value)) return fail(`error loading config file "${path}": the file must be a map of fields`);
+  const entries = (section: Section): Map<string, JsonMap> => {
+    const list = value?.[section] ?? [];
+    if (!Array.isArray(list)) return fail(`error loading config file "${path}": ${section} must be a list`);
+    return new Map(
+      list.filter(isMap).map((item) => {
+        const entry = item[section.slice(0, -1)];
+        return [stringAt(item, 'name') ?? '', isMap(entry) ? entry : {}];
+      }),
+    );
+  };
+  const currentContext = stringAt(value, 'current-context') ?? '';
+  return {
+    path,
+    exists,
+    config: { clusters: entries('clusters'), contexts: entries('contexts'), users: entries('users'), currentContext },
+  };
+}

@@ -1,0 +1,33 @@
+// The Kubernetes API as the extension uses it: requests and watches. The simulated cluster implements it.
+import type { Status } from '../../api/shared/errors/status.ts';
+import { type FileMark, withFileMark } from '../../api/shared/requests/file-mark.ts';
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../api/shared/requests/request.ts';
+
+/** `frames` is called in watch order. `closed` is called once when the watch ends, except after `cancel`. */
+export interface WatchListener {
+  frames(frames: readonly WatchEvent[]): void;
+  closed(): void;
+}
+
+export interface WatchSession {
+  cancel(): void;
+}
+
+export interface KubeApi {
+  request(request: ApiRequest): Promise<ApiResponse>;
+  /** Watches a collection. The existing objects come first, in at least one call of `frames`, even if there are none. */
+  watch(path: string, listener: WatchListener): WatchSession;
+}
+
+/** The cluster view shows all writes that are sent through the result as one request. */
+export function apiForFile(api: KubeApi, file: FileMark): KubeApi {
+  return {
+    request: (request) => api.request(withFileMark(request, file)),
+    watch: (path, listener) => api.watch(path, listener),
+  };
+}
+
+/** True when the response is an error Status. */
+export function isFailure(response: ApiResponse): response is ApiResponse & { readonly body: Status } {
+  return response.code >= 400;
+}

@@ -1,0 +1,35 @@
+// Prints the log of one container.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Parameters } from '../../../api/shared/requests/request.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { accepted, type Context } from '../cli/context.ts';
+import { podPath } from './find-pods.ts';
+
+export interface LogSource {
+  readonly pod: Pod;
+  readonly container: string;
+}
+
+/** With a `prefix`, it prints whole lines only, so that the lines of several logs do not mix. */
+export function* printLog(ctx: Context, { pod, container }: LogSource, query: Parameters, prefix?: string): Task<void> {
+  const request = {
+    method: 'GET',
+    path: podPath(pod.metadata.namespace, pod.metadata.name, 'log'),
+    query: { container, ...query },
+  } as const;
+  let unfinished = '';
+  function* print(text: string): Task<void> {
+    if (prefix === undefined) return yield* ctx.print(text);
+    const lines = (unfinished + text).split('\n');
+    unfinished = lines.pop() ?? '';
+    yield* ctx.print(lines.map((line) => `${prefix}${line}\n`).join(''));
+  }
+  if (query['follow'] === undefined) yield* print(accepted(yield* ctx.send(request)).raw?.text ?? '');
+  else {
+    const stream = yield* ctx.stream(request);
+    yield* print(stream.response.raw?.text ?? '');
+    for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next()) if ('text' in frame) yield* print(frame.text);
+    stream.close();
+  }
+  if (unfinished !== '') yield* ctx.print(`${prefix}${unfinished}`);
+}

@@ -1,0 +1,74 @@
+// Tests the commands of kubectl that stream, as scripts of the user's computer use them.
+import { beforeAll, expect, test } from 'vitest';
+import { ScriptRunner } from '../../../features/computer/script-runner.ts';
+import { bootedCluster } from '../../../testing/boot.ts';
+
+let runner: ScriptRunner;
+
+/** The exit code, then the output. */
+function run(script: string): string {
+  const { exitCode, output } = runner.run(script, 120_000);
+  return `${exitCode} ${output}`;
+}
+
+beforeAll(() => {
+  const cluster = bootedCluster();
+  const create = (plural: string, name: string, spec: object): void => {
+    const body = { metadata: { name, labels: { app: name } }, spec };
+    cluster.apply({ type: 'api', request: { method: 'POST', path: `/api/v1/namespaces/default/${plural}`, body } });
+  };
+  const shell = (name: string, script: string): object => ({ name, image: 'busybox', command: ['sh', '-c', script], stdin: true });
+  create('pods', 'web', { containers: [{ name: 'web', image: 'nginx', ports: [{ name: 'http', containerPort: 80 }] }] });
+  create('services', 'web', { selector: { app: 'web' }, ports: [{ port: 8000, targetPort: 'http' }] });
+  create('pods', 'two', {
+    containers: [shell('a', 'echo one; echo two; sleep 9999'), shell('b', 'while true; do echo tick; sleep 5; done')],
+  });
+  create('pods', 'reader', { restartPolicy: 'Never', containers: [shell('c', 'read line; echo got $line')] });
+  runner = new ScriptRunner(cluster, { files: { 'site/a.txt': 'ä\n', 'site/in/b.txt': 'b\n' } });
+  runner.run('sleep 30');
+}, 60_000);
+
+test('logs chooses a container, and follows several at once', () => {
+  expect(run('kubectl logs two --tail 1')).toBe('0 Defaulted container "a" out of: a, b\ntwo\n');
+  const followed = run('timeout 11 kubectl logs -l app=two --all-containers --prefix -f --tail 0');
+  expect(followed).toBe('124 [pod/two/b] tick\n[pod/two/b] tick\n');
+});
+
+test('exec passes standard input and the exit code', () => {
+  expect(run('seq 100000 | kubectl exec -i web -- sh -c "wc -l; exit 3"')).toBe('3 100000\ncommand terminated with exit code 3\n');
+  expect(run('kubectl exec svc/web -- yes | head -2')).toBe('0 y\ny\n');
+});
+
+test('attach reaches the main process', () => {
+  expect(run('echo hello | kubectl attach -qi reader')).toBe('0 got hello\n');
+});
+
+test('cp copies folders in both directions', () => {
+  expect(run('kubectl cp site web:/tmp && kubectl cp web:tmp/site back && cat back/a.txt back/in/b.txt')).toBe('0 ä\nb\n');
+});
+
+test('port-forward listens in the background, until it is killed', () => {
+  const script =
+    'kubectl port-forward svc/web 8080:8000 & sleep 1; curl -s localhost:8080 | grep -o "<title.*title>"; kill $!; sleep 1; curl -s localhost:8080';
+  expect(run(script)).toBe(
+    '7 Forwarding from 127.0.0.1:8080 -> 80\nForwarding from [::1]:8080 -> 80\nHandling connection for 8080\n<title>Welcome to nginx!</title>\n',
+  );
+});
+
+test('port-forward ends when the pod refuses a connection', () => {
+  expect(run('kubectl port-forward web 81 >/dev/null & sleep 1; curl -s localhost:81; wait $!')).toMatch(
+    /^1 E.*connection refused.*\nerror: lost connection to pod\n$/,
+  );
+});
+
+test('proxy serves the API', () => {
+  const script = 'kubectl proxy >/dev/null & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/web | jq -r .kind; kill $!';
+  expect(run(script)).toBe('0 Pod\n');
+});
+
+test('debug adds a container, copies a pod, and reaches a node', () => {
+  const debug = 'kubectl debug -q --profile=general --image=busybox';
+  expect(run(`echo 'ps | grep -c "[n]ginx: master"; exit' | ${debug} -i web --target=web`)).toBe('0 1\n');
+  expect(run(`${debug} node/node-2 --attach -- cat /host/etc/hostname`)).toBe('0 node-2\n');
+  expect(run(`${debug} web --copy-to=copy -c tools; kubectl get pod copy -o jsonpath='{.spec.containers[*].name}'`)).toBe('0 web tools');
+});

@@ -1,0 +1,191 @@
+// Reads complete YAML files for the editor and returns their outlines and problems. It runs in a worker, so typing never waits for it.
+import { stringify } from 'yaml';
+import type { CatalogFor, TypeName } from '../../api/custom/catalog-for.ts';
+import type { Kind } from '../../api/kind.ts';
+import { Definitions, FileDefinitions } from './definitions.ts';
+import type { FileRole } from './file-role.ts';
+import type { CheckObject, Problem, Purpose, Reading } from './manifest-types.ts';
+import { type ManifestReading, readManifest } from './read-manifest.ts';
+import { movedProblem } from './reading-change.ts';
+import { DocumentCache } from '../kubectl/yaml-documents.ts';
+import { isMap } from '../kubectl/values.ts';
+import { isBinary, maxCheckedCharacters, type Segment, splitDocuments } from '../kubectl/yaml-text.ts';
+
+/** Number of files in the cache. The least recently used file is removed first. */
+const maxFiles = 50;
+
+interface KnownFile {
+  readonly role: FileRole;
+  readonly documents: DocumentCache<KnownDocument>;
+  /** Those of the last text that needed them. */
+  definitions: FileDefinitions | undefined;
+}
+
+/** A reading stays valid as long as the custom kinds that it has used stay the same. */
+interface KnownDocument {
+  reading: ManifestReading | undefined;
+  used: readonly (readonly [TypeName, readonly Kind[]])[];
+}
+
+interface Part extends Segment {
+  /** True if the separator `---` before this part is missing. */
+  readonly lacksSeparator: boolean;
+}
+
+export class ManifestReader {
+  readonly #check: CheckObject;
+  readonly #definitions: Definitions;
+  readonly #purpose: Purpose;
+  readonly #files = new Map<string, KnownFile>();
+
+  /** `definitions` are those outside the file that is read. */
+  constructor(check: CheckObject, definitions = new Definitions(), purpose: Purpose = 'editor') {
+    this.#purpose = purpose;
+    this.#check = check;
+    this.#definitions = definitions;
+  }
+
+  /**
+   * Returns everything that the editor shows of a file. Yields after each document that is not in the cache. `file` is the key in the
+   * cache, and `role` comes from the files around it (file-role.ts).
+   */
+  *read(file: string, text: string, role: FileRole = 'manifest'): Generator<void, Reading> {
+    if (isBinary(text)) return notice(text, 'This file does not look like text, so it is not checked.');
+    if (this.#purpose === 'editor' && text.length > maxCheckedCharacters) return tooLarge(text);
+    const parts = splitDocuments(text).flatMap(splitAtMissingSeparators);
+    const documents = finished(this.#fileOf(file, role).documents.resolve(parts.map((part) => part.text)));
+    const catalogFor = this.catalogFor(file, text);
+    const readings: ManifestReading[] = [];
+    for (const [index, known] of documents.entries()) {
+      const isKnown = known.reading !== undefined && known.used.every(([type, kinds]) => areSame(kinds, catalogFor(type).customKinds));
+      readings.push(isKnown && known.reading ? known.reading : this.#readDocument(known, parts[index]?.text ?? '', role, catalogFor));
+      if (!isKnown) yield;
+    }
+    return collect(parts, readings);
+  }
+
+  /** The kinds that the manifests in this text of a file can have. */
+  catalogFor(file: string, text: string): CatalogFor {
+    let own: FileDefinitions | undefined;
+    return this.#definitions.catalogFor(file, () => {
+      const known = this.#files.get(file);
+      own ??= new FileDefinitions(text, known?.definitions);
+      if (known !== undefined) known.definitions = own;
+      return own;
+    });
+  }
+
+  forget(file: string): void {
+    this.#files.delete(file);
+  }
+
+  /** Formats an object as YAML, with the status last and, as in kubectl, without managedFields. */
+  render(object: unknown): string {
+    return stringify(readable(object), { lineWidth: 0, aliasDuplicateObjects: false });
+  }
+
+  #fileOf(file: string, role: FileRole): KnownFile {
+    const before = this.#files.get(file);
+    const unread = (): KnownDocument => ({ reading: undefined, used: [] });
+    const known = before?.role === role ? before : { role, documents: new DocumentCache(unread), definitions: undefined };
+    this.#files.delete(file);
+    this.#files.set(file, known);
+    const [oldest] = this.#files.keys();
+    if (this.#files.size > maxFiles && oldest !== undefined) this.#files.delete(oldest);
+    return known;
+  }
+
+  #readDocument(known: KnownDocument, text: string, role: FileRole, catalogFor: CatalogFor): ManifestReading {
+    const used = new Map<string, KnownDocument['used'][number]>();
+    const recording: CatalogFor = (type) => {
+      const catalog = catalogFor(type);
+      if (type !== undefined) used.set(`${type.apiVersion} ${type.kind}`, [type, catalog.customKinds]);
+      return catalog;
+    };
+    const { outline, problems } = readManifest(text, this.#check, role, recording, this.#purpose);
+    known.used = [...used.values()];
+    const customTypes = known.used.map(([type]) => type);
+    return (known.reading = { outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline, problems });
+  }
+}
+
+function areSame(left: readonly Kind[], right: readonly Kind[]): boolean {
+  return left.length === right.length && left.every((kind, at) => kind === right[at]);
+}
+
+/** Runs a generator to its end and returns its result. */
+export function finished<T>(steps: Generator<void, T>): T {
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value;
+}
+
+/** Sorts the fields for readers: type, metadata, desired state, status. */
+function readable(object: unknown): unknown {
+  if (!isMap(object) || !isMap(object['metadata'])) return object;
+  const { apiVersion, kind, metadata, status, ...rest } = object;
+  const { managedFields: _fields, ...named }: Record<string, unknown> = metadata;
+  return { apiVersion, kind, metadata: named, ...rest, ...(status !== undefined && { status }) };
+}
+
+function notice(text: string, message: string): Reading {
+  return {
+    documents: [],
+    problems: [{ start: 0, end: Math.min(text.length, 1), severity: 'information', code: 'file', message, fixes: [] }],
+  };
+}
+
+function tooLarge(text: string): Reading {
+  const megabytes = (characters: number): string => `${(characters / 1_000_000).toFixed(1)} MB`;
+  if (!/^apiVersion:/m.test(text)) return { documents: [], problems: [] };
+  return notice(
+    text,
+    `This file is too large to be checked while you type (${megabytes(text.length)}; the limit is ${megabytes(maxCheckedCharacters)}). It can still be applied.`,
+  );
+}
+
+/** Splits a document at a second `apiVersion:` in the first column, because the separator `---` is missing there. */
+function splitAtMissingSeparators(segment: Segment): readonly Part[] {
+  const starts = [...segment.text.matchAll(/^apiVersion:/gm)].map((match) => match.index);
+  if (starts.length < 2) return [{ ...segment, lacksSeparator: false }];
+  const cuts = [0, ...starts.slice(1), segment.text.length];
+  return cuts.slice(0, -1).map((cut, index) => ({
+    start: segment.start + cut,
+    text: segment.text.slice(cut, cuts[index + 1]),
+    lacksSeparator: index > 0,
+  }));
+}
+
+function collect(parts: readonly Part[], readings: readonly ManifestReading[]): Reading {
+  const documents: Reading['documents'][number][] = [];
+  const problems: Problem[] = [];
+  parts.forEach((part, index) => {
+    const reading = readings[index];
+    if (reading?.outline === undefined) {
+      problems.push(...(reading?.problems ?? []).map((problem) => movedProblem(problem, part.start)));
+      return;
+    }
+    const { outline } = reading;
+    const shared = part.lacksSeparator || (parts[index + 1]?.lacksSeparator ?? false);
+    documents.push({
+      ...outline,
+      start: outline.start + part.start,
+      end: outline.end + part.start,
+      isReadable: outline.isReadable && !shared,
+    });
+    if (part.lacksSeparator && !outline.isTemplate) problems.push(missingSeparator(part.start));
+    for (const problem of reading.problems) problems.push(movedProblem(problem, part.start));
+  });
+  return { documents, problems };
+}
+
+function missingSeparator(start: number): Problem {
+  return {
+    start,
+    end: start + 'apiVersion'.length,
+    severity: 'warning',
+    code: 'yaml',
+    message: 'Another manifest begins here: a line `---` is missing above it, so kubectl reads both as one.',
+    fixes: [{ title: 'Insert `---` above', changes: [{ start, end: start, text: '---\n' }] }],
+  };
+}

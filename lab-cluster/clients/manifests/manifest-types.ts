@@ -1,0 +1,67 @@
+// The result of reading a YAML file: its documents and problems, as plain data with offsets into the text.
+import type { CatalogFor, TypeName } from '../../api/custom/catalog-for.ts';
+import type { ManifestProblem } from '../../api/check-manifest.ts';
+import type { Range } from './field-ranges.ts';
+
+/** A replacement of [start, end) by `text`. */
+export interface TextChange {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
+export interface Fix {
+  readonly title: string;
+  readonly changes: readonly TextChange[];
+}
+
+export interface Problem {
+  readonly start: number;
+  readonly end: number;
+  readonly severity: 'error' | 'warning' | 'information';
+  readonly message: string;
+  /** The field in Kubernetes' notation, or the type of the YAML error. */
+  readonly code: string;
+  readonly fixes: readonly Fix[];
+  /** It is about a manifest that may be right, but cannot be checked. */
+  readonly isUnchecked?: boolean;
+}
+
+/** One Kubernetes document of a file. */
+export interface ManifestOutline {
+  /** Start of the first field, where the editor shows the CodeLenses. */
+  readonly start: number;
+  readonly end: number;
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+  /** A Helm template cannot be applied before it is rendered. */
+  readonly isTemplate: boolean;
+  /** Whether the document could be parsed. Only then can it be applied. */
+  readonly isReadable: boolean;
+  /** For `kind: List`: the number of objects in it. */
+  readonly items: number;
+  /** How this kind is simplified compared with Kubernetes. Empty if it is not. */
+  readonly note: string;
+  /** The types in the document that need a CustomResourceDefinition. Absent if there are none. */
+  readonly customTypes?: readonly TypeName[];
+}
+
+export interface Reading {
+  readonly documents: readonly ManifestOutline[];
+  readonly problems: readonly Problem[];
+}
+
+/** Checks one object with the API server's rules. */
+export type CheckObject = (object: unknown, catalogFor: CatalogFor) => readonly ManifestProblem[];
+
+export interface SyntaxAdvice {
+  readonly message: string;
+  /** The range to underline. Absent: the first word of the line. */
+  readonly range?: Range;
+  readonly fixes: readonly Fix[];
+}
+
+/** The editor skips what is slow to read or may belong to another tool. `kubelab check` reads all that may be a manifest. */
+export type Purpose = 'editor' | 'command';

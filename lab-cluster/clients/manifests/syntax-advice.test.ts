@@ -1,0 +1,66 @@
+// Tests typing mistakes that make a manifest invalid YAML: each is underlined and explained, and its quick fix corrects it.
+import { expect, test } from 'vitest';
+import { checkManifest } from '../../index.ts';
+import { readObjects } from '../kubectl/read-objects.ts';
+import { finished, ManifestReader } from './manifest-reader.ts';
+import type { Problem } from './manifest-types.ts';
+
+const read = (text: string): readonly Problem[] => finished(new ManifestReader(checkManifest).read('f', text)).problems;
+
+function applyFix(text: string, problem: Problem | undefined): string {
+  const changes = [...(problem?.fixes[0]?.changes ?? [])].sort((a, b) => b.start - a.start);
+  return changes.reduce((result, { start, end, text: inserted }) => result.slice(0, start) + inserted + result.slice(end), text);
+}
+
+const pod = `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+spec:
+  containers:
+    - name: web
+      image: nginx
+      ports:
+        - containerPort: 80
+      tty: true
+`;
+
+test.each([
+  ['a field one space too far right', '      image: nginx', '       image: nginx', 'image', /indented one space too far.*column of `name`/],
+  ['a field one space too far left', '      image: nginx', '     image: nginx', 'image', /indented one space too little/],
+  [
+    'a field too far right, with the lines below it',
+    '      ports:\n        - c',
+    '       ports:\n         - c',
+    'ports',
+    /`ports` is indented one/,
+  ],
+  ['a value with a colon in it', 'image: nginx', "image: web: it's", "web: it's", /needs quotes/],
+  ['an indentation copied from a web page', '      image: nginx', '\u00a0     image: nginx', '\u00a0     ', /non-breaking spaces/],
+  ['a space after a colon copied from a web page', 'kind: Pod', 'kind:\u00a0Pod', '\u00a0', /non-breaking spaces/],
+  ['a line of Markdown', 'metadata:', '```yaml\nmetadata:', '```yaml', /belongs to Markdown/],
+  ['tabs below `metadata:`', 'metadata:\n  name', 'metadata:\n\tname', '\t', /does not allow tabs/],
+  ['a tab as indentation', '      image: nginx', '\t    image: nginx', '\t    ', /does not allow tabs/],
+  ['a line with only a tab', 'spec:\n', 'spec:\n\t\n', '\t', /does not allow tabs/],
+  ['a missing space after a colon', 'name: web\nspec', 'name:web\n  labels: {}\nspec', 'name:', /A space is missing after `name:`/],
+])('explains and fixes %s', (_what, right, wrong, underlined, message) => {
+  const text = pod.replace(right, wrong);
+  const [problem, ...others] = read(text);
+  expect(others).toEqual([]);
+  expect(problem?.message).toMatch(message);
+  expect(text.slice(problem?.start, problem?.end)).toBe(underlined);
+  expect(readObjects(text).errors, 'kubectl rejects it too').toHaveLength(1);
+  expect(read(applyFix(text, problem))).toEqual([]);
+});
+
+test('underlines an unclosed quote at its start', () => {
+  const text = pod.replace('image: nginx', 'image: "nginx');
+  const [problem] = read(text);
+  expect(problem?.message).toBe('This quote is never closed. (yaml: found unexpected end of stream)');
+  expect(text.slice(problem?.start, problem?.end)).toBe('"nginx');
+});
+
+test('reports other syntax errors with the message of kubectl', () => {
+  const [problem] = read(pod.replace('image: nginx', 'image: @nginx'));
+  expect(problem?.message).toBe('This document cannot be read: yaml: found character that cannot start any token');
+});

@@ -1,0 +1,21 @@
+// Stops as few members of etcd as it takes to leave a minority.
+import { viewEtcd } from '../../observe/observe-etcd.ts';
+import { defineFault } from '../fault.ts';
+import { Reach } from '../forecast/reach.ts';
+import { stopPlan } from '../members.ts';
+
+export const loseQuorum = defineFault({
+  name: 'lose-quorum',
+  title: 'Take the quorum from etcd',
+  summary: 'Stops members of etcd until only a minority runs.',
+  target: 'etcd',
+  targets: () => ['etcd'],
+  plan(world) {
+    const { leader, quorum } = viewEtcd(world);
+    const running = new Reach(world).quorum;
+    if (running.length === 0) return 'etcd has lost its quorum already';
+    // The leader stays if it can, so that the user sees it step down.
+    const leaderFirst = running.toSorted((a, b) => Number(b === leader) - Number(a === leader));
+    return stopPlan(world, leaderFirst.slice(quorum - 1).sort());
+  },
+});

@@ -1,0 +1,47 @@
+// Takes the cluster's DNS away, or the DNS server that the machines and CoreDNS ask for all other names.
+import { beginOutage } from '../../../base/sim/outages.ts';
+import { counted } from '../../view/why/words.ts';
+import { defineFault } from '../fault.ts';
+import { choice } from '../parameters.ts';
+import { instancesOf, namesOf } from '../targets.ts';
+import { failingPulls } from './stop-registry.ts';
+
+export const stopDns = defineFault({
+  name: 'stop-dns',
+  title: 'Take DNS away',
+  summary: 'Drops all DNS queries to CoreDNS, or to the server behind it.',
+  target: 'service',
+  targets: () => ['dns'],
+  parameters: [choice('server', 'CoreDNS, or the DNS server of the machines', ['cluster', 'upstream'])],
+  plan(world, _, { server = '' }) {
+    const isCluster = server === 'cluster';
+    const servers = namesOf(instancesOf(world, 'coredns'));
+    const words = isCluster ? "the cluster's DNS" : 'the upstream DNS server';
+    return {
+      title: `${words} does not answer`,
+      badge: 'no DNS',
+      repair: `Restore ${words}`,
+      action: ['stop', words],
+      reverse: ['start', words],
+      processes: isCluster ? servers : [],
+      variant: server,
+      forecast: () =>
+        isCluster
+          ? [
+              {
+                text: `Queries to CoreDNS (${counted(servers.length, 'pod')}) time out after 5 s, so pods resolve no name.`,
+                concerns: ['traffic'],
+              },
+              {
+                text: `The addresses of ${counted(world.store.listAt('services').length, 'Service')} and all open connections keep working.`,
+              },
+              { text: "The control plane and image pulls do not use the cluster's DNS. CoreDNS stays Ready." },
+            ]
+          : [
+              { text: 'Pods still resolve the names of Services, but no name on the internet.', concerns: ['traffic'] },
+              ...failingPulls(world, 'i/o timeout'),
+            ],
+      begin: () => beginOutage(world.kernel, isCluster ? 'cluster DNS' : 'upstream DNS'),
+    };
+  },
+});

@@ -1,0 +1,16 @@
+// Stops the member that leads etcd now.
+import { viewEtcd } from '../../observe/observe-etcd.ts';
+import { defineFault } from '../fault.ts';
+import { stopPlan } from '../members.ts';
+
+export const stopLeader = defineFault({
+  name: 'stop-leader',
+  title: 'Stop the leader of etcd',
+  summary: 'Stops the member that leads etcd now.',
+  target: 'etcd',
+  targets: () => ['etcd'],
+  plan(world) {
+    const { leader } = viewEtcd(world);
+    return leader === undefined ? 'etcd has no leader now' : stopPlan(world, [leader]);
+  },
+});

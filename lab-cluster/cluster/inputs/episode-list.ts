@@ -1,0 +1,45 @@
+// Remembers the inputs that begin an episode. The writes from one file share an episode, whose root is the first of them.
+import type { FileMark } from '../../api/shared/requests/file-mark.ts';
+import type { SpanId } from '../../base/sim/sim.ts';
+import type { SentFile } from '../view/file-episode.ts';
+import { NewestEntries } from '../newest-entries.ts';
+
+/** No view shows more episodes, and the trace has dropped most of the older ones. */
+const MOST_EPISODES = 5_000;
+
+export interface ListedEpisode {
+  readonly root: SpanId;
+  /** Only if the file has caused several writes. */
+  file?: SentFile;
+}
+
+export class EpisodeList {
+  readonly #entries = new NewestEntries<ListedEpisode>(MOST_EPISODES);
+  #newestFile: { readonly entry: ListedEpisode; readonly id: number; readonly roots: SpanId[] } | undefined;
+
+  push(root: SpanId, file?: FileMark): void {
+    if (file !== undefined && file.id === this.#newestFile?.id) {
+      const { entry, roots } = this.#newestFile;
+      roots.push(root);
+      entry.file = { ...file, roots };
+      return;
+    }
+    const entry = { root };
+    this.#entries.push(entry);
+    if (file !== undefined) this.#newestFile = { entry, id: file.id, roots: [root] };
+  }
+
+  get newest(): SpanId | undefined {
+    return this.#entries.newest?.root;
+  }
+
+  newestFirst(): Iterable<Readonly<ListedEpisode>> {
+    return this.#entries.newestFirst();
+  }
+
+  /** The file whose first write is `root`. */
+  fileAt(root: SpanId): SentFile | undefined {
+    for (const entry of this.#entries.newestFirst()) if (entry.root === root) return entry.file;
+    return undefined;
+  }
+}

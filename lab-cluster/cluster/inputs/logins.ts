@@ -1,0 +1,56 @@
+// Connects `ssh` on the user's computer with the shell of a node. The session passes neither the API server nor the kubelet.
+import type { ApiResponse } from '../../api/shared/requests/request.ts';
+import { servicesOf } from '../../components/node/journal.ts';
+import { type LoginCommand, serveLogin } from '../../components/node/runtime/node-login.ts';
+import type { SessionExchange } from '../../components/node/runtime/session-streams.ts';
+import { type Machine, slot } from '../../base/sim/machine.ts';
+import type { Context, Sim, Stream } from '../../base/sim/sim.ts';
+import type { NetworkSources } from '../wiring/cluster-network.ts';
+import { openSessionAt } from './kubectl-process.ts';
+import { nodeNetwork } from '../wiring/pod-network.ts';
+import type { SessionHandlers } from './session-handlers.ts';
+
+export interface Login extends LoginCommand {
+  /** The name or the address of a node. */
+  readonly host: string;
+}
+
+/** The time until ssh reports that it cannot connect. */
+const FAILURE_US = 1000;
+
+/** `sim`: a process of the user's machine. If no session opens, the text of the response says why, in the words of OpenSSH. */
+export function openLogin(
+  sim: Sim,
+  sources: NetworkSources,
+  { ctx, login }: { readonly ctx: Context; readonly login: Login },
+  handlers: SessionHandlers,
+): Stream {
+  const server = findServer(sources, login.host);
+  if ('address' in server) return openSessionAt(sim, server.address, { request: login, ctx }, handlers);
+  const response: ApiResponse = { code: 502, body: undefined, raw: { contentType: 'text/plain', text: server.problem } };
+  const timer = sim.clock.after(FAILURE_US, false, () => {
+    handlers.opened(response);
+    handlers.closed();
+  });
+  return { write: () => {}, cancel: () => timer.cancel() };
+}
+
+function findServer(sources: NetworkSources, host: string): { readonly address: string } | { readonly problem: string } {
+  const { kernel, machines } = sources;
+  const isHost = ({ name, address }: Machine): boolean => host === name || host === address;
+  const machine = [...machines.controlPlanes, ...machines.workers].find(isHost);
+  if (machine === undefined) return { problem: `Could not resolve hostname ${host}: Name or service not known` };
+  const failed = (why: string): { readonly problem: string } => ({ problem: `connect to host ${host} port 22: ${why}` });
+  if (!machines.nodes.includes(machine)) return failed('Connection refused (the cloud provider runs this control plane)');
+  if (!kernel.isOn(machine) || !kernel.connects(machines.laptop, machine)) return failed('No route to host');
+  // Simplified: the server has no process that users can stop. It starts at the first login after the kubelet's first start.
+  const sim = servicesOf(machine).get('kubelet')?.sim.onMachine('sshd');
+  if (sim === undefined) return failed('Connection refused');
+  return slot(machine.kernel, 'sshd', () => {
+    const address = `ssh/${machine.name}`;
+    sim.net.listen(address, (exchange) => {
+      sim.spawn(serveLogin(sim, exchange as SessionExchange, (ofLogin, ctx) => nodeNetwork(sources, ofLogin, ctx)));
+    });
+    return { address };
+  });
+}

@@ -1,0 +1,124 @@
+// Collects the data of the picture at an instant: the objects, etcd's log, and which processes ran. Watches are always the present ones.
+import type { CronJob } from '../../api/batch/cron-job/types.ts';
+import type { Job } from '../../api/batch/job/types.ts';
+import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
+import type { KubeEvent } from '../../api/core/event/types.ts';
+import type { KubeNode } from '../../api/core/node/types.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
+import type { Service } from '../../api/core/service/types.ts';
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
+import { withInstances } from './control-plane-rows.ts';
+import type { Machines } from '../wiring/machines.ts';
+import { etcdAt, etcdNow } from './observe-etcd.ts';
+import type { StoreObserver } from './observe-store.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import type { Micros } from '../../base/sim/sim.ts';
+import type { Workload } from '../view/loop-row.ts';
+import { buildPicture } from '../view/picture.ts';
+import type { ClusterPicture, ComponentRow } from '../view/picture-types.ts';
+
+/** Manager process → its controllers, and the kinds that each of them watches. */
+export type WatchedControllers = Readonly<Record<string, readonly { readonly name: string; readonly watches: readonly string[] }[]>>;
+
+export interface PictureSources {
+  readonly kernel: Kernel;
+  readonly machines: Machines;
+  readonly observer: StoreObserver;
+  readonly controllers: WatchedControllers;
+}
+
+interface LifeChange {
+  readonly process: string;
+  readonly up: boolean;
+  readonly atUs: Micros;
+}
+
+const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicationcontrollers'];
+
+export class PictureMaker {
+  readonly #sources: PictureSources;
+  readonly #lives: LifeChange[] = [];
+
+  constructor(sources: PictureSources) {
+    this.#sources = sources;
+  }
+
+  /** Call this when the user has killed or restarted a process. */
+  noteLife(process: string, up: boolean, atUs: Micros): void {
+    this.#lives.push({ process, up, atUs });
+  }
+
+  hostOf(process: string): string {
+    return this.#sources.kernel.processes().find(({ name }) => name === process)?.machine.name ?? '';
+  }
+
+  /**
+   * Whether a process, or an instance of it that stands by, ran at an instant (undefined: now). Undefined if the cluster has no such
+   * process.
+   */
+  isUp(process: string, timeUs: Micros | undefined): boolean | undefined {
+    const instances = this.#sources.kernel.processes().filter(({ name }) => name === process || name.startsWith(`${process}/`));
+    if (instances.length === 0) return undefined;
+    return instances.some(({ name, up }) => (timeUs === undefined ? up : this.#lifeAt(name, timeUs).up));
+  }
+
+  /** Undefined means now. */
+  at(timeUs: Micros | undefined): ClusterPicture {
+    const { kernel, observer } = this.#sources;
+    const components = withInstances(this.#components(timeUs), this.#sources, timeUs);
+    const revision = observer.revisionAt(timeUs);
+    return buildPicture({
+      revision,
+      timeUs: timeUs ?? kernel.nowUs,
+      components,
+      ...(timeUs === undefined ? etcdNow(this.#sources, revision) : etcdAt(this.#sources, timeUs, (atUs) => observer.revisionAt(atUs))),
+      namespaces: observer.listAt('namespaces', timeUs),
+      nodes: observer.listAt<KubeNode>('nodes', timeUs),
+      pods: observer.listAt<Pod>('pods', timeUs),
+      workloads: WORKLOADS.flatMap((plural) => [...observer.listAt<Workload>(plural, timeUs)]),
+      replicaSets: observer.listAt<ReplicaSet>('replicasets', timeUs),
+      jobs: observer.listAt<Job>('jobs', timeUs),
+      cronJobs: observer.listAt<CronJob>('cronjobs', timeUs),
+      services: observer.listAt<Service>('services', timeUs),
+      endpointSlices: observer.listAt<EndpointSlice>('endpointslices', timeUs),
+      events: () => observer.listAt<KubeEvent>('events', timeUs),
+    });
+  }
+
+  #components(timeUs: Micros | undefined): readonly ComponentRow[] {
+    const { kernel, controllers } = this.#sources;
+    const watches = openWatches(kernel);
+    // A process in a container is absent while its container waits for a restart. The pod shows why.
+    const shown = kernel.processes().filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
+    return shown.map(({ name, machine, up, restarts }) => {
+      const past = timeUs === undefined ? { up, restarts } : this.#lifeAt(name, timeUs);
+      return {
+        name,
+        host: machine.name,
+        ...past,
+        watches: watches.get(name) ?? [],
+        controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
+      };
+    });
+  }
+
+  #lifeAt(process: string, timeUs: Micros): { readonly up: boolean; readonly restarts: number } {
+    const before = this.#lives.filter((life) => life.process === process && life.atUs <= timeUs);
+    return { up: before.at(-1)?.up ?? true, restarts: before.filter((life) => life.up).length };
+  }
+}
+
+/** Process → the resources that it watches, found from the open requests on the network. */
+export function openWatches(kernel: Kernel): ReadonlyMap<string, readonly string[]> {
+  const watches = new Map<string, string[]>();
+  for (const { from, request } of kernel.exchanges()) {
+    const { path, query } = request as Partial<ApiRequest>;
+    if (path === undefined || query?.['watch'] === undefined) continue;
+    const plural = path.slice(path.lastIndexOf('/') + 1);
+    const known = watches.get(from) ?? [];
+    if (!known.includes(plural)) known.push(plural);
+    watches.set(from, known);
+  }
+  return watches;
+}

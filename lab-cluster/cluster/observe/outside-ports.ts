@@ -1,0 +1,59 @@
+// Finds out how clients reach a Service or a pod, and lists the ports that clients outside the cluster can reach.
+import type { Endpoints } from '../../api/core/endpoints/kind.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { Service } from '../../api/core/service/types.ts';
+import { keyOf } from '../../api/shared/object/object.ts';
+import { type Planned, planPodRequest, planRequest } from '../../components/network/request.ts';
+import type { PacketSender } from '../../components/network/walk-types.ts';
+import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
+import type { ClusterParts } from '../cluster-types.ts';
+import type { Visit } from '../inputs/visits.ts';
+
+type Parts = Pick<ClusterParts, 'store' | 'machines'>;
+
+export function planOrder(parts: Parts, sent: PacketOrder): Planned {
+  const [plural, key] = sent.service === undefined ? ['pods', sent.toPod ?? ''] : ['services', sent.service];
+  const object = parts.store.objectAt(`${plural}/${key}`);
+  if (object === undefined) {
+    const verdict = `${plural} "${key}" not found`;
+    return { ok: false, walk: { span: 0, title: `Request to ${key}`, outcome: 'unroutable', verdict, hops: [], namedBy: [] } };
+  }
+  const options = { from: senderOf(parts, sent), ...(sent.port === undefined ? {} : { port: sent.port }) };
+  return plural === 'pods'
+    ? planPodRequest(object as Pod, options)
+    : planRequest(object as Service, { ...options, nodeAddresses: nodeAddresses(parts) });
+}
+
+/** A pod with `hostNetwork` sends as its node does. */
+function senderOf({ store }: Parts, { fromPod, fromNode }: PacketOrder): PacketSender {
+  if (fromNode !== undefined) return { kind: 'node', node: fromNode };
+  if (fromPod === undefined) return { kind: 'internet' };
+  const spec = (store.objectAt(`pods/${fromPod}`) as Pod | undefined)?.spec;
+  if (spec?.hostNetwork === true && spec.nodeName !== undefined) return { kind: 'node', node: spec.nodeName, pod: fromPod };
+  return { kind: 'pod', pod: fromPod };
+}
+
+/** The TCP ports of all Services that have a load balancer or a node port, in the order of their names. */
+export function outsidePorts(parts: Parts): readonly Visit[] {
+  const addresses = nodeAddresses(parts);
+  return parts.store.listAt<Service>('services').flatMap((service) =>
+    (service.spec.ports ?? []).flatMap(({ port }) => {
+      const planned = planRequest(service, { port, nodeAddresses: answeringNodes(parts, service) ?? addresses });
+      if (!planned.ok || planned.request.protocol !== 'tcp') return [];
+      return [{ service: keyOf(service), port, to: { address: planned.request.to, port: planned.request.port } }];
+    }),
+  );
+}
+
+/** With `externalTrafficPolicy: Local`, only the nodes with a ready pod answer at the node port. Undefined if it makes no difference. */
+function answeringNodes({ store, machines }: Parts, service: Service): readonly string[] | undefined {
+  if (service.spec.externalTrafficPolicy !== 'Local') return undefined;
+  const { subsets = [] } = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined) ?? {};
+  const names = new Set(subsets.flatMap(({ addresses = [] }) => addresses.map(({ nodeName }) => nodeName)));
+  const nodes = machines.workers.filter(({ name }) => names.has(name));
+  return nodes.length === 0 ? undefined : nodes.map(({ address }) => address);
+}
+
+function nodeAddresses({ machines }: Parts): readonly string[] {
+  return machines.workers.map(({ address }) => address);
+}

@@ -1,0 +1,117 @@
+// Says why etcd, or one of its members, does not work: no quorum, no leader, an alarm, a member that is down or cut off.
+import type { EtcdView, MemberView } from '../../components/etcd/members-view.ts';
+import { journalOf } from '../../components/etcd/server-log.ts';
+import { diskCondition } from '../../base/sim/disk.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import type { Why } from '../view/why/why.ts';
+import { type EtcdParts, viewEtcd } from './observe-etcd.ts';
+
+interface Trouble {
+  /** Follows the member's name: `is down`. */
+  readonly text: string;
+  readonly next: string;
+}
+
+const LAST_LINES = 5;
+const WITHOUT_QUORUM = 'Writes and linearizable reads fail. Running containers and their network go on.';
+
+export function whyEtcd(parts: EtcdParts): Why {
+  const view = viewEtcd(parts);
+  const { members, quorum, voters, reachable, leader, alarms } = view;
+  const troubles = members.map((member) => troubleOf(parts, view, member));
+  const steps = members.map((member, at) => `${member.name} ${troubles[at]?.text ?? stateOf(member)}.`);
+  const next = troubles.find((trouble) => trouble !== undefined)?.next ?? '';
+  const problem = (state: string, because: string, effect: string, repair: string): Why => ({
+    isProblem: true,
+    text: `etcd ${state}: ${because}.`,
+    because,
+    steps: [...steps, effect],
+    next: repair,
+  });
+  if (!view.hasQuorum && voters === 1) return problem('does not answer', 'its only voting member is not running', WITHOUT_QUORUM, next);
+  if (!view.hasQuorum) {
+    const available = reachable === 0 ? 'none is' : `only ${reachable} ${reachable === 1 ? 'is' : 'are'}`;
+    return problem('has no quorum', `a write needs ${quorum} of its ${voters} members, but ${available} available`, WITHOUT_QUORUM, next);
+  }
+  if (leader === undefined || troubles[members.findIndex(({ name }) => name === leader)]?.next === RECONNECT) {
+    const effect = 'Requests wait for the new leader, for up to 7 s.';
+    return problem('has no leader', 'the members have not finished an election', effect, 'Let the cluster run. An election takes 1 to 2 s');
+  }
+  if (alarms.length > 0) {
+    const repair = `${alarms.includes('NOSPACE') ? 'Run etcdctl compact and etcdctl defrag, then' : 'Run'} etcdctl alarm disarm`;
+    return problem('rejects writes', `the alarm ${alarms.join(' and ')} is active`, 'Reads still work.', repair);
+  }
+  const spare = reachable - quorum;
+  const margin = spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
+  const text = `etcd works: ${leader} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
+  return { isProblem: false, text, because: '', steps: [...steps, margin], next };
+}
+
+/** With the last lines of the member's log. Undefined if etcd has no such member, and no machine runs one. */
+export function whyMember(parts: EtcdParts, name: string): Why | undefined {
+  const view = viewEtcd(parts);
+  const member = view.members.find((each) => each.name === name);
+  const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
+  const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
+  if (member === undefined && machine === undefined) return undefined;
+  const removed = { text: 'is no member of the cluster', next: `${addAgain(name)}, then start it again` };
+  const trouble = member === undefined ? removed : troubleOf(parts, view, member);
+  const text = trouble?.text ?? stateOf(member as MemberView);
+  return { isProblem: trouble !== undefined, text: `${name} ${text}.`, because: trouble?.text ?? '', steps, next: trouble?.next ?? '' };
+}
+
+/** While etcd stores nothing, that is the first thing to know about every object. */
+export function withEtcdProblem(parts: EtcdParts, why: Why): Why {
+  const etcd = whyEtcd(parts);
+  if (!etcd.isProblem) return why;
+  return { ...why, steps: [`${etcd.text} Until that ends, the stored state of this object cannot change.`, ...why.steps], next: etcd.next };
+}
+
+const FORM_NEW_CLUSTER = 'kubelab fault backup now; kubelab fault apply restore-backup now';
+const RECONNECT = 'Restore its links, or continue its process';
+
+function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Trouble | undefined {
+  const { kernel } = parts;
+  const { name, role, failure } = member;
+  const machine = machineOf(parts, member);
+  if (machine === undefined) {
+    // A removal needs a quorum. A restore forms a new cluster of the members that have machines.
+    const canHaveQuorum = 2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
+    return { text: 'was added, but no machine runs it', next: canHaveQuorum ? `etcdctl member remove ${member.id}` : FORM_NEW_CLUSTER };
+  }
+  if (!kernel.isOn(machine))
+    return { text: `is down, because ${machine.name} is switched off`, next: `kubelab machine ${machine.name} on` };
+  const { isFull, syncDelayUs } = diskCondition(machine);
+  if (role === 'down' && failure !== undefined) {
+    const replace = view.voters === 1 ? 'Restore a backup' : `Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`;
+    return { text: `has exited: ${failure}`, next: isFull ? `Free the disk of ${machine.name}` : replace };
+  }
+  const process = kernel.processes().find((each) => each.name === name);
+  if (role === 'down' && process?.up === true) return { text: 'is starting', next: '' };
+  if (role === 'down') {
+    const byKubelet = `Check its static pod: /etc/kubernetes/manifests/etcd.yaml on ${machine.name}`;
+    return { text: 'is down', next: process?.isSupervised === false ? `kubelab component ${name} start` : byKubelet };
+  }
+  if (process?.isPaused === true) return { text: 'is paused', next: RECONNECT };
+  const others = view.members.flatMap((other) => (other === member || other.role === 'down' ? [] : (machineOf(parts, other) ?? [])));
+  const unreached = others.filter((other) => !kernel.connects(machine, other));
+  if (2 * unreached.length > others.length)
+    return { text: `cannot reach ${unreached.map((other) => other.name).join(', ')}`, next: RECONNECT };
+  if (syncDelayUs === 0) return undefined;
+  return {
+    text: `${stateOf(member)}, but each write to its disk takes ${syncDelayUs / 1000} ms longer`,
+    next: `Repair the disk of ${machine.name}`,
+  };
+}
+
+function addAgain(name: string): string {
+  return `etcdctl member add ${name} --peer-urls=https://${name}:2380 (on a node, also delete its data folder)`;
+}
+
+function stateOf({ role, term, appliedIndex }: MemberView): string {
+  return `is ${role === 'leader' ? 'the' : 'a'} ${role} in term ${term}, and has applied entry ${appliedIndex}`;
+}
+
+function machineOf({ machines }: EtcdParts, { machine }: MemberView): Machine | undefined {
+  return machines.etcd.find(({ name }) => name === machine);
+}

@@ -1,0 +1,161 @@
+// Gives the questions of view/why/ their data from a running cluster: stored objects, processes, containers' logs and the trace.
+import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
+import { findKind } from '../../api/registry.ts';
+import type { Service } from '../../api/core/service/types.ts';
+import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
+import type { FaultBoard } from '../faults/board.ts';
+import type { PacketEnds } from '../../components/network/packet-spans.ts';
+import { loggedBetween } from '../../components/node/runtime/container-output.ts';
+import { containerTable } from '../../components/node/runtime/container-table.ts';
+import { explainDecision } from '../../components/scheduler/explain.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import type { Micros } from '../../base/sim/sim.ts';
+import type { SpanRecord } from '../../base/sim/span-ring.ts';
+import type { LostPacket, RefusedRequest, WhySource } from '../view/why/question.ts';
+import type { StoreObserver } from './observe-store.ts';
+
+export interface WhyParts {
+  readonly kernel: Kernel;
+  readonly store: StoreObserver;
+  readonly faults: FaultBoard;
+  /** Whether a process ran at an instant (undefined: now). Undefined if the cluster has no such process. */
+  readonly isUp: (process: string, timeUs: Micros | undefined) => boolean | undefined;
+}
+
+/** How many steps are searched, newest first. Older refusals and packets are no news. */
+const LOOK_BACK_SPANS = 5_000;
+const LAST_LINES = 3;
+
+/** `timeUs`: the instant to explain (default: now). */
+export function createWhySource({ kernel, store, isUp, faults }: WhyParts, timeUs?: Micros): WhySource {
+  const lists = new Map<string, readonly KubeObject[]>();
+  const listAll = (plural: string): readonly KubeObject[] => {
+    const known = lists.get(plural) ?? store.listAt(plural, timeUs);
+    lists.set(plural, known);
+    return known;
+  };
+  const recent = (): Iterable<SpanRecord> => recentSpans(kernel, timeUs);
+  let all: readonly SpanRecord[] | undefined;
+  // The requests of programs that run all the time are background work.
+  const withBackground = (): readonly SpanRecord[] =>
+    (all ??= [...recent(), ...recentSpans(kernel, timeUs, 'background')].sort((a, b) => b.startUs - a.startUs));
+  return {
+    list: <T extends KubeObject>(plural: string, namespace?: string) =>
+      listAll(plural).filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace) as unknown as readonly T[],
+    lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
+    activeFaults: () => faults.causes(timeUs),
+    isStopped: (process) => isUp(process, timeUs) === false,
+    startError(process) {
+      for (const span of recent()) {
+        if (span.component !== process) continue;
+        return span.kind === 'life' && span.end.code === 1 ? span.end.saw : undefined;
+      }
+      return undefined;
+    },
+    lostMachine(node) {
+      const machine = kernel.machines.find(({ name }) => name === node);
+      // The history of the machines themselves is not known.
+      if (machine === undefined || timeUs !== undefined) return undefined;
+      return !kernel.isOn(machine) ? 'off' : kernel.isPlugged(machine) ? undefined : 'unplugged';
+    },
+    decision(pod) {
+      const object = `pods/${pod.metadata.namespace}/${pod.metadata.name}`;
+      for (const span of recent()) if (span.kind === 'decide' && span.object === object) return explainDecision(span.end.detail);
+      return undefined;
+    },
+    refusal: (user, pod) => newestRefusal(withBackground(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
+    lostRequestTo: (service) => lostPacket(withBackground(), (ends) => isFor(service, ends), store),
+    lostRequestOf: (pod) => lostPacket(withBackground(), ({ sender }) => sender === keyOf(pod), store),
+    lostRequestAt: (address) => lostPacket(withBackground(), ({ addresses }) => addresses.includes(address), store),
+  };
+}
+
+function* recentSpans({ trace }: Kernel, timeUs = Number.POSITIVE_INFINITY, work?: 'background'): Iterable<SpanRecord> {
+  let looked = 0;
+  for (const record of trace.newestFirst(work === 'background')) {
+    if (record.startUs > timeUs) continue;
+    if (++looked > LOOK_BACK_SPANS) return;
+    yield record;
+  }
+}
+
+function lastWords(kernel: Kernel, pod: Pod, name: string, untilUs: Micros): readonly string[] {
+  const machine = kernel.machines.find((each) => each.name === pod.spec.nodeName);
+  const statuses = [...(pod.status.containerStatuses ?? []), ...(pod.status.initContainerStatuses ?? [])];
+  const id = idOf(statuses.find((status) => status.name === name))?.replace(/^\w+:\/\//, '');
+  if (machine === undefined || id === undefined) return [];
+  const table = containerTable(machine);
+  const record = table.containers.get(id);
+  if (record === undefined) return [];
+  const lines = loggedBetween(table, record, { name: pod.metadata.name, calendar: kernel.calendar }, -1, untilUs);
+  return lines.flatMap(({ text }) => (text.trim() === '' ? [] : [text.trim()])).slice(-LAST_LINES);
+}
+
+/** The container that ended last, else the one that runs. */
+function idOf(status: ContainerStatus | undefined): string | undefined {
+  const { state, lastState, containerID } = status ?? {};
+  return (state?.terminated ?? lastState?.terminated)?.containerID ?? containerID;
+}
+
+function newestRefusal(spans: Iterable<SpanRecord>, sender: Sender, isOutdated: (span: SpanRecord) => boolean): RefusedRequest | undefined {
+  for (const span of spans) {
+    if (span.kind !== 'serve' || span.end.code !== 403 || !isFrom(span, sender)) continue;
+    if (isOutdated(span)) return undefined;
+    // `pods/default` is a request for a list, or for a new pod.
+    const [plural = '', ...names] = span.object.split('/');
+    const kind = findKind(plural);
+    const isNamespaced = kind?.namespaced === true;
+    const subresource = names[isNamespaced ? 2 : 1];
+    const resource = subresource === undefined ? plural : `${plural}/${subresource}`;
+    return { verb: span.verb, resource, apiGroup: kind?.group ?? '', namespace: isNamespaced ? (names[0] ?? '') : '' };
+  }
+  return undefined;
+}
+
+interface Sender {
+  readonly user: string;
+  readonly pod: string | undefined;
+}
+
+/** The detail of a `serve` span names the user and its pod (components/apiserver/serve-detail.ts). */
+function isFrom({ end }: SpanRecord, { user, pod }: Sender): boolean {
+  const detail = end.detail as Partial<Sender> | undefined;
+  return detail?.user === user && (pod === undefined || detail.pod === pod);
+}
+
+const PERMISSIONS = ['rolebindings', 'clusterrolebindings', 'roles', 'clusterroles'];
+
+/** The user may have repaired the permissions after the refusal. */
+function permissionsChangedSince(store: StoreObserver, timeUs: Micros): boolean {
+  const revision = store.revisionAt(timeUs);
+  return PERMISSIONS.some((plural) => store.listAt(plural).some(({ metadata }) => Number(metadata.resourceVersion) > revision));
+}
+
+function lostPacket(spans: Iterable<SpanRecord>, isWanted: (ends: PacketEnds) => boolean, store: StoreObserver): LostPacket | undefined {
+  for (const span of spans) {
+    const { detail, decided = '' } = span.end;
+    if (span.kind !== 'packet' || typeof detail !== 'object' || detail === null || !('addresses' in detail)) continue;
+    const ends = detail as PacketEnds;
+    if (!isWanted(ends)) continue;
+    if (ends.outcome === 'answered' || routesChangedSince(store, ends, span.startUs)) return undefined;
+    return { sender: ends.sender, isUnexplained: ends.outcome === 'dropped' || ends.isLookUp, verdict: decided.replace(/\.$/, '') };
+  }
+  return undefined;
+}
+
+function isFor({ metadata, spec, status }: Service, { service, addresses }: PacketEnds): boolean {
+  const own = [spec.clusterIP, ...(spec.externalIPs ?? []), ...(status.loadBalancer.ingress ?? []).map(({ ip }) => ip)];
+  return service === keyOf({ metadata }) || addresses.some((address) => own.includes(address));
+}
+
+/** The user may have repaired a policy, the Service or its endpoints since the packet was lost. */
+function routesChangedSince(store: StoreObserver, ends: PacketEnds, timeUs: Micros): boolean {
+  const service = store.listAt<Service>('services').find((each) => isFor(each, ends));
+  const isItsSlice = ({ metadata }: KubeObject): boolean =>
+    service !== undefined && `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === keyOf(service);
+  const revision = store.revisionAt(timeUs);
+  const policies = store.listAt('networkpolicies');
+  const objects = [...(service === undefined ? [] : [service]), ...store.listAt('endpointslices').filter(isItsSlice), ...policies];
+  if (objects.some(({ metadata }) => Number(metadata.resourceVersion) > revision)) return true;
+  return store.listAtRevision('networkpolicies', revision)?.length !== policies.length;
+}

@@ -1,0 +1,24 @@
+// A cluster on the user's own machines, as kubeadm installs it: the control plane is a node, and nothing gives load balancers or disks.
+import { coredns } from '../../components/addons/coredns.ts';
+import { kubeProxy } from '../../components/addons/kube-proxy.ts';
+import { STATIC_POD_PATH } from '../../components/node/pod-volumes.ts';
+import { CONTROL_PLANE_IMAGES, controlPlaneComponents, manifestOf } from './control-plane-pods.ts';
+import type { Preset } from './preset.ts';
+
+const ROLE = 'node-role.kubernetes.io/control-plane';
+
+export const kubeadm: Preset = {
+  name: 'kubeadm',
+  summary: 'As on your own machines: the control plane is a node. Load balancers and storage must be installed.',
+  hasCloud: false,
+  addons: [kubeProxy, coredns],
+  controlPlane: {
+    taints: [{ key: ROLE, effect: 'NoSchedule' }],
+    labels: { [ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
+    files: (machine, etcd) =>
+      Object.fromEntries(
+        controlPlaneComponents(machine, etcd).map((component) => [`${STATIC_POD_PATH}/${component.name}.yaml`, manifestOf(component)]),
+      ),
+    images: CONTROL_PLANE_IMAGES,
+  },
+};

@@ -1,0 +1,10 @@
+// A cluster of a cloud provider, such as EKS, GKE or AKS: the provider runs the control plane, and gives load balancers and disks.
+import { addons } from '../../components/addons/registry.ts';
+import type { Preset } from './preset.ts';
+
+export const managed: Preset = {
+  name: 'managed',
+  summary: 'As at a cloud provider, which runs the control plane and has load balancers and disks.',
+  hasCloud: true,
+  addons,
+};

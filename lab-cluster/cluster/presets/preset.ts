@@ -1,0 +1,31 @@
+// What a preset decides about a new cluster: whether a cloud provider is there, and whether the control plane is a node of its own.
+import type { Addon } from '../../components/addons/addon.ts';
+import type { KubeletOptions } from '../../components/node/kubelet/options.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+
+export interface Preset {
+  readonly name: string;
+  /** One line, for the choice in the editor and the usage of the command. */
+  readonly summary: string;
+  /** The provider has load balancers and disks, and the cluster has the controllers for them, with a default StorageClass. */
+  readonly hasCloud: boolean;
+  /** What runs in kube-system of a new cluster. */
+  readonly addons: readonly Addon[];
+  /** Absent: a provider runs the control plane, so it is no node of the cluster. */
+  readonly controlPlane?: ControlPlaneNode;
+  /** The number of control-plane nodes behind a load balancer in a new cluster. Absent: one machine, without a load balancer. */
+  readonly controlPlaneNodes?: number;
+  /** The number of etcd members on machines of their own. Absent: each machine of the control plane has one. */
+  readonly etcdMembers?: number;
+}
+
+/** The node on a machine of the control plane. */
+export interface ControlPlaneNode {
+  readonly taints: NonNullable<KubeletOptions['taints']>;
+  /** The labels that the installer sets, because a kubelet may not give them to its own node. */
+  readonly labels: Readonly<Record<string, string>>;
+  /** The files of the machine that the installer writes, by their absolute path. `etcd`: the machines with a member. */
+  files(machine: Machine, etcd: readonly Machine[]): Readonly<Record<string, string>>;
+  /** The images that the installer has pulled. */
+  readonly images: readonly string[];
+}

@@ -1,0 +1,452 @@
+// Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the history.
+import { createAuthority } from '../base/x509/authority.ts';
+import type { KubeObject } from '../api/shared/object/object.ts';
+import { splitFileMark } from '../api/shared/requests/file-mark.ts';
+import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
+import type { Action, BootStep, Cluster, ClusterParts, Input, InputLimit, LoggedInput, Output } from './cluster-types.ts';
+import { type StoredChange, StoreObserver } from './observe/observe-store.ts';
+import type { AuditListener, AuditLog } from '../components/apiserver/audit/audit-record.ts';
+import { answerFrozen, auditRefusal } from '../components/apiserver/frozen-read.ts';
+import type { Server } from '../components/apiserver/server-state.ts';
+import { storeOf } from '../components/etcd/data.ts';
+import { type ClusterKeys, type KeyRisk, keyRiskOf, withKeys } from './wiring/cluster-keys.ts';
+import type { PacketLog } from './wiring/cluster-network.ts';
+import type { ComputerCalls } from './inputs/computer-calls.ts';
+import { EpisodeList } from './inputs/episode-list.ts';
+import { EtcdCalls } from './inputs/etcd-calls.ts';
+import { FaultBoard } from './faults/board.ts';
+import { Switches } from './faults/switches.ts';
+import { InputLog } from './inputs/input-log.ts';
+import type { Machines } from './wiring/machines.ts';
+import { bootSteps } from './observe/observe-boot.ts';
+import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read.ts';
+import { explain } from './observe/observe-why.ts';
+import { type KubectlProcess, actionOf, describeRequest, objectOf } from './inputs/kubectl-process.ts';
+import { PictureMaker, type WatchedControllers } from './observe/collect-picture.ts';
+import { invariant } from '../base/sim/invariant.ts';
+import type { SessionHandlers } from './inputs/session-handlers.ts';
+import { Sessions } from './inputs/sessions.ts';
+import { describeVisit, objectOfVisit, withService } from './inputs/visits.ts';
+import { withAllowedPorts } from './saved/saved-ports.ts';
+import { type Extent, type SavedState, saveState } from './saved/saved-state.ts';
+import type { Kernel } from '../base/sim/kernel.ts';
+import type { Context, Micros, NetFault, SpanId, Stream } from '../base/sim/sim.ts';
+import { collectEpisode, episodeAround, episodeTitle } from './view/episode.ts';
+import { collectFileEpisode, fileTitle } from './view/file-episode.ts';
+import type { ClusterPicture, Episode, Explanation, SpanRow } from './view/picture-types.ts';
+import type { PacketWalk } from '../components/network/packet-walk-types.ts';
+import { spanRow, storedRow } from './view/span-row.ts';
+import { type Why, whyOf } from './view/why/why.ts';
+import { createWhySource, type WhyParts } from './observe/why-source.ts';
+import { Archive } from './time/archive.ts';
+
+export interface Assembly {
+  readonly kernel: Kernel;
+  readonly machines: Machines;
+  readonly kubectl: KubectlProcess;
+  /** The controllers in each manager process. */
+  readonly controllers: WatchedControllers;
+  /** How often the cluster has started, including the first time. */
+  readonly starts: number;
+  readonly signerSeed: number;
+  readonly keys: ClusterKeys;
+  readonly inputLimit?: InputLimit;
+  readonly archiveBytes: number | undefined;
+  /** The running API server. Undefined if its process is down. */
+  readonly apiServer: () => Server | 'starting' | undefined;
+  /** Returns false if the change is refused. */
+  readonly changeControlPlane: (change: Input & { type: 'controlPlane' }, ctx: Context) => boolean;
+  readonly audit: AuditLog;
+  readonly computerCalls: ComputerCalls;
+  readonly packets: PacketLog;
+}
+
+/** A client needs more events than this to learn of a revision and have it compacted. */
+const EVENTS_BETWEEN_ARCHIVING = 4;
+
+export class RunningCluster implements Cluster {
+  readonly parts: ClusterParts;
+  readonly faults: FaultBoard;
+  readonly computerCalls: ComputerCalls;
+  readonly #inputLog: InputLog;
+  readonly #kernel: Kernel;
+  readonly #machines: Machines;
+  readonly #kubectl: KubectlProcess;
+  readonly #starts: number;
+  readonly #signerSeed: number;
+  readonly #keys: ClusterKeys;
+  readonly #apiServer: Assembly['apiServer'];
+  readonly #changeControlPlane: Assembly['changeControlPlane'];
+  readonly #store: StoreObserver;
+  readonly #archive: Archive | undefined;
+  readonly #pictures: PictureMaker;
+  readonly #audit: AuditLog;
+  readonly #auditListeners = new Set<AuditListener>();
+  readonly #waiting = new Map<Input, string>();
+  /** Spans of the inputs that begin an episode, oldest first. Requests that only read begin none. */
+  #roots = new EpisodeList();
+  readonly #streams = new Map<number, Stream>();
+  readonly #sessions: Sessions;
+  readonly #etcdCalls: EtcdCalls;
+  /** Created at its first use, because that takes long. */
+  #signerCertificate: string | undefined;
+
+  constructor(assembly: Assembly) {
+    const { kernel, machines, kubectl, controllers, apiServer, audit, packets, starts, signerSeed, inputLimit, archiveBytes } = assembly;
+    this.#changeControlPlane = assembly.changeControlPlane;
+    this.computerCalls = assembly.computerCalls;
+    this.computerCalls.apply = (input) => this.apply(input);
+    this.#inputLog = new InputLog(inputLimit);
+    this.#starts = starts;
+    this.#signerSeed = signerSeed;
+    this.#keys = assembly.keys;
+    this.#apiServer = apiServer;
+    this.#audit = audit;
+    this.#kernel = kernel;
+    this.#machines = machines;
+    this.#kubectl = kubectl;
+    this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
+    this.#etcdCalls = new EtcdCalls(kernel, kubectl, (root) => this.#roots.push(root));
+    const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
+    this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
+    this.#store = new StoreObserver(store, this.#archive);
+    this.parts = { kernel, machines, kubectl, store: this.#store, packets, answers: {} };
+    this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers });
+    const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
+    this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
+  }
+
+  get nowUs(): Micros {
+    return this.#kernel.nowUs;
+  }
+  get dateMs(): number {
+    return this.#kernel.calendar.dateUs(this.#kernel.nowUs) / 1000;
+  }
+  get eventCount(): number {
+    return this.#kernel.eventCount;
+  }
+  get idle(): boolean {
+    return this.#kernel.idle;
+  }
+  get revision(): number {
+    return this.#store.revision;
+  }
+  get lifeCount(): number {
+    return this.faults.world.switches.lifeCount;
+  }
+  get signerCertificate(): string {
+    return (this.#signerCertificate ??= createAuthority(this.#keys.keySecret ?? this.#signerSeed).certificate);
+  }
+  get keyRisk(): KeyRisk | undefined {
+    return keyRiskOf(this.#keys);
+  }
+
+  get inputs(): readonly LoggedInput[] {
+    return this.#inputLog.inputs;
+  }
+  get inputsEndUs(): Micros | undefined {
+    return this.#inputLog.endUs;
+  }
+  get traceHash(): string {
+    return this.#kernel.trace.hash;
+  }
+  get apiServer(): Cluster['apiServer'] {
+    const server = this.#apiServer();
+    return server === undefined ? 'down' : server === 'starting' ? server : 'up';
+  }
+  get waiting(): readonly string[] {
+    return [...this.#waiting.values(), ...this.#etcdCalls.waiting];
+  }
+
+  step(): boolean {
+    if (this.#kernel.eventCount % EVENTS_BETWEEN_ARCHIVING === 0) this.#archive?.catchUp();
+    return this.#kernel.step();
+  }
+
+  nextUs(): Micros | undefined {
+    return this.#kernel.nextUs();
+  }
+
+  runUntil(untilUs: Micros): void {
+    if (this.#archive !== undefined) while ((this.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) this.step();
+    this.#kernel.runUntil(untilUs);
+  }
+
+  runToIdle(limitUs: Micros): boolean {
+    const endUs = this.nowUs + limitUs;
+    while (!this.idle) {
+      const next = this.nextUs();
+      if (next === undefined || next > endUs) {
+        this.runUntil(endUs);
+        return false;
+      }
+      this.step();
+    }
+    return true;
+  }
+
+  apply(input: Input, answer: (output: Output) => void = () => {}): void {
+    if (input.type === 'action') return this.act(input);
+    this.#log(input);
+    switch (input.type) {
+      case 'api':
+        return this.#request(input, answer);
+      case 'open':
+        return this.#open(input, answer);
+      case 'close':
+        return this.#close(input.stream);
+      case 'connect':
+        return this.#connect(input, answer);
+      case 'visit':
+        return this.#visit(input, answer);
+      case 'login':
+        return this.#login(input, answer);
+      case 'send':
+        return this.#sessions.send(input.session, input.messages);
+      case 'disconnect':
+        return this.#disconnect(input.session);
+      case 'etcd':
+        return this.#etcdCalls.apply(input, (event) => answer({ type: 'etcd', event }));
+      case 'reply':
+        return this.computerCalls.take(input);
+      case 'fault':
+      case 'repair':
+      case 'backup':
+      case 'kill':
+      case 'restart':
+      case 'machine':
+        return answer({ type: 'process', ...this.faults.apply(input) });
+      case 'controlPlane':
+        return this.#kernel.input(input.change, `nodes/${input.node}`, (ctx) => {
+          this.#roots.push(ctx.span);
+          answer({ type: 'process', changed: this.#changeControlPlane(input, ctx), span: ctx.span });
+        });
+      case 'clock':
+        return this.#kernel.calendar.setForward(this.nowUs, input.forwardSeconds);
+    }
+  }
+
+  act<Result>(action: Action<Result>, answer: (result: Result) => void = () => {}): void {
+    this.#log(action);
+    this.#waiting.set(action, action.title);
+    this.#kernel.input(action.verb, action.object, (ctx) => {
+      this.#roots.push(ctx.span);
+      action.run(this.parts, ctx, (result) => {
+        this.#waiting.delete(action);
+        answer(result);
+      });
+    });
+  }
+
+  read(request: ApiRequest): ApiResponse {
+    return answerRead(this.#store, request, this.#kernel);
+  }
+
+  readAs(request: ApiRequest): ApiResponse | NetFault | undefined {
+    const server = this.#apiServer();
+    if (server === undefined || server === 'starting') return 'refused';
+    const read = isReadOfTheStore(request, server.cache.catalog) ? frozenRead(server, request, () => this.read(request)) : undefined;
+    return read && answerFrozen(server, request, this.#machines.laptop.address, read);
+  }
+
+  reject(request: ApiRequest, refusal: ApiResponse): ApiResponse {
+    const server = this.#apiServer();
+    if (server === undefined || server === 'starting') return refusal;
+    return auditRefusal(server, request, this.#machines.laptop.address, refusal);
+  }
+
+  onAudit(listener: AuditListener): () => void {
+    this.#auditListeners.add(listener);
+    this.#audit.listener = (event) => {
+      for (const each of this.#auditListeners) each(event);
+    };
+    return () => {
+      this.#auditListeners.delete(listener);
+      if (this.#auditListeners.size === 0) this.#audit.listener = undefined;
+    };
+  }
+
+  onPacket(listener: (walk: PacketWalk) => void): void {
+    this.parts.packets.listener = listener;
+  }
+
+  save(since?: number, extent: Extent = 'newest'): SavedState | undefined {
+    const state = saveState(this.#kernel, this.#machines, this.#starts, since, extent);
+    return state && withAllowedPorts(withKeys(state, this.#keys), this.computerCalls.allowedPorts);
+  }
+
+  changesSince(revision: number): readonly StoredChange[] {
+    return this.#store.changesSince(revision);
+  }
+
+  objectAt(object: string, timeUs?: Micros): KubeObject | undefined {
+    return this.#store.objectAt(object, timeUs);
+  }
+
+  picture(timeUs?: Micros): ClusterPicture {
+    return { ...this.#pictures.at(timeUs), faults: this.faults.marks(timeUs) };
+  }
+
+  boot(): readonly BootStep[] {
+    return bootSteps(this.#kernel, this.#machines, this.#store);
+  }
+
+  explain(what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros }): Explanation {
+    return explain(this.#whyParts, what);
+  }
+
+  why(object: string): Why | undefined {
+    const found = this.objectAt(object);
+    return found && whyOf(createWhySource(this.#whyParts), found);
+  }
+
+  get #whyParts(): WhyParts {
+    return {
+      kernel: this.#kernel,
+      store: this.#store,
+      isUp: (process, timeUs) => this.#pictures.isUp(process, timeUs),
+      faults: this.faults,
+    };
+  }
+
+  get newestEpisode(): SpanId {
+    return this.#roots.newest ?? 0;
+  }
+
+  forgetEpisodes(): void {
+    this.#roots = new EpisodeList();
+  }
+
+  episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[] {
+    const newest: { root: SpanId; title: string; startUs: Micros }[] = [];
+    for (const { root, file } of this.#roots.newestFirst()) {
+      const record = this.#kernel.trace.get(root);
+      if (record === undefined || newest.length >= limit) break;
+      const title = file === undefined ? episodeTitle(spanRow(record), this.#store.catalog) : fileTitle(spanRow(record), file);
+      newest.push({ root, title, startUs: record.startUs });
+    }
+    return newest;
+  }
+
+  episode(root: SpanId, limit: number): Episode {
+    const record = this.#kernel.trace.get(root);
+    if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
+    const step = spanRow(record);
+    const later = this.#rows(record.startUs, this.nowUs, step.background);
+    const file = this.#roots.fileAt(root);
+    if (file !== undefined) return collectFileEpisode(file, step, later, limit, this.#store.catalog);
+    if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);
+    return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit, this.#store.catalog);
+  }
+
+  spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[] {
+    const rows: SpanRow[] = [];
+    for (const row of this.#rows(fromUs, toUs, background)) {
+      if (rows.length >= limit) break;
+      rows.push(row);
+    }
+    return rows;
+  }
+
+  #log(input: Input): void {
+    this.#archive?.catchUp();
+    this.#inputLog.add({ eventCount: this.eventCount, atUs: this.nowUs, input });
+  }
+
+  *#rows(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow> {
+    for (const record of this.#kernel.trace.between(fromUs, toUs, background)) yield spanRow(record);
+  }
+
+  #request(input: Input & { type: 'api' }, answer: (output: Output) => void): void {
+    const { request, file } = splitFileMark(input.request);
+    this.#waiting.set(input, describeRequest(request));
+    this.#kernel.input(actionOf(request), objectOf(request), (ctx) => {
+      if (request.method !== 'GET') this.#roots.push(ctx.span, file);
+      const answered = (response: ApiResponse, fault: NetFault | undefined): void => {
+        this.#waiting.delete(input);
+        answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span: ctx.span });
+      };
+      if (input.bare === true) this.#kubectl.sendBare(ctx, request, answered);
+      else this.#kubectl.send(ctx, request, answered);
+    });
+  }
+
+  #open(input: Input & { type: 'open' }, answer: (output: Output) => void): void {
+    const { request, stream } = input;
+    invariant(!this.#streams.has(stream), () => `two streams with the number ${stream}`);
+    this.#waiting.set(input, describeRequest(request));
+    this.#kernel.input('watch', objectOf(request), (ctx) => {
+      const opened = this.#kubectl.open(ctx, request, {
+        opened: (response, fault) => {
+          this.#waiting.delete(input);
+          answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span: ctx.span });
+        },
+        frame: (frame) => answer({ type: 'frame', frame }),
+        closed: () => {
+          this.#waiting.delete(input);
+          this.#streams.delete(stream);
+          answer({ type: 'end' });
+        },
+      });
+      this.#streams.set(stream, opened);
+    });
+  }
+
+  #connect(input: Input & { type: 'connect' }, answer: (output: Output) => void): void {
+    const { request, session } = input;
+    this.#waiting.set(input, describeRequest(request));
+    this.#kernel.input('connect', objectOf(request), (ctx) => {
+      this.#roots.push(ctx.span);
+      this.#sessions.connect(ctx, session, request, this.#sessionHandlers(input, ctx, answer));
+    });
+  }
+
+  #visit(input: Input & { type: 'visit' }, answer: (output: Output) => void): void {
+    const { session } = input;
+    const visit = withService(this.#store, input.visit);
+    this.#waiting.set(input, describeVisit(visit));
+    this.#kernel.input('open', objectOfVisit(visit), (ctx) => {
+      this.#roots.push(ctx.span);
+      this.#sessions.visit(ctx, session, visit, this.#sessionHandlers(input, ctx, answer));
+    });
+  }
+
+  #login(input: Input & { type: 'login' }, answer: (output: Output) => void): void {
+    const { login, session } = input;
+    this.#waiting.set(input, `a login to ${login.host} from ssh`);
+    this.#kernel.input('log in to', `nodes/${login.host}`, (ctx) => {
+      this.#roots.push(ctx.span);
+      this.#sessions.login(ctx, session, login, this.#sessionHandlers(input, ctx, answer));
+    });
+  }
+
+  #sessionHandlers(input: Input, { span }: Context, answer: (output: Output) => void): SessionHandlers {
+    return {
+      opened: (response, fault) => {
+        this.#waiting.delete(input);
+        answer({ type: 'api', response, ...(fault === undefined ? {} : { fault }), span });
+      },
+      message: (message) => answer({ type: 'message', message }),
+      closed: () => {
+        this.#waiting.delete(input);
+        answer({ type: 'end' });
+      },
+    };
+  }
+
+  #disconnect(session: number): void {
+    for (const input of this.#waiting.keys()) {
+      if ('session' in input && input.session === session) this.#waiting.delete(input);
+    }
+    this.#sessions.disconnect(session);
+  }
+
+  #close(number: number): void {
+    const stream = this.#streams.get(number);
+    // The server may have ended the stream already.
+    if (stream === undefined) return;
+    this.#streams.delete(number);
+    for (const input of this.#waiting.keys()) if (input.type === 'open' && input.stream === number) this.#waiting.delete(input);
+    this.#kernel.input('close', 'watch', () => stream.cancel());
+  }
+}

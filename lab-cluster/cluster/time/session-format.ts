@@ -1,0 +1,221 @@
+// The content of a session file: the stored state, the options and inputs that led to it, and the release that wrote it. docs/time.md
+// describes the format. It is all plain data: nothing in it names a file, an address or code of the computer that opens it.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { REGISTRY } from '../../components/apiserver/storage/registry-key.ts';
+import type { Micros } from '../../base/sim/sim.ts';
+import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
+import type { Cluster, ClusterOptions, Input, LoggedInput } from '../cluster-types.ts';
+import { packetAction } from '../inputs/packet-action.ts';
+import type { Place } from './replay.ts';
+import type { SavedState } from '../saved/saved-state.ts';
+import { parseTaggedJson, taggedJson } from './session-json.ts';
+import { MOST_SESSION_BYTES } from './session-limits.ts';
+import { RELEASE } from '../../base/release.ts';
+
+const FORMAT = 1;
+/** About 270 years. Later instants would not be exact numbers for long. */
+const LATEST_US = 2 ** 53 - 2 ** 49;
+/** The year 9000. */
+const LATEST_DATE_MS = 221_845_392_000_000;
+
+/** These options belong to the program that runs the cluster. They do not change its history. */
+export type HostOptions = Pick<ClusterOptions, 'inputLimit' | 'archiveBytes' | 'traceLimit' | 'processes'>;
+
+export interface SessionBookmark {
+  readonly name: string;
+  readonly timeUs: Micros;
+  readonly revision: number;
+  /** How many of the inputs came before it. */
+  readonly inputs: number;
+  /** Absent: after all events of the instant. */
+  readonly eventCount?: number;
+}
+
+export interface Recording {
+  /** Absent if the cluster began empty. */
+  readonly start?: SavedState;
+  readonly inputs: readonly LoggedInput[];
+  readonly end: Place;
+  readonly hash: string;
+  readonly bookmarks: readonly SessionBookmark[];
+}
+
+export interface Session {
+  readonly release: string;
+  /** The date in the cluster when it was saved. */
+  readonly dateMs: number;
+  /** Not checked yet. */
+  readonly options: Readonly<Record<string, unknown>>;
+  readonly state: SavedState;
+  /** A text says why there is none. */
+  readonly recording: Recording | string;
+}
+
+export interface WrittenSession {
+  readonly text: string;
+  readonly hash: string;
+  readonly inputs: number;
+  readonly secrets: number;
+  /** Why the file has only the stored state. Absent if it has the inputs, too. */
+  readonly whyNoInputs?: string;
+}
+
+export function hostOptionsOf({ inputLimit, archiveBytes, traceLimit, processes }: ClusterOptions): HostOptions {
+  return Object.fromEntries(Object.entries({ inputLimit, archiveBytes, traceLimit, processes }).filter(([, value]) => value !== undefined));
+}
+
+/** The options that a replay needs besides the state from which the cluster began. */
+export function historyOptionsOf({ resume: _, ...all }: ClusterOptions): ClusterOptions {
+  const own = hostOptionsOf(all);
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !(name in own)));
+}
+
+export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
+  const state = cluster.save();
+  if (state === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
+  const options = historyOptionsOf(all);
+  const textWith = (recording: unknown): string =>
+    taggedJson({ kubelab: 'session', format: FORMAT, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
+  const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };
+  const inputs = cluster.inputs.map(inputEntry);
+  let whyNoInputs = 'the inputs take too much room';
+  if (cluster.inputsEndUs !== undefined) whyNoInputs = 'the log of inputs was full';
+  else if (inputs.includes(undefined)) whyNoInputs = 'one of the inputs is code, which no file can hold';
+  else {
+    const end = { eventCount: cluster.eventCount, atUs: cluster.nowUs };
+    const text = textWith({ start: all.resume, inputs, end, hash: facts.hash, bookmarks });
+    if (fits(text)) return { ...facts, text, inputs: inputs.length };
+  }
+  const text = textWith(whyNoInputs);
+  if (!fits(text)) throw new Error(`the cluster is too large for a session file, which holds ${MOST_SESSION_BYTES >> 20} MiB`);
+  return { ...facts, text, inputs: 0, whyNoInputs };
+}
+
+/** Characters outside ASCII take up to three bytes each. */
+function fits(text: string): boolean {
+  if (text.length * 3 <= MOST_SESSION_BYTES) return true;
+  let bytes = text.length;
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 127) bytes += 2;
+  return bytes <= MOST_SESSION_BYTES;
+}
+
+/** An input as plain data. Undefined if it is code. */
+export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly unknown[] | undefined {
+  if (input.type !== 'action') return [eventCount, atUs, input];
+  return input.packet && [eventCount, atUs, { type: 'packet', order: input.packet }];
+}
+
+/** Throws an error with a sentence for users. It reads the recording only if this release wrote it. */
+export function readSession(text: string): Session {
+  const file = parse(text);
+  if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is no session file of kubelab');
+  const { format, release, dateMs, options, state, recording } = file;
+  need(typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release), 'release', 'a version');
+  need(isWhole(format), 'format', 'a whole number');
+  if (format !== FORMAT)
+    throw new Error(`kubelab ${release} wrote it in format ${format}, and this release reads format ${FORMAT}: install a newer one`);
+  need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, 'dateMs', 'a date');
+  need(isPlainObject(options), 'options', 'a map');
+  const head = { release, dateMs, options, state: stateIn(state, 'state') };
+  if (release !== RELEASE) return { ...head, recording: `kubelab ${release} wrote it, and this is ${RELEASE}` };
+  return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording) };
+}
+
+function parse(text: string): unknown {
+  try {
+    return parseTaggedJson(text);
+  } catch {
+    throw new Error(text.startsWith('{"kubelab":"session"') ? 'it is damaged: its JSON is not valid' : 'it is no session file of kubelab');
+  }
+}
+
+function recordingIn(recording: unknown): Recording {
+  need(isPlainObject(recording), 'recording', 'a map or a text');
+  const { start, inputs, end, hash, bookmarks } = recording;
+  need(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash), 'recording.hash', '16 hex digits');
+  need(isPlainObject(end) && isWhole(end['eventCount']) && isInstant(end['atUs']), 'recording.end', 'a number of events with an instant');
+  need(Array.isArray(inputs), 'recording.inputs', 'a list');
+  need(Array.isArray(bookmarks) && bookmarks.every(isBookmark), 'recording.bookmarks', 'a list of bookmarks');
+  return {
+    ...(start !== undefined && { start: stateIn(start, 'recording.start') }),
+    inputs: inputs.map(inputIn),
+    end: { eventCount: end['eventCount'], atUs: end['atUs'] },
+    hash,
+    bookmarks: bookmarks.map((bookmark) => ({ ...bookmark, name: oneLine(bookmark.name) })),
+  };
+}
+
+export function inputIn(entry: unknown, index: number): LoggedInput {
+  const [eventCount, atUs, input] = Array.isArray(entry) ? (entry as unknown[]) : [];
+  const isInput = isPlainObject(input) && typeof input['type'] === 'string' && input['type'] !== 'action';
+  need(isWhole(eventCount) && isInstant(atUs) && isInput, `recording.inputs[${index}]`, 'a number of events, an instant and an input');
+  if (input['type'] !== 'packet') return { eventCount, atUs, input: input as Input };
+  need(isPlainObject(input['order']), `recording.inputs[${index}].order`, 'a map');
+  return { eventCount, atUs, input: packetAction(input['order'] as PacketOrder) };
+}
+
+function isBookmark(value: unknown): value is SessionBookmark {
+  if (!isPlainObject(value)) return false;
+  const { name, timeUs, revision, inputs, eventCount = 0 } = value;
+  return typeof name === 'string' && isInstant(timeUs) && [revision, inputs, eventCount].every(isWhole);
+}
+
+function stateIn(state: unknown, path: string): SavedState {
+  need(isPlainObject(state), path, 'a map');
+  const { timeUs, starts, etcd, files } = state;
+  need(isInstant(timeUs), `${path}.timeUs`, 'an instant');
+  need(isWhole(starts), `${path}.starts`, 'a whole number');
+  need(isPlainObject(files) && Object.values(files).every((text) => typeof text === 'string'), `${path}.files`, 'a map of texts');
+  need(isPlainObject(etcd), `${path}.etcd`, 'a map');
+  const { revision, term, index, leases, keys, history } = etcd;
+  need(isWhole(revision) && isWhole(term) && isWhole(index), `${path}.etcd`, 'a map with revision, term and index');
+  need(isPlainObject(leases) && Array.isArray(leases['leases']), `${path}.etcd.leases`, 'a map with a list of leases');
+  need(Array.isArray(keys), `${path}.etcd.keys`, 'a list');
+  const wrong = keys.findIndex((key) => !isKey(key, revision));
+  need(wrong < 0, `${path}.etcd.keys[${wrong}]`, 'a key with its value and revisions');
+  need(history === undefined || isHistory(history, revision), `${path}.etcd.history`, 'a compaction with the versions since then');
+  return state as unknown as SavedState;
+}
+
+function isHistory(history: unknown, newest: number): boolean {
+  if (!isPlainObject(history)) return false;
+  const { compactRevision, compactUs, alarms, peakBytes = 0, versions } = history;
+  if (!isWhole(compactRevision) || !isInstant(compactUs) || !isWhole(peakBytes)) return false;
+  if (!Array.isArray(alarms) || !alarms.every(isPlainObject) || !Array.isArray(versions)) return false;
+  let revision = Math.max(1, compactRevision);
+  const follows = (entry: unknown): boolean => {
+    // A deletion has no value.
+    if (!isPlainObject(entry) || !isKey(entry['version'] === 0 ? { ...entry, value: '' } : entry, revision + 1)) return false;
+    const modRevision = entry['modRevision'] as number;
+    if (modRevision <= compactRevision) return true;
+    if (modRevision < revision || !isInstant(entry['timeUs'])) return false;
+    revision = modRevision;
+    return true;
+  };
+  return versions.every(follows) && revision === newest;
+}
+
+function isKey(entry: unknown, newest: number): boolean {
+  if (!isPlainObject(entry)) return false;
+  const { key, value, createRevision, modRevision, version: count } = entry;
+  if (typeof key !== 'string' || !isWhole(createRevision) || !isWhole(count) || !isWhole(modRevision) || modRevision > newest) return false;
+  if (!key.startsWith(REGISTRY) || !isPlainObject(value) || !('kind' in value)) return value !== undefined && value !== null;
+  return isPlainObject(value['metadata']);
+}
+
+function isWhole(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+function isInstant(value: unknown): value is Micros {
+  return typeof value === 'number' && value >= 0 && value <= LATEST_US;
+}
+
+/** Texts of the file are printed in terminals. */
+export function oneLine(text: string): string {
+  return text.replace(/\p{Cc}/gu, ' ').slice(0, 200);
+}
+
+function need(holds: boolean, field: string, words: string): asserts holds {
+  if (!holds) throw new Error(`it is damaged: ${field} must be ${words}`);
+}

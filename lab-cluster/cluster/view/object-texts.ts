@@ -1,0 +1,110 @@
+// Describes the state of an object in one or two sentences: desired state, actual state, and the problem if they differ.
+import { printedNodeStatus } from '../../api/core/node/kind.ts';
+import type { KubeNode } from '../../api/core/node/types.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { Service } from '../../api/core/service/types.ts';
+import { kindOf } from '../../api/registry.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { customState } from './custom-state.ts';
+import type { Workload } from './loop-row.ts';
+import { podRow } from './pod-row.ts';
+import { taskState } from './task-state.ts';
+import { sentence } from './why/words.ts';
+import { workloadCounts } from './workload-counts.ts';
+
+export interface ObjectTexts {
+  /** The current state, as a sentence. */
+  readonly state: string;
+  /** The problem, or an empty text. */
+  readonly trouble: string;
+}
+
+function isCustomObject({ apiVersion, kind }: KubeObject): boolean {
+  return apiVersion.includes('.') && kindOf(apiVersion, kind) === undefined;
+}
+
+/** A custom object, or an object that adds kinds. Only their conditions say how they are. */
+export function isExtension(object: KubeObject): boolean {
+  return isCustomObject(object) || object.kind === 'CustomResourceDefinition' || object.kind === 'APIService';
+}
+
+export function objectTexts(object: KubeObject): ObjectTexts {
+  if (isExtension(object)) return extensionWords(object);
+  switch (object.kind) {
+    case 'Pod':
+      return podWords(object as Pod);
+    case 'Deployment':
+    case 'ReplicaSet':
+    case 'StatefulSet':
+    case 'DaemonSet':
+    case 'ReplicationController':
+      return workloadWords(object as Workload);
+    case 'Service':
+      return serviceWords(object as Service);
+    case 'Node':
+      return nodeWords(object as KubeNode);
+    default:
+      return otherWords(object);
+  }
+}
+
+function extensionWords(object: KubeObject): ObjectTexts {
+  const { text, problem } = customState(object);
+  if (text !== '') return { state: `Its status says: ${text}.`, trouble: sentence(problem) };
+  const stored = `${object.kind} ${object.metadata.name} is stored at revision ${object.metadata.resourceVersion}.`;
+  const alone = 'status' in object ? '' : ' It has no status. A custom object does nothing until a controller acts on it.';
+  return { state: `${stored}${alone}`, trouble: '' };
+}
+
+function otherWords(object: KubeObject): ObjectTexts {
+  const { kind, metadata } = object;
+  const task = taskState(object);
+  if (task === undefined) return { state: `${kind} ${metadata.name} is stored at revision ${metadata.resourceVersion}.`, trouble: '' };
+  return { state: `${taskWords[kind] ?? kind}: ${task.text}.`, trouble: sentence(task.problem) };
+}
+
+const taskWords: Readonly<Record<string, string>> = {
+  Job: 'Completed pods',
+  CronJob: 'Schedule',
+  HorizontalPodAutoscaler: 'Pods',
+};
+
+function podWords(pod: Pod): ObjectTexts {
+  const row = podRow(pod, '');
+  const ready = row.containers.filter(({ state }) => state === 'ready').length;
+  const where = row.node === '' ? 'without a node' : `on ${row.node}`;
+  const address = row.ip === '' ? '' : `, address ${row.ip}`;
+  return {
+    state: `${row.status} ${where}, ${ready} of ${row.containers.length} containers ready${address}.`,
+    trouble: sentence(row.reason),
+  };
+}
+
+function workloadWords(object: Workload): ObjectTexts {
+  const { wanted, ready: has } = workloadCounts(object);
+  const problem = object.status.conditions?.find(
+    ({ type, status }) =>
+      (type === 'ReplicaFailure' && status === 'True') || ((type === 'Progressing' || type === 'Available') && status === 'False'),
+  );
+  const state =
+    wanted === has ? `Wants ${wanted}, has ${has}. Desired state reached; controllers are idle.` : `Wants ${wanted}, has ${has} ready.`;
+  return { state, trouble: sentence(problem?.message ?? '') };
+}
+
+function serviceWords(service: Service): ObjectTexts {
+  const { type, clusterIP } = service.spec;
+  const address = service.status.loadBalancer.ingress?.[0]?.ip;
+  const reached = type === 'LoadBalancer' ? ` and, from outside, ${address ?? 'nothing yet'}` : '';
+  const ports = (service.spec.ports ?? []).map(({ port }) => port).join(', ');
+  const pending = type === 'LoadBalancer' && address === undefined ? 'The cloud has not given it an address yet.' : '';
+  return { state: `${type}: ${clusterIP} inside the cluster${reached}, port ${ports}.`, trouble: pending };
+}
+
+function nodeWords(node: KubeNode): ObjectTexts {
+  const word = printedNodeStatus(node).replace(',', ', ');
+  const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
+  return {
+    state: `${word}. Pods get addresses from ${node.spec.podCIDR ?? 'no range yet'}.`,
+    trouble: ready?.status === 'True' ? '' : sentence(ready?.message ?? 'Its kubelet has not reported yet'),
+  };
+}

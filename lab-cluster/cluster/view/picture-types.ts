@@ -1,0 +1,272 @@
+// The types of the picture: rows that are computed from stored objects, running processes and the trace.
+// Plain data, because the worker sends it to the cluster view.
+import type { WebhookDetail } from '../../api/admissionregistration/webhook-detail.ts';
+import type { ChainTable } from '../../components/network/packet-walk-types.ts';
+import type { SchedulerTable } from '../../components/scheduler/table-types.ts';
+import type { Micros, SpanId } from '../../base/sim/sim.ts';
+import type { SpanRecord } from '../../base/sim/span-ring.ts';
+import type { EtcdDetails, EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
+import type { Role } from './roles.ts';
+
+/** A process on a machine. */
+export interface ComponentRow {
+  /** Process name, such as `etcd-0`, `kube-apiserver`, `kubelet/node-1` or `coredns/coredns-66bc5c9577-4kx2p`. */
+  readonly name: string;
+  readonly host: string;
+  readonly up: boolean;
+  readonly restarts: number;
+  /**
+   * Only for a running process of which the cluster has several instances. A scheduler or controller manager holds the Lease or stands
+   * by. An API server is `ready` if the load balancer sends it connections.
+   */
+  readonly standing?: 'leader' | 'standby' | 'ready' | 'not ready';
+  /** Resources (plural names) that this process watches, in the order in which it opened the watches. */
+  readonly watches: readonly string[];
+  /** Controllers in this process (`deployment-controller`), with the resources that each watches. */
+  readonly controllers: readonly { readonly name: string; readonly watches: readonly string[] }[];
+}
+
+export interface NodeRow {
+  readonly uid: string;
+  readonly name: string;
+  readonly ready: 'True' | 'False' | 'Unknown';
+  /** Word for the header: Ready, NotReady, "Ready, cordoned". */
+  readonly state: string;
+  readonly cpuMilli: { readonly requested: number; readonly allocatable: number };
+  readonly memoryBytes: { readonly requested: number; readonly allocatable: number };
+  readonly pods: { readonly count: number; readonly allocatable: number };
+  readonly address: string;
+  readonly podCidr: string;
+  /** The process that runs containers: `containerd`, `crio` or `cri-dockerd`. */
+  readonly runtime: string;
+}
+
+/**
+ * The health of a pod or workload. `waiting`: it is starting, or waits for another step. `broken`: an attempt failed, and usually
+ * the user has to change something. `ended`: it has finished or is being deleted.
+ */
+export type Health = 'ready' | 'waiting' | 'broken' | 'ended';
+
+export interface ContainerDot {
+  readonly name: string;
+  /** `crashing`: it could not be started, or it ended with an error. */
+  readonly state: 'ready' | 'running' | 'waiting' | 'crashing' | 'ended';
+}
+
+export interface PodRow {
+  readonly uid: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** Empty while unscheduled. */
+  readonly node: string;
+  /** What `kubectl get pods` prints under STATUS. */
+  readonly status: string;
+  readonly health: Health;
+  /** Kubernetes' reason why the pod is not ready, such as `ImagePullBackOff` or `ContainerCreating`. Empty for a ready pod. */
+  readonly healthReason: string;
+  readonly ready: boolean;
+  readonly terminating: boolean;
+  readonly containers: readonly ContainerDot[];
+  readonly restarts: number;
+  readonly ip: string;
+  /** Topmost owner as `plural/namespace/name`, or empty. */
+  readonly workload: string;
+  /** Whether the pod has the current template of its workload. Absent while all pods of the workload have it. */
+  readonly version?: 'old' | 'new';
+  /** Only the cluster view sets it: the pod's machine is off, or its node is not ready. */
+  readonly lost?: 'machine' | 'node';
+  /** One line that explains a problem, for example the scheduler's message. Otherwise empty. */
+  readonly reason: string;
+}
+
+/** A control loop: the desired and the actual state of a workload. */
+export interface LoopRow {
+  readonly key: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly desired: number;
+  readonly actual: number;
+  /** `broken` if one of its pods is broken, unless the workload has reached its desired state. */
+  readonly health: Health;
+  /** Kubernetes' reason why it is broken, from a pod or from a condition of the workload. Otherwise empty. */
+  readonly healthReason: string;
+  /** Why desired and actual state differ, in a few words. Otherwise empty. */
+  readonly reason: string;
+}
+
+export interface ServiceRow {
+  readonly key: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly type: string;
+  readonly clusterIp: string;
+  readonly externalIp: string;
+  readonly ports: readonly {
+    readonly name: string;
+    readonly port: number;
+    readonly targetPort: string;
+    readonly nodePort?: number;
+    readonly protocol: string;
+  }[];
+  readonly readyEndpoints: number;
+}
+
+/** An active fault, and where it is. One without machines and processes is outside the cluster. */
+export interface FaultMark {
+  readonly id: number;
+  /** Its name in the registry. */
+  readonly fault: string;
+  /** A clause: `node-1 is switched off`. */
+  readonly title: string;
+  /** One or two words. */
+  readonly badge: string;
+  readonly repair: string;
+  readonly machines: readonly string[];
+  readonly processes: readonly string[];
+}
+
+/** The complete picture at one point in the history. */
+export interface ClusterPicture {
+  readonly revision: number;
+  readonly timeUs: Micros;
+  readonly components: readonly ComponentRow[];
+  readonly etcd: readonly EtcdMemberRow[];
+  readonly etcdStatus: EtcdStatus;
+  readonly namespaces: readonly string[];
+  readonly nodes: readonly NodeRow[];
+  readonly pods: readonly PodRow[];
+  readonly loops: readonly LoopRow[];
+  readonly services: readonly ServiceRow[];
+  readonly faults?: readonly FaultMark[];
+}
+
+/** The changes since the picture that was sent before. Changed rows are complete, and replace the row with the same uid or key. */
+export interface PictureDelta {
+  readonly revision: number;
+  readonly timeUs: Micros;
+  /** True if the delta contains the complete picture, after the start or a jump in time. Discard the previous picture. */
+  readonly reset: boolean;
+  readonly components?: readonly ComponentRow[];
+  readonly etcd?: readonly EtcdMemberRow[];
+  readonly etcdStatus?: EtcdStatus;
+  readonly namespaces?: readonly string[];
+  readonly nodes?: readonly NodeRow[];
+  readonly pods?: readonly PodRow[];
+  readonly podsGone?: readonly string[];
+  readonly nodesGone?: readonly string[];
+  readonly loops?: readonly LoopRow[];
+  readonly services?: readonly ServiceRow[];
+  readonly faults?: readonly FaultMark[];
+}
+
+/** One step of the trace, with all texts filled in. */
+export interface SpanRow extends Omit<SpanRecord, 'end'> {
+  readonly revision: number;
+  readonly code: number;
+  readonly background: boolean;
+  /** What the component did and why, to follow the component's name. Empty for steps that only transport a request or a change. */
+  readonly did: string;
+  readonly saw: string;
+  readonly decided: string;
+  readonly wrote: string;
+  /** Only in a call of a webhook that has ended. */
+  readonly webhook?: WebhookDetail;
+}
+
+/** A request that the API server received. */
+export interface PastRequest {
+  /** The step that opens its trace. */
+  readonly span: SpanId;
+  readonly timeUs: Micros;
+  /** `You`, `ReplicaSet controller`, `kubelet on node-1`. */
+  readonly who: string;
+  /** The name under which the API server knows the sender. */
+  readonly user: string;
+  readonly verb: string;
+  /** `plural/namespace/name` */
+  readonly object: string;
+  /** `Pod web-x2kqp`, with the subresource if there is one. */
+  readonly title: string;
+  readonly code: number;
+  readonly result: 'done' | 'rejected' | 'pending' | 'dry run';
+  /** The oldest step that led to the request of a component. Otherwise empty. */
+  readonly firstCause: string;
+}
+
+/** What a component has done to one resource. */
+export interface FlowRow {
+  readonly component: string;
+  /** `pods`, `pods/status`, or something of the node: `containers`, `images`, `packet rules`. */
+  readonly resource: string;
+  readonly verbs: readonly string[];
+}
+
+/** One link in a chain of reasons. */
+export interface Reason {
+  readonly text: string;
+  /** The step that it describes. 0 if the trace does not contain one. */
+  readonly span: SpanId;
+  /** Another object that it names, which explains more than the step. */
+  readonly object?: string;
+}
+
+/** The number of steps of one component in intervals of virtual time, oldest first. */
+export interface ActivityRow {
+  readonly component: string;
+  readonly bins: readonly number[];
+}
+
+/** All steps that one input or one file caused. The user follows one episode at a time. */
+export interface Episode {
+  readonly root: SpanId;
+  /** What was done, for example `apply deployments/default/web`. */
+  readonly title: string;
+  readonly startUs: Micros;
+  readonly spans: readonly SpanRow[];
+  /** True if steps are missing, because the trace has dropped them or there are more than the caller's limit. */
+  readonly truncated: boolean;
+  /** Only for a file with several writes: the input and the title of each write whose steps are in `spans`. */
+  readonly writes?: readonly { readonly root: SpanId; readonly title: string }[];
+}
+
+export interface DiffLine {
+  readonly mark: ' ' | '+' | '-';
+  readonly text: string;
+}
+
+/** What separates containers from their node. */
+export interface IsolationTable {
+  readonly containers: readonly string[];
+  readonly rows: readonly { readonly name: string; readonly text: string }[];
+}
+
+/** What the inspector shows for a span or an object. It does not show empty parts. */
+export interface Explanation {
+  readonly title: string;
+  readonly subtitle: string;
+  readonly saw: string;
+  readonly decided: string;
+  readonly wrote: string;
+  readonly scheduler?: SchedulerTable;
+  readonly chain?: ChainTable;
+  /** For etcd or one of its members. */
+  readonly etcd?: EtcdDetails;
+  /** For a pod on a node. */
+  readonly isolation?: readonly IsolationTable[];
+  /** For an object with a problem: one sentence, and what the user can do (view/why/). */
+  readonly why?: { readonly text: string; readonly next: string };
+  /** The chain of reasons, nearest first. */
+  readonly reasons: readonly Reason[];
+  /** Steps inside the API server for a `serve` span, in order. */
+  readonly pipeline: readonly { readonly step: string; readonly text: string }[];
+  readonly diff: readonly DiffLine[];
+  readonly command: string;
+  /** The component or kind that `tellings` describes (`kube-scheduler`). */
+  readonly role: string;
+  /**
+   * The texts about that role, in plain words and with analogies. They are
+   * included here because the cluster view may not import values from the lab. Absent for a role without texts.
+   */
+  readonly tellings?: Role;
+}

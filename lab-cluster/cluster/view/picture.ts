@@ -1,0 +1,109 @@
+// Builds the picture of a cluster at one time from the stored objects and running processes. Unchanged objects give the identical
+// rows again, so delta.ts can compare rows by identity.
+import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
+import type { CronJob } from '../../api/batch/cron-job/types.ts';
+import type { Job } from '../../api/batch/job/types.ts';
+import type { KubeEvent } from '../../api/core/event/types.ts';
+import type { KubeNode } from '../../api/core/node/types.ts';
+import { isPodReady } from '../../api/core/pod/readiness.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { Service } from '../../api/core/service/types.ts';
+import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
+import { type KubeObject, controllerOf } from '../../api/shared/object/object.ts';
+import { type FailedProbe, failedProbeOf } from './failed-probe.ts';
+import { jobRows } from './job-row.ts';
+import { type Unready, type Workload, countUnready, loopRow } from './loop-row.ts';
+import { type NodeLoad, addLoad, emptyLoad, nodeRow } from './node-row.ts';
+import type { EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
+import type { ClusterPicture, ComponentRow, LoopRow } from './picture-types.ts';
+import { podRow } from './pod-row.ts';
+import { podVersions } from './pod-version.ts';
+import { readyByService, serviceRow } from './service-row.ts';
+import { type OwnerIndex, ownerIndex, workloadOf } from './workload.ts';
+
+/** The objects at one revision, sorted by key, with data that is not in etcd: running processes and etcd members. */
+export interface PictureInput {
+  readonly revision: number;
+  readonly timeUs: number;
+  readonly components: readonly ComponentRow[];
+  readonly etcd: readonly EtcdMemberRow[];
+  readonly etcdStatus: EtcdStatus;
+  readonly namespaces: Iterable<KubeObject>;
+  readonly nodes: Iterable<KubeNode>;
+  readonly pods: Iterable<Pod>;
+  /** Without ReplicaSets. */
+  readonly workloads: Iterable<Workload>;
+  readonly replicaSets: Iterable<ReplicaSet>;
+  readonly jobs: Iterable<Job>;
+  readonly cronJobs: Iterable<CronJob>;
+  readonly services: Iterable<Service>;
+  readonly endpointSlices: Iterable<EndpointSlice>;
+  /** Read only while a running pod is not ready: there are several events for each pod. */
+  readonly events: () => Iterable<KubeEvent>;
+}
+
+export function buildPicture(input: PictureInput): ClusterPicture {
+  const owners = ownerIndex(input.replicaSets, input.jobs);
+  const unready = new Map<string, Unready>();
+  const loads = new Map<string, NodeLoad>();
+  const stored = [...input.pods];
+  const probes = stored.some(isRunningUnready) ? failedProbes(input.events()) : NONE;
+  const workloads = [...input.workloads];
+  const workloadOfPod = stored.map((pod) => workloadOf(pod, owners));
+  const versions = podVersions(stored, workloadOfPod, { workloads, replicaSets: owners.ReplicaSet.values() });
+  const pods = stored.map((pod, index) => {
+    const row = podRow(pod, workloadOfPod[index] ?? '', probes.get(pod.metadata.uid), versions[index]);
+    countUnready(unready, row, pod.status.phase === 'Failed');
+    if (row.node !== '') addLoad(loadOf(loads, row.node), pod);
+    return row;
+  });
+  const ready = readyByService(input.endpointSlices);
+  return {
+    revision: input.revision,
+    timeUs: input.timeUs,
+    components: input.components,
+    etcd: input.etcd,
+    etcdStatus: input.etcdStatus,
+    namespaces: [...input.namespaces].map(({ metadata }) => metadata.name),
+    nodes: [...input.nodes].map((node) => nodeRow(node, loads.get(node.metadata.name) ?? emptyLoad())),
+    pods,
+    loops: [...loopsOf(workloads, owners, unready), ...jobRows(owners.Job.values(), input.cronJobs, unready)],
+    services: [...input.services].map((service) =>
+      serviceRow(service, ready.get(`${service.metadata.namespace}/${service.metadata.name}`) ?? 0),
+    ),
+  };
+}
+
+const NONE: ReadonlyMap<string, FailedProbe> = new Map();
+
+function isRunningUnready(pod: Pod): boolean {
+  return pod.status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined && !isPodReady(pod);
+}
+
+/** By the UID of the pod. */
+function failedProbes(events: Iterable<KubeEvent>): ReadonlyMap<string, FailedProbe> {
+  const probes = new Map<string, FailedProbe>();
+  for (const event of events) {
+    const { uid } = event.involvedObject;
+    const failed = failedProbeOf(event);
+    if (uid !== undefined && failed !== undefined) probes.set(uid, failed);
+  }
+  return probes;
+}
+
+function loadOf(loads: Map<string, NodeLoad>, node: string): NodeLoad {
+  let load = loads.get(node);
+  if (load === undefined) {
+    load = emptyLoad();
+    loads.set(node, load);
+  }
+  return load;
+}
+
+/** The loops of all workloads that want a number of running pods, except ReplicaSets that have an owner. */
+function loopsOf(workloads: Iterable<Workload>, owners: OwnerIndex, unready: ReadonlyMap<string, Unready>): readonly LoopRow[] {
+  const loops: LoopRow[] = [];
+  for (const workload of workloads) loops.push(loopRow(workload, unready));
+  for (const replicaSet of owners.ReplicaSet.values()) if (controllerOf(replicaSet) === undefined) loops.push(loopRow(replicaSet, unready));
+  return loops;
+}

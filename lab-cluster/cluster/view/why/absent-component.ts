@@ -1,0 +1,19 @@
+// Says whether a component of the control plane is gone: a user has killed it, or has removed the file of its static pod.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Absence } from './absent-kubelet.ts';
+import type { WhySource } from './question.ts';
+
+const TITLES = { 'kube-scheduler': 'the scheduler', 'kube-controller-manager': 'the controller manager' } as const;
+
+/** Undefined if the component runs. */
+export function absentComponent(source: WhySource, name: keyof typeof TITLES): Absence | undefined {
+  const mirrors = source.list<Pod>('pods', 'kube-system').filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
+  const [other] = mirrors;
+  if (other !== undefined && !mirrors.some(({ metadata }) => metadata.labels?.['component'] === name)) {
+    return {
+      because: `${TITLES[name]} has no static pod`,
+      repair: `Put a valid ${name}.yaml into /etc/kubernetes/manifests on ${other.spec.nodeName}`,
+    };
+  }
+  return source.isStopped(name) ? { because: `you killed ${TITLES[name]}`, repair: `Restart ${name}` } : undefined;
+}

@@ -1,0 +1,34 @@
+// Says whether the kubelet of a node is gone. Without it, nothing on the node is started, checked or stopped.
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import type { WhySource } from './question.ts';
+
+export interface Absence {
+  /** A clause. */
+  readonly because: string;
+  /** What brings the kubelet back. */
+  readonly repair: string;
+}
+
+/** Undefined if the kubelet reports. */
+export function absentKubelet(source: WhySource, name: string): Absence | undefined {
+  const kubelet = `the kubelet on ${name}`;
+  const repair = `Restart ${kubelet}`;
+  switch (source.lostMachine(name)) {
+    case 'off':
+      return { because: `the machine ${name} is switched off`, repair: `Switch ${name} on` };
+    case 'unplugged':
+      return { because: `the machine ${name} is unplugged from the network`, repair: `Plug ${name} in` };
+    default:
+  }
+  const error = source.startError(`kubelet/${name}`);
+  if (error !== undefined)
+    return {
+      because: `${kubelet} does not start: ${error}`,
+      repair: `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
+    };
+  if (source.isStopped(`kubelet/${name}`)) return { because: `you killed ${kubelet}`, repair };
+  const node = source.list<KubeNode>('nodes').find(({ metadata }) => metadata.name === name);
+  if (node === undefined) return { because: `node ${name} no longer exists`, repair };
+  const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
+  return ready?.status === 'Unknown' ? { because: `${kubelet} does not report any more`, repair } : undefined;
+}

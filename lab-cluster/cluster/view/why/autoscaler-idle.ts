@@ -1,0 +1,65 @@
+// Why does an autoscaler not scale? Its target or its metrics are missing, or it has reached its limit.
+import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { Deployment } from '../../../api/apps/deployment/types.ts';
+import { findKind } from '../../../api/registry.ts';
+import { alternative } from './missing-references.ts';
+import { defineQuestion, type Finding } from './question.ts';
+
+export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
+  kinds: ['HorizontalPodAutoscaler'],
+  answer(autoscaler, source) {
+    const { spec, status } = autoscaler;
+    const failed = status.conditions?.find(
+      ({ type, status: value }) => (type === 'AbleToScale' || type === 'ScalingActive') && value === 'False',
+    );
+    const state = 'does not scale';
+    const { kind, name } = spec.scaleTargetRef;
+    const targets = source.list<Deployment>(findKind(kind.toLowerCase())?.plural ?? '', autoscaler.metadata.namespace);
+    const target = targets.find(({ metadata }) => metadata.name === name);
+    if (target === undefined) {
+      const others = targets.map(({ metadata }) => metadata.name);
+      return {
+        state,
+        because: `its target ${kind} ${name} does not exist${alternative(name, others)}`,
+        next: 'Correct spec.scaleTargetRef',
+      };
+    }
+    if (target.spec.replicas === 0) {
+      return {
+        state,
+        because: 'its target has 0 replicas, which turns autoscaling off',
+        next: `Set spec.replicas of ${kind} ${name} to 1 or more`,
+      };
+    }
+    if (failed !== undefined)
+      return {
+        state,
+        because: (failed.message ?? failed.reason ?? '').replace(/^the HPA was unable to compute the replica count: /, ''),
+        ...metricsAdvice(autoscaler, target),
+      };
+    return limited(autoscaler);
+  },
+});
+
+function metricsAdvice({ spec }: HorizontalPodAutoscaler, target: Deployment): Pick<Finding, 'steps' | 'next'> {
+  const measured = (spec.metrics ?? []).flatMap(({ resource }) => (resource?.target.type === 'Utilization' ? [resource.name] : []));
+  for (const name of measured) {
+    const bare = target.spec.template.spec.containers.find(({ resources }) => resources?.requests?.[name] === undefined);
+    if (bare === undefined) continue;
+    return {
+      steps: [`Utilisation is a share of the request, and container ${bare.name} requests no ${name}`],
+      next: `Set resources.requests.${name} of container ${bare.name} in the template of ${target.kind} ${target.metadata.name}`,
+    };
+  }
+  return { next: 'Check that the metrics exist: kubectl top pods' };
+}
+
+function limited({ spec, status }: HorizontalPodAutoscaler): Finding | undefined {
+  const limit = status.conditions?.find(({ type }) => type === 'ScalingLimited');
+  if (limit?.status !== 'True' || limit.reason !== 'TooManyReplicas') return undefined;
+  return {
+    state: 'adds no more pods',
+    because: `it has reached its maximum of ${spec.maxReplicas}, and the metrics ask for more`,
+    next: 'Raise spec.maxReplicas',
+  };
+}

@@ -1,0 +1,96 @@
+// Why is a claim pending? No volume fits, its class does not exist or cannot create volumes, or no pod uses it yet.
+import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
+import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
+import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { isDefaultClass, type StorageClass } from '../../../api/storage/storage-class/kind.ts';
+import { storageClassOf } from '../../../api/storage/storage-class-name.ts';
+import { alternative } from './missing-references.ts';
+import { newestEvent } from './object-events.ts';
+import { defineQuestion, type Finding, type WhySource } from './question.ts';
+import { listed, rootMessage } from './words.ts';
+
+const STATE = 'is pending';
+
+export const claimPending = defineQuestion<PersistentVolumeClaim>({
+  kinds: ['PersistentVolumeClaim'],
+  answer(claim, source) {
+    const { status, spec } = claim;
+    if (status.phase === 'Bound') return undefined;
+    if (status.phase === 'Lost') {
+      return {
+        state: 'is Lost',
+        because: `its volume ${spec.volumeName ?? ''} no longer exists`,
+        next: 'Create the claim again. The data of the volume is gone',
+      };
+    }
+    if (spec.volumeName) return namedVolume(claim, spec.volumeName, source);
+    const name = storageClassOf(claim);
+    const classes = source.list<StorageClass>('storageclasses');
+    const own = classes.find(({ metadata }) => metadata.name === name);
+    if (name === '') return withoutClass(claim, classes, source);
+    if (own === undefined) {
+      const because = `there is no StorageClass ${name}${alternative(
+        name,
+        classes.map(({ metadata }) => metadata.name),
+      )}`;
+      return { state: STATE, because, next: 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again' };
+    }
+    return unprovisioned(claim, own, source);
+  },
+});
+
+function namedVolume(claim: PersistentVolumeClaim, name: string, source: WhySource): Finding {
+  const volumes = source.list<PersistentVolume>('persistentvolumes');
+  const names = volumes.map(({ metadata }) => metadata.name);
+  const event = newestEvent(source, claim, ['VolumeMismatch', 'FailedBinding'])?.message;
+  const because = names.includes(name)
+    ? rootMessage(event ?? `volume ${name} is not bound to it yet`)
+    : `there is no PersistentVolume ${name}${alternative(name, names)}`;
+  return { state: STATE, because, next: 'Create a volume with that name, or remove spec.volumeName from a new claim' };
+}
+
+function withoutClass(claim: PersistentVolumeClaim, classes: readonly StorageClass[], source: WhySource): Finding {
+  const volumes = source.list<PersistentVolume>('persistentvolumes').filter(({ status }) => status.phase === 'Available');
+  const standard = classes.find(isDefaultClass)?.metadata.name;
+  const isEmpty = claim.spec.storageClassName === '';
+  const { requests } = claim.spec.resources ?? {};
+  const wanted = `${requests?.['storage'] ?? ''} with ${listed(claim.spec.accessModes ?? [])}`;
+  const found = volumes.map(
+    ({ metadata, spec }) =>
+      `${metadata.name} has ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}, class ${spec.storageClassName || 'none'}`,
+  );
+  return {
+    state: STATE,
+    because: `no free volume fits it, and ${isEmpty ? 'its storageClassName is empty, so none is created' : 'there is no default StorageClass that could create one'}`,
+    steps: [`The claim asks for ${wanted}`, ...found.slice(0, 3)],
+    next:
+      standard === undefined
+        ? 'Create a PersistentVolume that fits, or a StorageClass'
+        : `Remove storageClassName from the claim to use the class ${standard}`,
+  };
+}
+
+function unprovisioned(
+  claim: PersistentVolumeClaim,
+  { metadata, provisioner, volumeBindingMode }: StorageClass,
+  source: WhySource,
+): Finding | undefined {
+  const { name, namespace } = claim.metadata;
+  const failure = newestEvent(source, claim, ['ProvisioningFailed'])?.message;
+  if (failure !== undefined)
+    return { state: STATE, because: rootMessage(failure), next: `Check the StorageClass: kubectl describe storageclass ${metadata.name}` };
+  const isUsed = source.list<Pod>('pods', namespace).some((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name));
+  if (volumeBindingMode === 'WaitForFirstConsumer') {
+    // With a pod, the claim waits for the scheduler, and the pod says why.
+    if (isUsed) return undefined;
+    const steps = [`StorageClass ${metadata.name} creates the volume where the first pod runs (WaitForFirstConsumer)`];
+    return { state: STATE, because: 'no pod uses it yet', steps, next: 'Nothing is wrong: create the pod that mounts it' };
+  }
+  const because = `the provisioner ${provisioner} has not created its volume yet`;
+  return {
+    state: STATE,
+    because,
+    next: `Check that this provisioner runs. Without one, create a PersistentVolume of class ${metadata.name}`,
+  };
+}

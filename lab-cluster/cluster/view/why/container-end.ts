@@ -1,0 +1,81 @@
+// Says how a container ended: its exit code, what stopped it, and its last words.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { isAboutContainer, newestEvent } from './object-events.ts';
+import type { Finding, WhySource } from './question.ts';
+import { inNamespace, lowerFirst } from './words.ts';
+
+/** Exit codes with one usual meaning, by the conventions of shells and of the kernel (128 + signal). */
+const MEANINGS: Readonly<Record<number, string>> = {
+  126: 'the command cannot be executed',
+  127: 'the command was not found',
+  137: 'it was stopped with SIGKILL',
+  139: 'it accessed memory that it does not own (SIGSEGV)',
+  143: 'it was stopped with SIGTERM',
+};
+
+type End = Pick<Finding, 'because' | 'steps' | 'next'>;
+
+export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, end: ContainerStateTerminated, source: WhySource): End {
+  const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
+  const previous = restartCount > 0 ? ' --previous' : '';
+  const logs = `kubectl logs ${pod.metadata.name} -c ${name}${previous}${inNamespace(pod.metadata)}`;
+  if (end.reason === 'OOMKilled') return outOfMemory(name, container);
+  if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
+  const words = end.message?.trim() || source.lastWords(pod, name).at(-1) || '';
+  const meaning = MEANINGS[end.exitCode];
+  const said = words === '' ? '' : `; its last words were “${shortened(words)}”`;
+  if (end.exitCode === 0) {
+    return {
+      because: `container ${name} ended normally, but the pod's restartPolicy is ${pod.spec.restartPolicy ?? 'Always'}${said}`,
+      steps: ['A container of such a pod must keep running, as a server does'],
+      next: 'Start a program that does not end, or use a Job for work that ends',
+    };
+  }
+  return {
+    because: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
+    next: `Read all that it printed: ${logs}`,
+  };
+}
+
+/** How a container ends that the kubelet stops: normally, or with the number of the signal. */
+const STOPPED_CODES: ReadonlySet<number> = new Set([0, 137, 143]);
+
+/**
+ * The kubelet's event has no reason of its own for this, only its message. Its time does not matter, because the kubelet reports
+ * repeated events less and less often.
+ */
+function wasStoppedByProbe(pod: Pod, name: string, { exitCode }: ContainerStateTerminated, source: WhySource): boolean {
+  const event = newestEvent(source, pod, ['Killing'], isAboutContainer(name));
+  return STOPPED_CODES.has(exitCode) && /failed (?:liveness|startup) probe/.test(event?.message ?? '');
+}
+
+function outOfMemory(name: string, container: Container | undefined): End {
+  const limit = container?.resources?.limits?.['memory'];
+  return {
+    because: `container ${name} was OOMKilled${limit === undefined ? '' : `: it needed more memory than its limit of ${limit}`}`,
+    next: 'Raise resources.limits.memory of the container, or make the program use less',
+  };
+}
+
+function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
+  const failure = newestEvent(
+    source,
+    pod,
+    ['Unhealthy'],
+    (event) => isAboutContainer(name)(event) && !event.message?.startsWith('Readiness'),
+  );
+  return {
+    because: `the kubelet restarts container ${name}, because ${lowerFirst(failure?.message?.trim() ?? 'its liveness probe failed')}`,
+    steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
+    next: `Check path, port and delays of the probe: kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,
+  };
+}
+
+/** A program may print a stack trace in one line. */
+const MOST_CHARACTERS = 160;
+
+function shortened(words: string): string {
+  const line = words.split('\n').at(-1) ?? '';
+  return line.length > MOST_CHARACTERS ? `${line.slice(0, MOST_CHARACTERS)}…` : line;
+}

@@ -1,0 +1,78 @@
+// Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
+import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { containerFailure } from '../pod-health.ts';
+import { containerEnd } from './container-end.ts';
+import { missingReferences } from './missing-references.ts';
+import { newestEvent } from './object-events.ts';
+import { defineQuestion, type Finding, type WhySource } from './question.ts';
+import { listed, rootMessage } from './words.ts';
+
+export const containerFailing = defineQuestion<Pod>({
+  kinds: ['Pod'],
+  answer(pod, source) {
+    if (pod.metadata.deletionTimestamp !== undefined) return undefined;
+    const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
+    const failing =
+      [...initContainerStatuses, ...containerStatuses].find((each) => containerFailure(each) !== undefined) ??
+      containerStatuses.find((each) => isRestarting(each, pod));
+    return failing === undefined ? undefined : failureOf(pod, failing, source);
+  },
+});
+
+/** A container that ended normally waits for its next start, for at most a few seconds. */
+function isRestarting({ state }: ContainerStatus, { spec, status }: Pod): boolean {
+  return state?.terminated !== undefined && (spec.restartPolicy ?? 'Always') === 'Always' && status.phase === 'Running';
+}
+
+/** The container never ran: its message says why. */
+const START_ERROR = 'StartError';
+
+function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Finding {
+  const { waiting, terminated } = status.state ?? {};
+  const end = terminated ?? (waiting?.reason === 'CrashLoopBackOff' ? status.lastState?.terminated : undefined);
+  if (end !== undefined && end.reason !== START_ERROR)
+    return { state: status.restartCount > 0 ? 'keeps restarting' : 'fails', ...containerEnd(pod, status, end, source) };
+  switch (waiting?.reason) {
+    case 'ErrImagePull':
+    case 'ImagePullBackOff':
+      return unpulled(pod, status, waiting.message ?? '', source);
+    case 'CreateContainerConfigError':
+      return misconfigured(pod, status, waiting.message ?? '', source);
+    default:
+      return {
+        state: 'cannot start',
+        because: `container ${status.name}: ${rootMessage(end?.message ?? waiting?.message ?? waiting?.reason ?? '')}`,
+        next: 'Correct the container in spec.containers, then create the pod again',
+      };
+  }
+}
+
+function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: WhySource): Finding {
+  const image = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name)?.image ?? '';
+  // The message of the back-off may leave out why the pull failed.
+  const failed = newestEvent(source, pod, ['Failed'], (event) => event.message?.includes('Failed to pull') === true)?.message;
+  return {
+    state: 'cannot start',
+    because: `the image ${image} of container ${name} cannot be pulled: ${rootMessage(failed ?? message)}`,
+    steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes'],
+    next: 'Check the name and the tag of the image. For a private registry, set spec.imagePullSecrets',
+  };
+}
+
+function misconfigured(pod: Pod, { name }: ContainerStatus, message: string, source: WhySource): Finding {
+  if (message.includes('runAsNonRoot')) {
+    const because = `container ${name}: ${message.replace(/ \(pod: .*$/, '')}`;
+    return {
+      state: 'cannot start',
+      because,
+      next: 'Set securityContext.runAsUser to a number other than 0, or use an image with such a user',
+    };
+  }
+  const missing = missingReferences(pod, source);
+  return {
+    state: 'cannot start',
+    because: missing.length === 0 ? `container ${name}: ${rootMessage(message)}` : `container ${name} needs ${listed(missing)}`,
+    steps: [`The kubelet reports: ${message}`],
+    next: 'Create what is missing, or correct the name in the pod. The kubelet then starts the container by itself',
+  };
+}

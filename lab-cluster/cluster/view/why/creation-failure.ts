@@ -1,0 +1,30 @@
+// Says why a controller could not create a pod or Job: the API server refused it, for example because of a quota.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { newestEvent } from './object-events.ts';
+import type { Finding, WhySource } from './question.ts';
+import { inNamespace } from './words.ts';
+
+/** `message` is the controller's own report, if the status of its object has one. */
+export function creationFailure(
+  owner: KubeObject,
+  source: WhySource,
+  message?: string,
+): Pick<Finding, 'because' | 'steps' | 'next'> | undefined {
+  const reported = message ?? newestEvent(source, owner, ['FailedCreate'])?.message;
+  if (reported === undefined) return undefined;
+  const refusal = reported.replace(/^Error creating(?: job)?: /, '').replace(/^[\w.]+ "[^"]*" is forbidden: /, '');
+  return { because: `the API server refuses its pods: ${refusal}`, next: adviceFor(refusal, owner) };
+}
+
+/** These messages have no reason codes: each admission plugin writes its own text. */
+function adviceFor(refusal: string, { metadata }: KubeObject): string {
+  const scope = inNamespace(metadata);
+  if (refusal.includes('exceeded quota')) return `Delete pods that you do not need, or raise the quota: kubectl describe quota${scope}`;
+  if (refusal.includes('kubelab simulates at most')) return 'Scale down or delete a workload: kubectl get deploy,sts,job -A';
+  if (refusal.includes('failed quota')) return 'Set the named requests or limits on each container';
+  if (refusal.includes('service account'))
+    return `Create the ServiceAccount, or correct spec.serviceAccountName: kubectl get serviceaccount${scope}`;
+  if (refusal.includes('violates PodSecurity'))
+    return 'Change the securityContext as the message says, or relax the label of the namespace';
+  return 'Correct the template of the pods, then apply it again';
+}

@@ -1,0 +1,79 @@
+// Why is a program in a pod forbidden to do something? No role of its ServiceAccount allows it.
+import type { ClusterRoleBinding } from '../../../api/rbac/cluster-role-binding/kind.ts';
+import type { PolicyRule, Subject } from '../../../api/rbac/rules-and-subjects.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { defineQuestion, type Finding, type RefusedRequest, type WhySource } from './question.ts';
+import { inNamespace } from './words.ts';
+
+export const forbidden = defineQuestion({
+  kinds: ['Pod', 'ServiceAccount'],
+  answer(object, source) {
+    const { namespace = '' } = object.metadata;
+    const account = object.kind === 'Pod' ? ((object as Pod).spec.serviceAccountName ?? 'default') : object.metadata.name;
+    const refused = source.refusal(
+      `system:serviceaccount:${namespace}:${account}`,
+      object.kind === 'Pod' ? object.metadata.name : undefined,
+    );
+    return refused === undefined ? undefined : refusalFinding(refused, { namespace, account }, source);
+  },
+});
+
+function refusalFinding(
+  refused: RefusedRequest,
+  owner: { readonly namespace: string; readonly account: string },
+  source: WhySource,
+): Finding {
+  const { verb, resource, apiGroup, namespace } = refused;
+  const { account } = owner;
+  const where = namespace === '' ? 'in the whole cluster' : `in the namespace ${namespace}`;
+  const role = smallestRole(refused, source);
+  const scope = namespace === '' ? 'clusterrolebinding' : 'rolebinding';
+  const target = namespace === '' ? '' : inNamespace({ namespace });
+  const bind = (name: string): string =>
+    `kubectl create ${scope} ${account}-${name.split('=').at(-1)} --${name} --serviceaccount=${owner.namespace}:${account}${target}`;
+  const group = apiGroup === '' ? '' : `.${apiGroup}`;
+  return {
+    state: 'is forbidden to act',
+    because: `ServiceAccount ${account} may not ${verb} ${resource}${group} ${where}`,
+    steps: [role === undefined ? 'No role of the cluster allows exactly this' : `The ${role.kind} ${role.metadata.name} would allow it`],
+    next:
+      role === undefined
+        ? `Create a role: kubectl create ${namespace === '' ? 'clusterrole' : 'role'} NAME --verb=${verb} --resource=${resource}${group}${target}, then bind it`
+        : bind(`${role.kind.toLowerCase()}=${role.metadata.name}`),
+  };
+}
+
+interface AnyRole extends KubeObject {
+  readonly rules?: readonly PolicyRule[] | null;
+}
+
+/** Counts the permissions of a role. A `*` stands for many. */
+function sizeOf({ rules }: AnyRole): number {
+  const count = (words: readonly string[] = []): number => (words.includes('*') ? 1000 : words.length);
+  return (rules ?? []).reduce((sum, rule) => sum + count(rule.verbs) * count(rule.resources), 0);
+}
+
+/** The role with the fewest permissions that allows the request. Roles of the cluster's own components are not meant for users. */
+function smallestRole(request: RefusedRequest, source: WhySource): AnyRole | undefined {
+  const own = request.namespace === '' ? [] : source.list<AnyRole>('roles', request.namespace);
+  const bindings = source.list<ClusterRoleBinding>('clusterrolebindings');
+  const internal = new Set(bindings.flatMap(({ roleRef, subjects = [] }) => (subjects.some(isInternal) ? [roleRef.name] : [])));
+  const shared = source
+    .list<AnyRole>('clusterroles')
+    .filter(({ metadata: { name } }) => !name.startsWith('system:') && !internal.has(name));
+  const candidates = [...own, ...shared].filter(({ rules }) => rules?.some((rule) => allows(rule, request)) === true);
+  return candidates.sort((left, right) => sizeOf(left) - sizeOf(right))[0];
+}
+
+function isInternal({ namespace }: Subject): boolean {
+  return namespace === 'kube-system';
+}
+
+function allows(
+  { verbs, apiGroups = [], resources = [], resourceNames = [] }: PolicyRule,
+  { verb, apiGroup, resource }: RefusedRequest,
+): boolean {
+  const has = (list: readonly string[], wanted: string): boolean => list.includes('*') || list.includes(wanted);
+  return resourceNames.length === 0 && has(verbs, verb) && has(apiGroups, apiGroup) && has(resources, resource);
+}

@@ -1,0 +1,50 @@
+// Why has a Job failed, or not finished? Its pods fail, it took too long, or it is suspended.
+import { trueCondition } from '../../../api/batch/job/finished.ts';
+import type { Job } from '../../../api/batch/job/types.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { creationFailure } from './creation-failure.ts';
+import { ownedBy, unreadyPods } from './owned-pods.ts';
+import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
+import { counted, inNamespace } from './words.ts';
+
+export const jobFailed = defineQuestion<Job>({
+  kinds: ['Job'],
+  answer(job, source, ask) {
+    const failed = trueCondition(job, 'Failed') ?? trueCondition(job, 'FailureTarget');
+    if (failed !== undefined) return failure(job, failed.message ?? failed.reason ?? '', source, ask);
+    if (trueCondition(job, 'Complete') !== undefined) return undefined;
+    if (job.spec.suspend === true) {
+      const next = `kubectl patch job ${job.metadata.name}${inNamespace(job.metadata)} -p '{"spec":{"suspend":false}}'`;
+      return { state: 'does not run', because: 'it is suspended', next };
+    }
+    return unfinished(job, source, ask);
+  },
+});
+
+/** The last pod that failed says more than the condition of the Job. */
+function lastFailure(job: Job, source: WhySource, ask: Ask): Finding | undefined {
+  const pods = ownedBy<Pod>(source, 'pods', job).filter(({ status }) => status.phase === 'Failed');
+  const last = pods.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1))[0];
+  const found = last && ask(last);
+  return found && { ...found, because: `pod ${last?.metadata.name} ${found.state}: ${found.because}` };
+}
+
+function failure(job: Job, message: string, source: WhySource, ask: Ask): Finding {
+  const last = lastFailure(job, source, ask);
+  const { name } = job.metadata;
+  const next = `Correct the template, then create the Job again: kubectl delete job ${name}${inNamespace(job.metadata)}, and apply it`;
+  const tries = `It has tried ${counted(job.status.failed ?? 0, 'pod')}, and backoffLimit is ${job.spec.backoffLimit ?? 6}`;
+  return { state: 'has failed', because: last?.because ?? message, steps: [message, tries], next };
+}
+
+function unfinished(job: Job, source: WhySource, ask: Ask): Finding | undefined {
+  const state = 'has not finished';
+  const [waiting] = unreadyPods(source, job).filter(({ status }) => status.phase !== 'Failed');
+  const found = waiting && ask(waiting);
+  if (found !== undefined) return { ...found, state, because: `pod ${waiting?.metadata.name} ${found.state}: ${found.because}` };
+  if ((job.status.active ?? 0) > 0) return undefined;
+  const last = lastFailure(job, source, ask);
+  if (last !== undefined) return { ...last, state, steps: ['The Job waits longer after each failure, then starts another pod'] };
+  const refused = creationFailure(job, source);
+  return refused && { state, ...refused };
+}

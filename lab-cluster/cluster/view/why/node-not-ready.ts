@@ -1,0 +1,38 @@
+// Why does a node take no pods? Its kubelet is gone, a resource is exhausted, or it is cordoned.
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import { absentKubelet } from './absent-kubelet.ts';
+import { defineQuestion } from './question.ts';
+import { listed } from './words.ts';
+
+const PRESSURES: ReadonlySet<string> = new Set(['MemoryPressure', 'DiskPressure', 'PIDPressure', 'NetworkUnavailable']);
+
+export const nodeNotReady = defineQuestion<KubeNode>({
+  kinds: ['Node'],
+  answer({ metadata, spec, status }, source) {
+    const { name } = metadata;
+    const absent = absentKubelet(source, name);
+    const conditions = status.conditions ?? [];
+    const ready = conditions.find(({ type }) => type === 'Ready');
+    if (absent !== undefined) {
+      return {
+        state: ready?.status === 'True' ? 'is about to become NotReady' : 'is NotReady',
+        because: absent.because,
+        steps: [
+          source.lostMachine(name) === 'off'
+            ? 'All its containers have ended'
+            : 'Its containers keep running, but nothing starts, checks or stops them',
+          'After 5 minutes its pods are deleted, and their workloads replace them elsewhere',
+        ],
+        next: absent.repair,
+      };
+    }
+    if (ready?.status !== 'True') return { state: 'is NotReady', because: ready?.message ?? 'its kubelet has not reported yet' };
+    const pressures = conditions.filter(({ type, status: value }) => value === 'True' && PRESSURES.has(type));
+    if (pressures.length > 0) {
+      const because = listed(pressures.map(({ type, message = '' }) => `${type}${message === '' ? '' : ` (${message})`}`));
+      return { state: 'takes no new pods', because, next: 'Free the resource: delete pods, images or files on the node' };
+    }
+    if (spec.unschedulable !== true) return undefined;
+    return { state: 'takes no new pods', because: 'it is cordoned', steps: ['Its pods keep running'], next: `kubectl uncordon ${name}` };
+  },
+});

@@ -1,0 +1,27 @@
+// Finds the pods that a workload owns, directly or through its ReplicaSets.
+import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
+import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
+import { podHealth } from '../pod-health.ts';
+import type { WhySource } from './question.ts';
+
+export function ownedBy<T extends KubeObject>(source: WhySource, plural: string, owner: KubeObject): readonly T[] {
+  return source.list<T>(plural, owner.metadata.namespace).filter((object) => controllerOf(object)?.uid === owner.metadata.uid);
+}
+
+/** The ReplicaSets of a Deployment, newest revision first. */
+function replicaSetsOf(source: WhySource, deployment: KubeObject): readonly ReplicaSet[] {
+  const revisionOf = ({ metadata }: ReplicaSet): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+  return ownedBy<ReplicaSet>(source, 'replicasets', deployment).toSorted((left, right) => revisionOf(right) - revisionOf(left));
+}
+
+/** The pods that are not ready. Failing ones come before those that only wait, and pods of the newest template before others. */
+export function unreadyPods(source: WhySource, workload: KubeObject): readonly Pod[] {
+  const owners = workload.kind === 'Deployment' ? replicaSetsOf(source, workload) : [workload];
+  const unready = owners
+    .flatMap((owner) => ownedBy<Pod>(source, 'pods', owner))
+    .filter((pod) => !isPodReady(pod) && pod.status.phase !== 'Succeeded');
+  const isFailing = (pod: Pod): boolean => podHealth(pod).health === 'broken' && pod.status.phase !== 'Failed';
+  return [...unready.filter(isFailing), ...unready.filter((pod) => !isFailing(pod))];
+}

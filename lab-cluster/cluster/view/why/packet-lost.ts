@@ -1,0 +1,47 @@
+// Why did a request to a Service or pod, or from a pod, get no answer? The trace has the end of its path.
+import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Service } from '../../../api/core/service/types.ts';
+import { defineQuestion, type Finding, type LostPacket, type WhySource } from './question.ts';
+import { listed } from './words.ts';
+
+export const packetLost = defineQuestion<Service | Pod>({
+  kinds: ['Service', 'Pod'],
+  answer(object, source) {
+    if (object.kind === 'Pod') return droppedRequest(object as Pod, source);
+    const lost = source.lostRequestTo(object as Service);
+    return lost && { ...findingOf('did not answer the last request', lost), ...absentProxy(source) };
+  },
+});
+
+/** The rules of a node without kube-proxy stay as they were. */
+function absentProxy(source: WhySource): Pick<Finding, 'steps' | 'next'> {
+  const system = source.list<Pod>('pods', 'kube-system');
+  const proxies = system.filter((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-proxy' && isPodReady(pod));
+  const served = new Set(proxies.map(({ spec }) => spec.nodeName));
+  const others = source.list('nodes').flatMap(({ metadata }) => (served.has(metadata.name) ? [] : [metadata.name]));
+  if (system.length === 0 || others.length === 0) return {};
+  return {
+    steps: [`No kube-proxy is ready on ${listed(others)}, so the rules there do not follow changes of Services`],
+    next: 'kubectl get daemonset,pods -n kube-system -l k8s-app=kube-proxy',
+  };
+}
+
+/** A refused request is no problem of a pod: its program has got a clear error, and often only waits for a server. */
+function droppedRequest(pod: Pod, source: WhySource): Finding | undefined {
+  const { spec, status } = pod;
+  const sent = source.lostRequestOf(pod);
+  if (sent?.isUnexplained === true) return findingOf('got no answer to its last request', sent);
+  const missed = status.podIP === undefined || spec.hostNetwork === true ? undefined : source.lostRequestAt(status.podIP);
+  return missed?.isUnexplained === true ? findingOf('did not receive the last request', missed) : undefined;
+}
+
+function findingOf(state: string, { sender, verdict }: LostPacket): Finding {
+  const from = sender === 'client' ? 'a client outside the cluster' : sender.includes('/') ? `pod ${sender}` : sender;
+  return {
+    state,
+    because: verdict,
+    steps: sender === '' ? [] : [`The request came from ${from}`],
+    next: 'Follow a packet from place to place, in the cluster view or with "kubelab packet"',
+  };
+}

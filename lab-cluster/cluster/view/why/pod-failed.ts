@@ -1,0 +1,29 @@
+// Why has a pod failed for good? It was evicted or too slow, or its containers ended with an error and may not restart.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { containerEnd } from './container-end.ts';
+import { defineQuestion } from './question.ts';
+import { rootMessage } from './words.ts';
+
+/** What the user can do about the kubelet's reasons. */
+const ADVICE: Readonly<Record<string, string>> = {
+  Evicted: 'Set resources.requests, so that the pod gets a node with enough room. Its workload has created another one',
+  DeadlineExceeded: 'Raise spec.activeDeadlineSeconds, or make the work shorter',
+};
+
+export const podFailed = defineQuestion<Pod>({
+  kinds: ['Pod'],
+  answer(pod, source) {
+    const { status, metadata } = pod;
+    if (status.phase !== 'Failed' || metadata.deletionTimestamp !== undefined) return undefined;
+    const state = 'has failed';
+    if (status.reason) {
+      const next = ADVICE[status.reason];
+      return { state, because: `${status.reason}: ${rootMessage(status.message ?? '')}`, ...(next !== undefined && { next }) };
+    }
+    const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+    const failed = statuses.find((each) => (each.state?.terminated?.exitCode ?? 0) !== 0);
+    const end = failed?.state?.terminated;
+    if (failed === undefined || end === undefined) return { state, because: status.message ?? 'no container reports why' };
+    return { state, ...containerEnd(pod, failed, end, source) };
+  },
+});

@@ -1,0 +1,16 @@
+// Why has a pod restarted that works now? Its container ended before.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { containerEnd } from './container-end.ts';
+import { defineQuestion } from './question.ts';
+import { counted } from './words.ts';
+
+export const podRestarted = defineQuestion<Pod>({
+  kinds: ['Pod'],
+  answer(pod, source) {
+    const status = pod.status.containerStatuses?.find(({ lastState }) => lastState?.terminated !== undefined);
+    const end = status?.lastState?.terminated;
+    if (status === undefined || end === undefined) return undefined;
+    const found = containerEnd(pod, status, end, source);
+    return { state: `runs again after ${counted(status.restartCount, 'restart')}`, ...found };
+  },
+});

@@ -1,0 +1,76 @@
+// Why does a pod have no node? The scheduler finds none that fits, or the pod waits for a gate, a claim or its scheduler.
+import { isPodTerminal, podCondition } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { claimOf } from './missing-references.ts';
+import { absentComponent } from './absent-component.ts';
+import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
+import { unfitNodes } from './unfit-nodes.ts';
+import { inNamespace, listed } from './words.ts';
+
+const STATE = 'is pending';
+const DEFAULT_SCHEDULER = 'default-scheduler';
+
+export const podUnscheduled = defineQuestion<Pod>({
+  kinds: ['Pod'],
+  answer(pod, source, ask) {
+    const { spec, status, metadata } = pod;
+    if (spec.nodeName || isPodTerminal(pod)) return undefined;
+    const gates = (spec.schedulingGates ?? []).map(({ name }) => name);
+    if (gates.length > 0) {
+      return {
+        state: STATE,
+        because: `its scheduling gate ${listed(gates)} is still set`,
+        steps: ['The scheduler ignores a pod until the last of its gates is removed'],
+        next: `Remove spec.schedulingGates: kubectl edit pod ${metadata.name}${inNamespace(metadata)}`,
+      };
+    }
+    const idle = withoutScheduler(pod, source);
+    if (idle !== undefined) return idle;
+    const scheduled = podCondition(pod, 'PodScheduled');
+    if (scheduled?.status !== 'False') return { state: STATE, because: 'the scheduler has not chosen a node yet' };
+    if (status.nominatedNodeName) {
+      const because = `it waits until pods with lower priority have left ${status.nominatedNodeName}`;
+      return { state: STATE, because, steps: ['The scheduler evicts them, because no node had room'] };
+    }
+    return claimFinding(pod, source, ask) ?? unfit(pod, source, scheduled.message ?? scheduled.reason ?? '');
+  },
+});
+
+function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | undefined {
+  const { schedulerName = DEFAULT_SCHEDULER } = spec;
+  if (schedulerName !== DEFAULT_SCHEDULER && status.conditions?.some(({ type }) => type === 'PodScheduled') !== true) {
+    return {
+      state: STATE,
+      because: `no scheduler with the name ${schedulerName} has looked at it`,
+      steps: [`The cluster's own scheduler takes pods whose spec.schedulerName is ${DEFAULT_SCHEDULER}, or that of another profile`],
+      next: 'Remove spec.schedulerName, or run that scheduler',
+    };
+  }
+  const error = source.startError('kube-scheduler');
+  if (error !== undefined) {
+    const next = 'Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s';
+    return { state: STATE, because: `the scheduler cannot start: ${error}`, next };
+  }
+  const absent = schedulerName === DEFAULT_SCHEDULER ? absentComponent(source, 'kube-scheduler') : undefined;
+  return absent && { state: STATE, because: `${absent.because}, so nothing chooses its node`, next: absent.repair };
+}
+
+/** A claim that is missing or not bound keeps the pod from every node. */
+function claimFinding(pod: Pod, source: WhySource, ask: Ask): Finding | undefined {
+  for (const volume of pod.spec.volumes ?? []) {
+    const claim = claimOf(pod, volume, source);
+    if (claim === undefined) continue;
+    if (typeof claim === 'string') return { state: STATE, because: claim, next: 'Create the claim, or correct its name in spec.volumes' };
+    const found = claim.status.phase === 'Bound' ? undefined : ask(claim);
+    if (found === undefined) continue;
+    return { ...found, state: STATE, because: `its claim ${claim.metadata.name} ${found.state}: ${found.because}` };
+  }
+  return undefined;
+}
+
+function unfit(pod: Pod, source: WhySource, message: string): Finding {
+  const { steps, next } = unfitNodes(pod, source);
+  // The end of the message says that preemption does not help, which is only interesting with priorities.
+  const because = message.replace(/ (?:no new claims to deallocate, )?preemption: .*$/s, '').replace(/\.$/, '');
+  return { state: STATE, because, steps, next };
+}

@@ -1,0 +1,84 @@
+// Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file asks one question.
+// The answers come from the stored objects and from the trace.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Service } from '../../../api/core/service/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
+
+export interface Finding {
+  /** The state, to follow the object's name: `is pending`. */
+  readonly state: string;
+  /** The cause, as a clause without an end: `no pod has the label app=shoop; app=shop exists`. */
+  readonly because: string;
+  /** The facts that lead to the cause, nearest first. */
+  readonly steps?: readonly string[];
+  /** What the user can do next: a sentence, or a command. */
+  readonly next?: string;
+}
+
+/** What answers are computed from. */
+export interface WhySource {
+  /** All objects of a resource, or those of one namespace. */
+  list<T extends KubeObject>(plural: string, namespace?: string): readonly T[];
+  /** The last lines that a container printed before it ended last. Empty if nobody knows them. */
+  lastWords(pod: Pod, container: string): readonly string[];
+  readonly activeFaults?: () => readonly ActiveFault[];
+  /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
+  isStopped(process: string): boolean;
+  /** Why a process could not start, such as an invalid configuration. Undefined if its last start succeeded. */
+  startError(process: string): string | undefined;
+  /** Whether the machine of a node is off or has no network. Undefined if it works. */
+  lostMachine(node: string): 'off' | 'unplugged' | undefined;
+  /** The scheduler's newest decision about a pod. */
+  decision(pod: Pod): SchedulerTable | undefined;
+  /** The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this pod count. */
+  refusal(user: string, pod?: string): RefusedRequest | undefined;
+  /** The newest request to a Service, if it got no answer. */
+  lostRequestTo(service: Service): LostPacket | undefined;
+  /** The newest request that a pod sent, if it got no answer. */
+  lostRequestOf(pod: Pod): LostPacket | undefined;
+  /** The newest request for an address, also through a Service, if it got no answer. */
+  lostRequestAt(address: string): LostPacket | undefined;
+}
+
+/** What a fault breaks: everything, one node with its pods, or a task of the cluster. */
+export type Concern = 'all' | `node/${string}` | 'scheduling' | 'controllers' | 'schedules' | 'pulls' | 'traffic' | 'storage';
+
+export interface ActiveFault {
+  readonly id: number;
+  /** A clause. */
+  readonly title: string;
+  readonly repair: string;
+  readonly concerns: readonly Concern[];
+}
+
+export interface LostPacket {
+  /** `namespace/name` of a pod, the name of a node, or `client`. */
+  readonly sender: string;
+  /** Whether the sender gets no error that names the cause: the packet was dropped, or it was a DNS query. */
+  readonly isUnexplained: boolean;
+  /** Where and why its path ended. */
+  readonly verdict: string;
+}
+
+export interface RefusedRequest {
+  readonly verb: string;
+  readonly resource: string;
+  readonly apiGroup: string;
+  /** Empty for a request for all namespaces. */
+  readonly namespace: string;
+}
+
+export interface Question<T extends KubeObject = KubeObject> {
+  /** The kinds that the question is about. Without it, every kind. */
+  readonly kinds?: readonly string[];
+  /** Undefined if the object does not have this problem. `ask` answers the same questions about another object. */
+  answer(object: T, source: WhySource, ask: Ask): Finding | undefined;
+}
+
+export type Ask = (object: KubeObject) => Finding | undefined;
+
+/** The object has one of `kinds`, so `answer` may use its fields. */
+export function defineQuestion<T extends KubeObject>(question: Question<T>): Question {
+  return question as unknown as Question;
+}

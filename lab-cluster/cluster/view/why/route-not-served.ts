@@ -1,0 +1,94 @@
+// Why does an HTTPRoute not answer? Its Gateway is missing, refuses it or does not work, or a backend is invalid or does not answer.
+import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
+import {
+  GATEWAY_GROUP,
+  type Gateway,
+  type GatewayClass,
+  gatewayKeyOf,
+  type HttpRoute,
+  type ParentReference,
+} from '../../../api/gateway/types.ts';
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { type KubeObject, keyOf } from '../../../api/shared/object/object.ts';
+import { clauseOf, isCurrent, isOfGatewayApi, unseen } from './gateway-not-programmed.ts';
+import { alternative } from './missing-references.ts';
+import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
+
+const STATE = 'receives no requests';
+
+const ADVICE: Readonly<Record<string, string>> = {
+  NoMatchingParent: 'Correct sectionName or port in spec.parentRefs',
+  NotAllowedByListeners: 'Allow the namespace in allowedRoutes of the listener, or move the route',
+  NoMatchingListenerHostname: 'Use a host name that the listener covers',
+  BackendNotFound: 'Correct the name and port in backendRefs. The port is that of the Service, not that of the container',
+  RefNotPermitted: 'Create a ReferenceGrant in the namespace of the Service',
+};
+
+export const routeNotServed = defineQuestion<HttpRoute>({
+  kinds: ['HTTPRoute'],
+  answer(route, source, ask) {
+    if (!isOfGatewayApi(route)) return undefined;
+    const { parentRefs = [] } = route.spec;
+    if (parentRefs.length === 0) return { state: STATE, because: 'it names no Gateway', next: 'Name a Gateway in spec.parentRefs' };
+    for (const parent of parentRefs) {
+      const found = parentFinding(route, parent, source, ask);
+      if (found !== undefined)
+        return found.state === STATE && parentRefs.length > 1 ? { ...found, state: `${STATE} from ${parent.name}` } : found;
+    }
+    return backendFinding(route, source, ask);
+  },
+});
+
+function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySource, ask: Ask): Finding | undefined {
+  const key = gatewayKeyOf(route, parent);
+  if (key === undefined) return { state: STATE, because: `its parent ${parent.name} is no Gateway, and only Gateways are simulated` };
+  const gateways = source.list<Gateway>(`gateways.${GATEWAY_GROUP}`);
+  const gateway = gateways.find((each) => keyOf(each) === key);
+  if (gateway === undefined) {
+    const elsewhere = gateways.find(({ metadata }) => metadata.name === parent.name);
+    const hint = elsewhere === undefined ? alternative(key, gateways.map(keyOf)) : `; ${keyOf(elsewhere)} exists`;
+    return { state: STATE, because: `there is no Gateway ${key}${hint}`, next: 'Correct name and namespace in spec.parentRefs' };
+  }
+  const { conditions = [] } = route.status?.parents?.find(({ parentRef }) => deepEqual(parentRef, parent)) ?? {};
+  const fault = isCurrent(route, conditions) ? conditions.find(({ status }) => status === 'False') : undefined;
+  if (fault !== undefined)
+    return {
+      state: fault.type === 'Accepted' ? STATE : 'answers with 500',
+      because: clauseOf(fault),
+      next: ADVICE[fault.reason ?? ''] ?? '',
+    };
+  const found = usesOnlyWorkingListener(gateway, parent) ? undefined : ask(gateway);
+  if (found !== undefined) {
+    const state = found.state === 'works only in part' && parent.sectionName === undefined ? found.state : STATE;
+    return { ...found, state, because: `Gateway ${parent.name} ${found.state}: ${found.because}` };
+  }
+  if (isCurrent(route, conditions)) return undefined;
+  const classes = source.list<GatewayClass>(`gatewayclasses.${GATEWAY_GROUP}`);
+  return unseen(classes.find(({ metadata }) => metadata.name === gateway.spec.gatewayClassName)?.spec.controllerName ?? '');
+}
+
+/** Then the faults of other listeners do not concern the route. */
+function usesOnlyWorkingListener({ status }: Gateway, { sectionName }: ParentReference): boolean {
+  const listener = status?.listeners?.find(({ name }) => name === sectionName);
+  return [status, listener].every((each) => each?.conditions?.some(({ type, status: value }) => type === 'Programmed' && value === 'True'));
+}
+
+function backendFinding({ metadata, spec }: HttpRoute, source: WhySource, ask: Ask): Finding | undefined {
+  for (const { name, namespace = metadata.namespace, weight } of (spec.rules ?? []).flatMap(({ backendRefs = [] }) => backendRefs)) {
+    const service = weight === 0 ? undefined : source.list<KubeObject>('services', namespace).find((each) => each.metadata.name === name);
+    const found = service && (ask(service) ?? lostRequest(service, source));
+    if (found !== undefined)
+      return { ...found, state: 'has a backend that fails', because: `Service ${name} ${found.state}: ${found.because}` };
+  }
+  return undefined;
+}
+
+/** A proxy calls the pods directly, so the Service itself knows nothing of these requests. */
+function lostRequest({ metadata }: KubeObject, source: WhySource): Finding | undefined {
+  const [lost] = source
+    .list<EndpointSlice>('endpointslices', metadata.namespace)
+    .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
+    .flatMap(({ endpoints }) => (endpoints ?? []).flatMap(({ addresses: [address = ''] }) => source.lostRequestAt(address) ?? []));
+  const next = 'Check the targetPort of the Service, and that NetworkPolicies let the proxy reach the pods';
+  return lost && { state: 'has a pod that did not answer the last request', because: lost.verdict, next };
+}

@@ -1,0 +1,82 @@
+// Compares a pod that fits on no node with the nodes, so that the user sees what to change: the pod's needs, and the best that nodes have.
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import { toleratesAny } from '../../../api/core/pod/placement.ts';
+import { podRequests } from '../../../api/core/pod/pod-resources.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { milliValue, spellMilli } from '../../../api/shared/quantities/quantity.ts';
+import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
+import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
+import { differingLabels } from './nearest-labels.ts';
+import type { WhySource } from './question.ts';
+import { listed } from './words.ts';
+
+interface Comparison {
+  readonly steps: readonly string[];
+  readonly next: string;
+}
+
+export function unfitNodes(pod: Pod, source: WhySource): Comparison {
+  const nodes = source.list<KubeNode>('nodes');
+  const found = [selectorMismatch(pod, nodes), tooLarge(pod, nodes), repelled(pod, nodes)].filter((each) => each !== undefined);
+  const [first] = found;
+  return {
+    steps: [...found.map(({ fact }) => fact), ...refusals(source.decision(pod))],
+    next: first?.next ?? 'Delete pods that you do not need, add a node, or lower the requests of the pod',
+  };
+}
+
+/** `node-1 and node-3: Insufficient cpu`. Nodes with the same reason share a line. */
+function refusals(decision: SchedulerTable | undefined): readonly string[] {
+  const byReason = new Map<string, string[]>();
+  for (const { node, verdicts } of decision?.nodes ?? []) {
+    const refusal = verdicts.find(({ passed }) => passed === false);
+    const reason = refusal?.reason ?? refusal?.plugin;
+    if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node]);
+  }
+  // A single reason is already in the scheduler's message.
+  return byReason.size < 2 ? [] : [...byReason].map(([reason, nodes]) => `${listed(nodes)}: ${reason}`);
+}
+
+interface Obstacle {
+  readonly fact: string;
+  readonly next: string;
+}
+
+function selectorMismatch({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
+  const { nodeSelector } = spec;
+  if (nodeSelector === undefined || nodes.some(({ metadata }) => matchesLabels(nodeSelector, metadata.labels))) return undefined;
+  const difference = differingLabels(
+    nodeSelector,
+    nodes.map(({ metadata }) => metadata.labels ?? {}),
+    'node',
+  );
+  return {
+    fact: `The pod must run on a certain kind of node, but ${difference}`,
+    next: 'Correct spec.nodeSelector, or label a node: kubectl label node NAME KEY=VALUE',
+  };
+}
+
+function tooLarge({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
+  for (const [resource, wanted] of Object.entries(podRequests(spec))) {
+    const most = Math.max(0, ...nodes.map(({ status }) => milliValue(status.allocatable?.[resource])));
+    if (wanted <= most) continue;
+    const fact =
+      most === 0
+        ? `The pod requests ${resource}, and no node has any`
+        : `The pod requests ${spellMilli(resource, wanted)} ${resource}, and the largest node has ${spellMilli(resource, most)}`;
+    return { fact, next: `Lower spec.containers[].resources.requests.${resource}, or add a larger node` };
+  }
+  return undefined;
+}
+
+function repelled({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefined {
+  const taints = nodes.map((node) =>
+    (node.spec.taints ?? []).filter((taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(spec.tolerations ?? [], taint)),
+  );
+  if (nodes.length === 0 || taints.some((own) => own.length === 0)) return undefined;
+  const texts = new Set(taints.flat().map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`));
+  return {
+    fact: `Every node has a taint that the pod does not tolerate: ${listed([...texts])}`,
+    next: 'Add a toleration to the pod, or remove the taint: kubectl taint node NAME KEY-. For a cordoned node: kubectl uncordon NAME',
+  };
+}

@@ -1,0 +1,109 @@
+// Why does a workload not have its pods? They fail, the API server refuses them, the rollout is paused, or its controller is gone.
+import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
+import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import type { Condition } from '../../../api/shared/object/object.ts';
+import type { Workload } from '../loop-row.ts';
+import { workloadCounts } from '../workload-counts.ts';
+import { absentComponent } from './absent-component.ts';
+import { creationFailure } from './creation-failure.ts';
+import { unreadyPods } from './owned-pods.ts';
+import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
+import { counted, inNamespace, listed } from './words.ts';
+
+export const workloadIncomplete = defineQuestion<Workload>({
+  kinds: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'],
+  answer(workload, source, ask) {
+    const { wanted, ready, total, updated, toUpdate } = workloadCounts(workload);
+    const isObserved = workload.status.observedGeneration === workload.metadata.generation;
+    if (workload.kind === 'DaemonSet' && isObserved && wanted === 0) return withoutNodes(workload, source);
+    if (isObserved && ready === wanted && total === wanted && updated >= toUpdate) return unscaled(workload, source, ask);
+    const state = stateOf(workload);
+    const manager = !isObserved || total !== wanted ? absentComponent(source, 'kube-controller-manager') : undefined;
+    if (manager !== undefined)
+      return { state, because: `${manager.because}, so nothing creates or deletes its pods`, next: manager.repair };
+    const refused = total < wanted ? refusedPods(workload, source) : undefined;
+    if (refused !== undefined) return { state, ...refused };
+    return failingPod(workload, state, source, ask) ?? pausedRollout(workload) ?? { state, because: waitingText(workload) };
+  },
+});
+
+function withoutNodes({ spec }: DaemonSet, source: WhySource): Finding {
+  const nodes = source.list<KubeNode>('nodes');
+  const selector = Object.entries(spec.template.spec?.nodeSelector ?? {});
+  const missing = selector.filter(([key, value]) => !nodes.some(({ metadata }) => metadata.labels?.[key] === value));
+  const state = 'has no pods';
+  if (missing.length > 0) {
+    const because = `no node has the label ${listed(missing.map(([key, value]) => `${key}=${value}`))}`;
+    return { state, because, next: 'Correct nodeSelector in its template, or label a node: kubectl label node NAME KEY=VALUE' };
+  }
+  return {
+    state,
+    because: 'no node matches its nodeSelector and node affinity and has only taints that it tolerates',
+    next: 'Compare its template with the labels and taints of the nodes: kubectl describe nodes',
+  };
+}
+
+function stateOf(workload: Workload): string {
+  const { wanted, ready, updated, toUpdate } = workloadCounts(workload);
+  if (workload.kind === 'Deployment' && conditionOf(workload, 'Progressing')?.status === 'False')
+    return `is stuck in its rollout, with ${ready} of ${counted(wanted, 'pod')} ready`;
+  return ready < wanted || updated >= toUpdate
+    ? `has ${ready} of ${counted(wanted, 'pod')} ready`
+    : `has updated ${updated} of ${counted(toUpdate, 'pod')}`;
+}
+
+function conditionOf({ status }: Workload, type: string): Condition | undefined {
+  return status.conditions?.find((condition) => condition.type === type);
+}
+
+function refusedPods(workload: Workload, source: WhySource): ReturnType<typeof creationFailure> {
+  const failure = conditionOf(workload, 'ReplicaFailure');
+  if (failure?.status === 'True') return creationFailure(workload, source, failure.message);
+  // A ReplicaSet takes its condition back when it has created all pods. Events stay for an hour.
+  if (workload.kind === 'Deployment' || workload.kind === 'ReplicaSet') return undefined;
+  return unreadyPods(source, workload).length > 0 ? undefined : creationFailure(workload, source);
+}
+
+function failingPod(workload: Workload, state: string, source: WhySource, ask: Ask): Finding | undefined {
+  for (const pod of unreadyPods(source, workload)) {
+    const found = ask(pod);
+    if (found === undefined) continue;
+    const isOrdered = workload.kind === 'StatefulSet' && workload.spec.podManagementPolicy !== 'Parallel';
+    const order = isOrdered ? ['A StatefulSet starts its pods one after another: the next one follows when this one is ready'] : [];
+    const stuck = conditionOf(workload, 'Progressing');
+    const deadline = workload.kind === 'Deployment' && stuck?.status === 'False' ? [stuck.message ?? ''] : [];
+    return {
+      ...found,
+      state,
+      because: `pod ${pod.metadata.name} ${found.state}: ${found.because}`,
+      steps: [...(found.steps ?? []), ...order, ...deadline],
+    };
+  }
+  return undefined;
+}
+
+function pausedRollout(workload: Workload): Finding | undefined {
+  if (workload.kind !== 'Deployment' || workload.spec.paused !== true) return undefined;
+  const { name } = workload.metadata;
+  return {
+    state: stateOf(workload),
+    because: 'its rollout is paused',
+    steps: ['A paused Deployment still scales, but keeps the old template'],
+    next: `kubectl rollout resume deployment ${name}${inNamespace(workload.metadata)}`,
+  };
+}
+
+function waitingText(workload: Workload): string {
+  const { updated, total, toUpdate, wanted } = workloadCounts(workload);
+  if (total > wanted) return `${counted(total - wanted, 'old pod')} must end first`;
+  return updated < toUpdate ? 'its controller replaces the pods step by step' : 'its controller is creating the pods';
+}
+
+/** A workload with all its pods may still not follow its load. */
+function unscaled({ kind, metadata }: Workload, source: WhySource, ask: Ask): Finding | undefined {
+  const autoscalers = source.list<HorizontalPodAutoscaler>('horizontalpodautoscalers', metadata.namespace);
+  const own = autoscalers.find(({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name);
+  const found = own && ask(own);
+  return found && { ...found, state: 'is not scaled', because: `its autoscaler ${own?.metadata.name} ${found.state}: ${found.because}` };
+}

@@ -1,0 +1,65 @@
+// Connects the API server with webhooks and aggregated servers: in the simulation through its network, or on the user's computer.
+// Simplified: the certificates of simulated servers are not verified, because most of them show none.
+import {
+  type Dial,
+  type DialRequest,
+  hostWithPort,
+  isComputer,
+  MOST_ANSWER_BYTES,
+  TIMED_OUT,
+  TOO_LARGE,
+} from '../../components/apiserver/webhooks/dial.ts';
+import type { OutboundAnswer } from '../../components/apiserver/subresources/outbound.ts';
+import { addressesOf } from '../../components/network/internet/sites.ts';
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import type { Connection } from '../../unix/network.ts';
+import type { Errno } from '../../unix/open-file.ts';
+import { withDeadline } from '../../unix/sockets/deadline.ts';
+import { startTls } from '../../unix/sockets/tls.ts';
+import type { NetworkSources } from './cluster-network.ts';
+import type { ComputerCalls } from '../inputs/computer-calls.ts';
+import { nodeNetwork } from './pod-network.ts';
+import { proxiedAnswer } from './proxied-answer.ts';
+
+const CONNECT_PROBLEMS: Readonly<Partial<Record<Errno, string>>> = {
+  ECONNREFUSED: 'connect: connection refused',
+  EHOSTUNREACH: 'connect: no route to host',
+};
+
+export function dialOf(sources: NetworkSources, sim: Sim, computer: ComputerCalls): Dial {
+  return function* dial(request, ctx) {
+    if (isComputer(request.host)) return yield* computer.call(sim, request, ctx);
+    const startUs = sim.clock.nowUs;
+    const timers = { after: (ms: number, act: () => void) => sim.clock.after(Math.round(ms * 1000), ctx.background, act) };
+    const held: Held = {};
+    const answer = yield* withDeadline(timers, request.timeoutMs, exchange(sources, sim, request, held, ctx));
+    if (answer === undefined) held.connection?.close();
+    return { ...(answer ?? { ok: false, problem: TIMED_OUT }), tookMs: (sim.clock.nowUs - startUs) / 1000 };
+  };
+}
+
+/** For closing the connection of a request that times out. */
+interface Held {
+  connection?: Connection;
+}
+
+function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held: Held, ctx: Context): Task<OutboundAnswer> {
+  const { host, port, body } = request;
+  const fail = (problem: string): OutboundAnswer => ({ ok: false, problem });
+  if (host.includes(':')) return fail(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
+  // The API server uses the DNS server of its machine, which does not know the names of Services.
+  const [address] = /^\d+(?:\.\d+){3}$/.test(host) ? [host] : addressesOf(host.toLowerCase().replace(/\.$/, ''));
+  if (address === undefined) return fail(`dial tcp: lookup ${host}: no such host`);
+  const opened = yield* nodeNetwork(sources, sim, ctx).connect(address, port);
+  if (!opened.ok) return fail(`dial tcp ${address}:${port}: ${CONNECT_PROBLEMS[opened.error] ?? 'i/o timeout'}`);
+  const connection = (held.connection = opened.value);
+  if (!(yield* startTls(connection))) {
+    connection.close();
+    return fail('http: server gave HTTP response to HTTPS client');
+  }
+  const length = body === '' ? [] : [['Content-Length', String(body.length)] as const];
+  const isUpgrade = request.headers.some(([name]) => name.toLowerCase() === 'upgrade');
+  const headers = [...request.headers, ...length, ['Connection', isUpgrade ? 'Upgrade' : 'close'] as const];
+  const answer = yield* proxiedAnswer(sim, connection, { ...request, headers }, ctx, MOST_ANSWER_BYTES + 1);
+  return answer.ok && answer.body.length > MOST_ANSWER_BYTES ? fail(TOO_LARGE) : answer;
+}

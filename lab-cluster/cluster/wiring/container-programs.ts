@@ -1,0 +1,104 @@
+// The components that run in containers, and the names of their processes.
+import { fromBase64Url } from '../../base/text/base64url.ts';
+import type { UserInfo } from '../../api/shared/requests/request.ts';
+import { createNetTransport } from '../../components/client/net-transport.ts';
+import { loadKustomize } from '../../clients/kubectl/kustomize/load-kustomize.ts';
+import { type Forward, startCoreDns } from '../../components/network/coredns.ts';
+import { loadGatewayController } from '../../components/network/gateway/load-controller.ts';
+import { startMetalLbController } from '../../components/network/metallb/controller.ts';
+import type { MetalLbOptions } from '../../components/network/metallb/program.ts';
+import { startSpeaker } from '../../components/network/metallb/speaker.ts';
+import { runKubeProxy } from '../../components/node/kube-proxy/container-program.ts';
+import { startMetricsServer } from '../../components/node/metrics-server/metrics-server.ts';
+import type { ComponentContainer } from '../../components/node/runtime/component-types.ts';
+import type { CriSandbox } from '../../components/node/runtime/cri.ts';
+import { runOperator } from '../../components/operators/run-operator.ts';
+import type { Sim } from '../../base/sim/sim.ts';
+import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
+import type { ContainerPrograms } from './component-host.ts';
+import type { ControlPlanePrograms } from './control-plane-programs.ts';
+import { podNetwork } from './pod-network.ts';
+
+const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+
+export const containerPrograms = (sources: NetworkSources): ContainerPrograms => ({
+  coredns: {
+    processName: ({ config }) => `coredns/${config.podName}`,
+    run: (sim, { sandbox, readFile, print, ended }) => {
+      const fail = (): void => ended(sim.startedBy, 1);
+      startCoreDns(sim, createNetTransport(sim), {
+        address: sandbox.ip,
+        readFile,
+        print,
+        fail,
+        forward: forwardFrom(sources, sandbox, sim),
+      });
+    },
+  },
+  'kube-proxy': {
+    processName: (_, { name }) => `kube-proxy/${name}`,
+    run: (sim, container) => runKubeProxy(sim, createNetTransport(sim), container),
+  },
+  'metrics-server': {
+    processName: ({ config }) => `metrics-server/${config.podName}`,
+    run: (sim, { sandbox }) => startMetricsServer(sim, sandbox.ip),
+  },
+  operator: { processName: ({ config }) => `operator/${config.podName}`, isNumbered: true, run: startOperator },
+  'gateway-controller': {
+    processName: ({ config }) => `gateway-controller/${config.podName}`,
+    run: (sim, container) => {
+      const { ip: address, config } = container.sandbox;
+      const pod = { key: `${config.namespace}/${config.podName}`, address };
+      sim.spawn(loadGatewayController()(sim, { ...container, ...podOptions(sim, container), pod, network: () => clusterNetwork(sources) }));
+    },
+  },
+  'metallb-controller': {
+    processName: ({ config }) => `metallb-controller/${config.podName}`,
+    run: (sim, container) => startMetalLbController(sim, podOptions(sim, container)),
+  },
+  'metallb-speaker': {
+    processName: (_, machine) => `metallb-speaker/${machine.name}`,
+    run: (sim, container) => startSpeaker(sim, podOptions(sim, container)),
+  },
+});
+
+/** Asks the first server, over the network of CoreDNS's pod. */
+function forwardFrom(sources: NetworkSources, sandbox: CriSandbox, sim: Sim): Forward {
+  return function* forward({ name, type }, [server = ''], ctx) {
+    const address =
+      server === '/etc/resolv.conf' ? /^nameserver (\S+)/m.exec(sandbox.config.resolvConf)?.[1] : server.replace('dns://', '');
+    const { code, records } = yield* podNetwork(sources, sandbox, sim, () => ctx).lookUp(name, type, address ?? '');
+    return { code: code === 'timeout' ? 'SERVFAIL' : code, records };
+  };
+}
+
+/** For the node of the control plane. Its static pods use the network of the node. Other pods with these images run nothing. */
+export function staticPodPrograms(programs: ControlPlanePrograms): ContainerPrograms {
+  return Object.fromEntries(
+    Object.entries(programs).map(([component, { process, begin, run }]) => [
+      component,
+      { processName: ({ config }: CriSandbox) => (config.hostNetwork ? process : undefined), begin, run },
+    ]),
+  );
+}
+
+function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer): void {
+  const { podName: name, namespace } = sandbox.config;
+  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadKustomize()(files, folder);
+  const pod = { name, namespace, argv, rng: sim.rng, variable, kustomize };
+  const user = accountOf(readFile(TOKEN_FILE) ?? '');
+  if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });
+}
+
+function podOptions(sim: Sim, { sandbox, print, readFile, variable }: ComponentContainer): MetalLbOptions {
+  const token = readFile(TOKEN_FILE) ?? '';
+  return { transport: createNetTransport(sim), user: accountOf(token), namespace: sandbox.config.namespace, variable, print };
+}
+
+/** The service account that a token names. */
+function accountOf(token: string): UserInfo {
+  const claims = JSON.parse(fromBase64Url(token.split('.')[1] ?? '') || '{}') as { readonly sub?: string };
+  const { sub: name = 'system:anonymous' } = claims;
+  const namespace = name.split(':')[2] ?? '';
+  return { name, groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'] };
+}

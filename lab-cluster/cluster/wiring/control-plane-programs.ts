@@ -1,0 +1,204 @@
+// The programs of the control plane. A provider runs them as services of its machine, kubeadm in static pods.
+import type { Addon } from '../../components/addons/addon.ts';
+import {
+  NO_SETTINGS,
+  type PodSecuritySettings,
+  readPodSecuritySettings,
+} from '../../components/apiserver/admission/pod-security/configuration.ts';
+import type { AuditLog } from '../../components/apiserver/audit/audit-record.ts';
+import { startApiServer } from '../../components/apiserver/server.ts';
+import type { Server } from '../../components/apiserver/server-state.ts';
+import { stampResourceVersion } from '../../components/apiserver/storage/storage.ts';
+import type { Contest } from '../../components/client/leader-election.ts';
+import { API_ADDRESS, createNetTransport } from '../../components/client/net-transport.ts';
+import { storageObjects } from '../../components/cloud/csi/disk-driver.ts';
+import { startControllerManager } from '../../components/controllers/manager.ts';
+import { startEtcdMember } from '../../components/etcd/member.ts';
+import { backendAddress, LOAD_BALANCER, startLoadBalancer } from '../../components/network/api-load-balancer.ts';
+import { serveApiPort } from '../../components/network/api-port.ts';
+import type { ComponentContainer } from '../../components/node/runtime/component-types.ts';
+import { startScheduler } from '../../components/scheduler/scheduler.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import type { Context, Sim } from '../../base/sim/sim.ts';
+import { createAuthority } from '../../base/x509/authority.ts';
+import { dialOf } from './api-dial.ts';
+import { outboundOf } from './api-outbound.ts';
+import type { NetworkSources } from './cluster-network.ts';
+import type { ComputerCalls } from '../inputs/computer-calls.ts';
+import { flagOf, openDataFolder } from './etcd-folder.ts';
+import { instanceName, type Machines, memberName } from './machines.ts';
+import { schedulerConfiguration } from './scheduler-configuration.ts';
+
+export const API_SERVER = 'kube-apiserver';
+/** The process that adds and removes control-plane nodes. */
+export const INSTALLER = 'kubeadm';
+/** On the disk of a machine whose member joins a running etcd. */
+export const JOINS_ETCD = 'etcd/joins';
+
+/** Process → the API server whose program has started in it, for reads while the cluster is paused. */
+export type ApiServers = Map<string, Server>;
+
+export interface Signing {
+  readonly signerSeed: number;
+  readonly keySecret?: string;
+  readonly rootCertificate?: string;
+}
+
+export interface ControlPlaneOptions {
+  readonly addons: readonly Addon[];
+  readonly servers: ApiServers;
+  readonly audit: AuditLog;
+  readonly computerCalls: ComputerCalls;
+  readonly signing: Signing;
+  readonly compactionIntervalUs: number;
+  readonly etcdHistoryLimit: number | undefined;
+  readonly etcdQuotaBytes: number | undefined;
+  readonly contest: Contest;
+  readonly hasCloud: boolean;
+  /** Starts the member on a machine that was added. */
+  readonly startMember: (machine: Machine, cause: Context) => void;
+}
+
+export interface ControlPlaneProgram {
+  readonly process: string;
+  /** Called when the process begins. It needs some time before it runs the program. */
+  readonly begin?: () => void;
+  /** `container`: only in a static pod. */
+  readonly run: (sim: Sim, container?: ComponentContainer) => void;
+}
+
+/** The programs of one machine. */
+export type ControlPlanePrograms = Readonly<
+  Partial<Record<'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler', ControlPlaneProgram>>
+>;
+
+/** Simplified: with a mistake in its file, a real API server does not start. This one goes on, so that kubectl can still mend the file. */
+function podSecurityOf(container: ComponentContainer): PodSecuritySettings {
+  const path = /--admission-control-config-file[= ](\S+)/.exec(container.argv.join(' '))?.[1];
+  const settings = path === undefined ? NO_SETTINGS : readPodSecuritySettings(path, (file) => container.readFile(file));
+  if (typeof settings !== 'string') return settings;
+  container.print(`Error: the admission configuration is ignored: ${settings}`);
+  return NO_SETTINGS;
+}
+
+export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+  const { machines } = sources;
+  return {
+    ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options) }),
+    ...(machines.controlPlanes.includes(machine) && kubernetesPrograms(sources, machine, options)),
+  };
+}
+
+function etcdProgram(machines: Machines, machine: Machine, options: ControlPlaneOptions): ControlPlaneProgram {
+  const { etcdQuotaBytes: quotaBytes, etcdHistoryLimit: historyLimit } = options;
+  return {
+    process: memberName(machine),
+    run: (sim, container) => {
+      const problem = container && openDataFolder(sim, machines, container);
+      if (container !== undefined && problem !== undefined) {
+        container.print(JSON.stringify({ level: 'fatal', ts: sim.clock.timestamp, msg: 'cannot use the data directory', error: problem }));
+        return container.ended(sim.startedBy, 1);
+      }
+      const flagBytes = Number(container && flagOf(container, 'quota-backend-bytes'));
+      startEtcdMember(sim, {
+        address: memberAddress(machine),
+        quotaBytes: flagBytes > 0 ? flagBytes : quotaBytes,
+        stamp: stampResourceVersion,
+        ...(historyLimit !== undefined && { historyLimit }),
+        initialCluster: machines.etcd.map(memberName),
+        joins: machine.disk.has(JOINS_ETCD),
+        replacesData: container === undefined,
+        provide: (name, ctx) => {
+          const added = addMemberMachine(machines, name);
+          if (added !== undefined) options.startMember(added, ctx);
+        },
+        ...(container && { print: (line) => container.print(line) }),
+      });
+    },
+  };
+}
+
+/**
+ * Returns the new machine for a member, if the members have machines of their own and the name is one of `etcd-0` to `etcd-9`.
+ * Simplified: an administrator installs that machine.
+ */
+export function addMemberMachine(machines: Machines, name: string): Machine | undefined {
+  const { etcd, controlPlanes } = machines;
+  if (!/^etcd-\d$/.test(name) || etcd.some((machine) => machine.name === name || controlPlanes.includes(machine))) return undefined;
+  const machine = machines.addEtcd(name);
+  machine.disk.set(JOINS_ETCD, true);
+  return machine;
+}
+
+export function memberAddress(machine: Machine): string {
+  return `${memberName(machine)}:2379`;
+}
+
+/** As with kubeadm, the controller manager and the scheduler use the API server of their own machine. */
+function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+  const { kernel, machines } = sources;
+  const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud } = options;
+  const process = instanceName(machines, API_SERVER, machine);
+  const hasPeers = machines.loadBalancer !== undefined;
+  const address = hasPeers ? backendAddress(process) : API_ADDRESS;
+  return {
+    'kube-apiserver': {
+      process,
+      begin: () => void servers.delete(process),
+      run: (sim, container) => {
+        const server = startApiServer(sim, {
+          address,
+          etcd: { addresses: etcdServersOf(machines, machine), isReplicated: hasPeers || machines.etcd.length > 1 },
+          hasPeers,
+          audit,
+          compactionIntervalUs,
+          outbound: outboundOf(kernel, sim),
+          dial: dialOf(sources, sim, options.computerCalls),
+          clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
+          keySecret: signing.keySecret,
+          providerObjects: hasCloud ? storageObjects : [],
+          addons: machine === machines.controlPlane ? addons : [],
+          podSecurity: container === undefined ? NO_SETTINGS : podSecurityOf(container),
+        });
+        servers.set(process, server);
+        serveApiPort(sim, createNetTransport(sim, address));
+      },
+    },
+    'kube-controller-manager': {
+      process: instanceName(machines, 'kube-controller-manager', machine),
+      run: (sim) => startControllerManager(sim, { ...signing, transport: createNetTransport(sim, address), contest }),
+    },
+    'kube-scheduler': {
+      process: instanceName(machines, 'kube-scheduler', machine),
+      run: (sim) =>
+        startScheduler(sim, { transport: createNetTransport(sim, address), contest, configuration: () => schedulerConfiguration(sim) }),
+    },
+  };
+}
+
+/** An API server beside a member uses only that one. The others each begin with another member. */
+function etcdServersOf({ etcd, controlPlanes }: Machines, machine: Machine): readonly string[] {
+  if (etcd.includes(machine)) return [memberAddress(machine)];
+  const first = controlPlanes.indexOf(machine) % etcd.length;
+  return [...etcd.slice(first), ...etcd.slice(0, first)].map(memberAddress);
+}
+
+/** The program of `Machines.loadBalancer`. It takes the address at which clients expect the API server. */
+export function runLoadBalancer(sim: Sim, machines: Machines): void {
+  const servers = (): readonly string[] => machines.controlPlanes.map((machine) => instanceName(machines, API_SERVER, machine));
+  startLoadBalancer(sim, { address: API_ADDRESS, servers });
+  serveApiPort(sim, createNetTransport(sim));
+}
+
+/** The API server that answers for the cluster. `starting`: the port is open or will be, but no server answers yet. */
+export function answeringServer({ kernel, machines }: NetworkSources, servers: ApiServers): Server | 'starting' | undefined {
+  if (!kernel.isRunning(portOwner(machines))) return undefined;
+  const running = [...servers].filter(([process]) => kernel.isRunning(process)).map(([, server]) => server);
+  // A stale cache could allow what a newer one forbids.
+  return running.toSorted((a, b) => b.cache.revision - a.cache.revision)[0] ?? 'starting';
+}
+
+/** The process at the address that clients call. */
+export function portOwner({ loadBalancer }: Machines): string {
+  return loadBalancer === undefined ? API_SERVER : LOAD_BALANCER;
+}

@@ -1,0 +1,177 @@
+// Adds and removes a control-plane node, as a process on the user's computer. Each step can be repeated, so a saved cluster continues it.
+// Models `kubeadm join --control-plane`, and `kubeadm reset` with `kubectl delete node`. Simplified: the node is not drained first.
+import { nodes } from '../../api/core/node/kind.ts';
+import { createNetTransport } from '../../components/client/net-transport.ts';
+import { createClient } from '../../components/client/rest-client.ts';
+import type { EtcdReply } from '../../components/etcd/api.ts';
+import type { ClusterRequest, MemberInfo, MembersResult } from '../../components/etcd/cluster-api.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import { sleep } from '../../base/sim/task.ts';
+import type { NetworkSources } from './cluster-network.ts';
+import { type ControlPlaneChange, refusalOf } from './control-plane-changes.ts';
+import { API_SERVER, INSTALLER, JOINS_ETCD, memberAddress } from './control-plane-programs.ts';
+import { closeConnections } from '../faults/switches.ts';
+import { ADMIN } from '../inputs/kubectl-process.ts';
+import { instanceName, memberName } from './machines.ts';
+import { shareFiles } from '../presets/shared-files.ts';
+import { pendingChange, setPendingChange } from '../saved/saved-control-plane.ts';
+
+export interface InstallerTools extends NetworkSources {
+  /** Starts the kubelet and the other agents of a new machine. */
+  readonly startNode: (machine: Machine, cause: Context) => void;
+}
+
+const RETRY_MS = 500;
+const CALL_TIMEOUT_MS = 8_000;
+/** ControlPlaneComponentHealthCheck of kubeadm's timeouts. */
+const GIVE_UP_US = 240_000_000;
+/** The time in which an API server leaves the endpoints, and a scheduler gives its Lease back. */
+const SHUTDOWN_MS = 500;
+
+/** Returns false if the change is refused. */
+export function beginChange(tools: InstallerTools, change: ControlPlaneChange, cause: Context): boolean {
+  if (refusalOf(tools, change) !== undefined) return false;
+  setPendingChange(tools.machines, change);
+  continueChange(tools, cause);
+  return true;
+}
+
+/** Starts the installer if a change is not finished. */
+export function continueChange(tools: InstallerTools, cause?: Context): void {
+  const { kernel, machines } = tools;
+  const change = pendingChange(machines);
+  if (change === undefined) return;
+  const run = (sim: Sim): void => sim.spawn(new Installer(sim, tools, change.node).run(change.change));
+  const onEnd = (): void => {
+    setPendingChange(machines, undefined);
+    kernel.forget(INSTALLER);
+  };
+  kernel.start(machines.laptop, { name: INSTALLER, run, onEnd }, cause);
+}
+
+class Installer {
+  readonly #sim: Sim;
+  readonly #tools: InstallerTools;
+  readonly #node: string;
+  readonly #peerUrl: string;
+  readonly #isStacked: boolean;
+  readonly #endUs: number;
+  /** The last step, which is the cause of the next one. */
+  #ctx: Context;
+  #problem = '';
+  #turn = 0;
+
+  constructor(sim: Sim, tools: InstallerTools, node: string) {
+    this.#sim = sim;
+    this.#tools = tools;
+    this.#node = node;
+    this.#peerUrl = `https://${memberName({ name: node })}:2380`;
+    this.#isStacked = tools.machines.etcd.includes(tools.machines.controlPlane);
+    this.#endUs = sim.clock.nowUs + GIVE_UP_US;
+    this.#ctx = sim.startedBy;
+  }
+
+  *run(change: ControlPlaneChange['change']): Task<void> {
+    const isDone = yield* change === 'add' ? this.#add() : this.#remove();
+    if (!isDone) this.#note(change, `gave up after 4 minutes: ${this.#problem}`);
+    this.#sim.exit(this.#ctx, 'end');
+  }
+
+  get #machine(): Machine | undefined {
+    return this.#tools.machines.controlPlanes.find(({ name }) => name === this.#node);
+  }
+
+  *#add(): Task<boolean> {
+    const { machines, startNode } = this.#tools;
+    const addLearner = (member: MemberInfo | undefined): ClusterRequest | undefined =>
+      member === undefined ? { op: 'memberAdd', peerUrls: [this.#peerUrl], isLearner: true } : undefined;
+    if (!(yield* this.#changeMember(addLearner, 'added a learner to etcd, which does not vote yet'))) return false;
+    if (this.#machine === undefined) {
+      const machine = machines.addControlPlane(this.#node);
+      machine.disk.set(JOINS_ETCD, true);
+      shareFiles(machines);
+      this.#note('add', `copied the keys to ${this.#node}, wrote its static pods and started its kubelet`);
+      startNode(machine, this.#ctx);
+    }
+    const promote = (member: MemberInfo | undefined): ClusterRequest | undefined =>
+      member?.isLearner === true ? { op: 'memberPromote', id: member.id } : undefined;
+    return yield* this.#changeMember(promote, 'promoted the learner to a voter, because it has caught up');
+  }
+
+  *#remove(): Task<boolean> {
+    const { kernel, machines } = this.#tools;
+    const kubelet = `kubelet/${this.#node}`;
+    const machine = this.#machine;
+    if (machine !== undefined) {
+      this.#note('remove', `stopped the kubelet, the API server and the scheduler of ${this.#node}`);
+      kernel.kill(kubelet, this.#ctx);
+      for (const component of ['kube-scheduler', API_SERVER]) {
+        kernel.terminate(instanceName(machines, component, machine), this.#ctx);
+        yield* sleep(this.#sim, SHUTDOWN_MS);
+      }
+    }
+    const remove = (member: MemberInfo | undefined): ClusterRequest | undefined => member && { op: 'memberRemove', id: member.id };
+    if (!(yield* this.#changeMember(remove, 'removed the member from etcd'))) {
+      kernel.restart(kubelet, this.#ctx);
+      return false;
+    }
+    if (machine !== undefined) this.#removeMachine(machine);
+    const client = createClient(this.#sim, createNetTransport(this.#sim), { name: INSTALLER, user: ADMIN });
+    do {
+      const deleted = yield* client.delete(this.#ctx, nodes, undefined, this.#node);
+      if (deleted.ok || deleted.status.reason === 'NotFound') return true;
+      this.#problem = deleted.status.message ?? '';
+    } while (yield* this.#mayRetry());
+    return false;
+  }
+
+  #removeMachine(machine: Machine): void {
+    const { kernel, machines } = this.#tools;
+    this.#note('remove', `removed the machine ${this.#node} and its entry in the load balancer`);
+    shareFiles(machines);
+    // Unlike a loss of power, the end of a process closes its connections.
+    for (const process of kernel.processes()) if (process.machine === machine) kernel.kill(process.name, this.#ctx);
+    closeConnections(machine);
+    machines.remove(machine);
+  }
+
+  /** Sends the request that `next` returns for the node's member, until none is needed. A request without an answer may have succeeded. */
+  *#changeMember(next: (member: MemberInfo | undefined) => ClusterRequest | undefined, did: string): Task<boolean> {
+    if (!this.#isStacked) return true;
+    do {
+      const listed = yield* this.#ask({ op: 'memberList' });
+      if (listed === undefined) continue;
+      const name = memberName({ name: this.#node });
+      const request = next(listed.members.find((member) => member.name === name || member.peerUrls.includes(this.#peerUrl)));
+      if (request === undefined) return true;
+      if ((yield* this.#ask(request)) === undefined) continue;
+      this.#note(request.op, did);
+      return true;
+    } while (yield* this.#mayRetry());
+    return false;
+  }
+
+  /** Asks a member of another node. After a failure, it asks the next one. */
+  *#ask(request: ClusterRequest): Task<MembersResult | undefined> {
+    const others = this.#tools.machines.etcd.filter(({ name }) => name !== this.#node);
+    const address = memberAddress(others[this.#turn % others.length] as Machine);
+    const answer = yield* this.#sim.net.call<EtcdReply<MembersResult>>(address, request, this.#ctx, CALL_TIMEOUT_MS);
+    const reply = answer.ok ? answer.value : ({ ok: false, error: { message: `${address}: ${answer.fault}` } } as const);
+    if (reply.ok) return reply.value;
+    this.#problem = reply.error.message;
+    this.#turn++;
+    return undefined;
+  }
+
+  *#mayRetry(): Task<boolean> {
+    yield* sleep(this.#sim, RETRY_MS);
+    return this.#sim.clock.nowUs < this.#endUs;
+  }
+
+  #note(verb: string, did: string): void {
+    const { trace } = this.#sim;
+    this.#ctx = trace.start('sync', this.#ctx, { verb, object: `nodes/${this.#node}` });
+    trace.end(this.#ctx, { did });
+  }
+}

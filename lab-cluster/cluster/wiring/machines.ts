@@ -1,0 +1,120 @@
+// Creates the machines of a cluster and assigns their network addresses.
+import { MACHINE_DNS } from '../../components/network/internet/sites.ts';
+import { ROUTER_ADDRESS } from '../../components/network/router.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import type { Preset } from '../presets/preset.ts';
+
+export interface Machines {
+  /** The simulated computer of the user. kubectl runs here. */
+  readonly laptop: Machine;
+  /** The oldest of `controlPlanes`. */
+  readonly controlPlane: Machine;
+  /** Those with an API server. */
+  readonly controlPlanes: readonly Machine[];
+  /** In front of the API servers, in clusters that can have several. */
+  readonly loadBalancer: Machine | undefined;
+  /** Those that have a member of etcd. Observers look for the store on their disks. */
+  readonly etcd: readonly Machine[];
+  readonly workers: readonly Machine[];
+  /** Those with a kubelet: the workers, and those of the control plane if they are nodes. */
+  readonly nodes: readonly Machine[];
+  /** The cloud provider, whose API the cloud controller manager calls. */
+  readonly cloud: Machine;
+  /** Between the machines and the world outside, in clusters without a provider. */
+  readonly router: Machine | undefined;
+  /** All sites of the simulated internet. Pods reach it through their node. */
+  readonly internet: Machine;
+  /** Adds a worker while the cluster runs. `name` is `node-` and a number. */
+  readonly addWorker: (name: string) => Machine;
+  /** Adds a control-plane node while the cluster runs. `name` comes from `controlPlaneName`. */
+  readonly addControlPlane: (name: string) => Machine;
+  /** Adds a machine for a member of etcd. `name` is `etcd-` and a digit. */
+  readonly addEtcd: (name: string) => Machine;
+  /** Removes a worker or a control-plane node. */
+  readonly remove: (machine: Machine) => void;
+}
+
+const CONTROL_PLANE = 'control-plane';
+export const LOAD_BALANCER_ADDRESS = '10.0.0.9';
+
+export function createMachines(kernel: Kernel, count: number, preset: Preset): Machines {
+  const { controlPlaneNodes, etcdMembers, hasCloud } = preset;
+  const laptop = kernel.machine('laptop', '203.0.113.50');
+  const controlPlanes: Machine[] = [];
+  const etcd: Machine[] = [];
+  const workers: Machine[] = [];
+  const nodes: Machine[] = [];
+  const addControlPlane = (name: string): Machine => {
+    const machine = kernel.machine(name, `10.0.0.${9 + controlPlaneNumber(name)}`);
+    controlPlanes.push(machine);
+    if (etcdMembers === undefined) etcd.push(machine);
+    if (preset.controlPlane !== undefined) nodes.push(machine);
+    return machine;
+  };
+  const addWorker = (name: string): Machine => {
+    const machine = kernel.machine(name, addressOf(name));
+    for (const list of [workers, nodes]) list.push(machine);
+    return machine;
+  };
+  const addEtcd = (name: string): Machine => {
+    const machine = kernel.machine(name, `10.0.0.${20 + Number(name.slice('etcd-'.length))}`);
+    etcd.push(machine);
+    return machine;
+  };
+  const remove = (machine: Machine): void => {
+    for (const list of [controlPlanes, etcd, workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
+    kernel.remove(machine);
+  };
+  for (let number = 1; number <= (controlPlaneNodes ?? 1); number++) addControlPlane(controlPlaneName(number));
+  const cloud = kernel.machine('cloud', '192.0.2.10');
+  const internet = kernel.machine('internet', MACHINE_DNS);
+  for (let number = 1; number <= count; number++) addWorker(`node-${number}`);
+  for (let index = 0; index < (etcdMembers ?? 0); index++) addEtcd(`etcd-${index}`);
+  // A provider has routers of its own.
+  const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
+  const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine('load-balancer', LOAD_BALANCER_ADDRESS);
+  return {
+    get controlPlane() {
+      return controlPlanes[0] as Machine;
+    },
+    laptop,
+    controlPlanes,
+    loadBalancer,
+    etcd,
+    workers,
+    nodes,
+    cloud,
+    internet,
+    router,
+    addWorker,
+    addControlPlane,
+    addEtcd,
+    remove,
+  };
+}
+
+/** `control-plane`, `control-plane-2` and so on. */
+export function controlPlaneName(number: number): string {
+  return number === 1 ? CONTROL_PLANE : `${CONTROL_PLANE}-${number}`;
+}
+
+function controlPlaneNumber(name: string): number {
+  return name === CONTROL_PLANE ? 1 : Number(name.slice(CONTROL_PLANE.length + 1));
+}
+
+/** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
+export function memberName({ name }: Pick<Machine, 'name'>): string {
+  return name.startsWith(CONTROL_PLANE) ? `etcd-${controlPlaneNumber(name) - 1}` : name;
+}
+
+/** The process of a component on a machine of the control plane. It has the machine's name if the cluster can have several. */
+export function instanceName({ loadBalancer }: Machines, component: string, machine: Machine): string {
+  return loadBalancer === undefined ? component : `${component}/${machine.name}`;
+}
+
+/** Up to 250 nodes share a /24 network: node-1 has 10.0.1.1, node-251 has 10.0.2.1. */
+function addressOf(name: string): string {
+  const index = Number(name.slice(name.lastIndexOf('-') + 1)) - 1;
+  return `10.0.${1 + Math.floor(index / 250)}.${1 + (index % 250)}`;
+}

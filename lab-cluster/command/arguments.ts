@@ -1,0 +1,281 @@
+// Parses the command line of `kubelab`, or returns a sentence about the error in it.
+import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
+import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
+import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
+import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
+import { MOST_NODES, OVERVIEW, USAGE } from './usage.ts';
+import { type SessionArguments, sessionArguments } from './session-arguments.ts';
+import { expandPath, expandPattern } from './user-paths.ts';
+
+export interface RunArguments {
+  readonly command: 'run';
+  readonly files: readonly string[];
+  readonly until: string | undefined;
+  /** The node that loses its power. */
+  readonly fail: string | undefined;
+  readonly seed: number;
+  readonly nodes: number;
+  /** Undefined: there is no autoscaler. */
+  readonly maxNodes: number | undefined;
+  /** Undefined: as the preset or the saved cluster has them. */
+  readonly etcdMembers: number | undefined;
+  readonly preset: string;
+  readonly runtime: RuntimeName;
+  readonly tracePath: string | undefined;
+  readonly images: string | undefined;
+}
+
+export interface ServeArguments {
+  readonly command: 'serve';
+  readonly port: number;
+  /** Undefined: etcd has no port. */
+  readonly etcdPort: number | undefined;
+  readonly hasEtcdTls: boolean;
+  readonly etcdQuotaBytes: number | undefined;
+  readonly hasNewKeys: boolean;
+  readonly allowedPorts: readonly number[];
+  readonly kubeconfig: string | undefined;
+  /** Undefined: the value saved in the data directory, or 3. */
+  readonly nodes: number | undefined;
+  /** Undefined: there is no autoscaler. */
+  readonly maxNodes: number | undefined;
+  /** Undefined: as the preset or the saved cluster has them. */
+  readonly etcdMembers: number | undefined;
+  /** Undefined: the preset of the cluster in the data directory, or the default. */
+  readonly preset: string | undefined;
+  /** Undefined: the value saved in the data directory, or containerd. */
+  readonly runtime: RuntimeName | undefined;
+  /** Virtual seconds per real second. */
+  readonly speed: number | 'max';
+  /** Undefined: the value saved in the data directory, or 1. */
+  readonly seed: number | undefined;
+  readonly data: string | undefined;
+  readonly auditLog: string | undefined;
+  readonly session: string | undefined;
+  readonly importFile: string | undefined;
+  /** Undefined: the default. */
+  readonly historyMegabytes: number | undefined;
+  readonly images: string | undefined;
+}
+
+export interface CheckArguments {
+  readonly command: 'check';
+  readonly files: readonly string[];
+  readonly format: 'text' | 'json';
+  /** Whether templates and custom resources without a definition make the command fail. */
+  readonly unchecked: 'note' | 'error';
+}
+
+export type Arguments =
+  | RunArguments
+  | ServeArguments
+  | CheckArguments
+  | ClusterCommand
+  | CourseArguments
+  | SessionArguments
+  | { readonly command: 'help'; readonly usage: string }
+  | { readonly command: 'etcd'; readonly words: readonly string[] }
+  | { readonly command: 'version' }
+  | Wrong;
+
+interface Wrong {
+  readonly command: 'wrong';
+  readonly problem: string;
+  /** The command that prints the usage. */
+  readonly see: string;
+}
+
+const VALUE_FLAGS = {
+  run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--etcd-members', '--preset', '--runtime', '--images', '--trace']),
+  check: new Set(['--format', '--unchecked']),
+  grade: new Set(['--submission', '--junit']),
+  lesson: new Set<string>(),
+  replay: new Set<string>(),
+  save: new Set(['--kubeconfig', '--context']),
+  serve: new Set([
+    '--port',
+    '--etcd-port',
+    '--etcd-quota-bytes',
+    '--kubeconfig',
+    '--nodes',
+    '--max-nodes',
+    '--etcd-members',
+    '--preset',
+    '--runtime',
+    '--speed',
+    '--seed',
+    '--data',
+    '--images',
+    '--audit-log',
+    '--session',
+    '--import',
+    '--history',
+    '--allow-ports',
+  ]),
+} as const;
+
+const SERVE_SWITCHES = ['--new-keys', '--etcd-tls'];
+const SET_BY_A_SESSION = ['--nodes', '--max-nodes', '--preset', '--runtime', '--seed', '--images', '--etcd-members', '--etcd-quota-bytes'];
+
+/** The parsed arguments, or a sentence about the error in them. */
+type Parsed = RunArguments | ServeArguments | CheckArguments | ClusterCommand | CourseArguments | SessionArguments | string;
+
+/** `args` are the arguments after `node` and the script. */
+export function parseArguments(args: readonly string[]): Arguments {
+  const [command = '', ...rest] = args;
+  const topic = command === 'help' ? (rest[0] ?? '') : command;
+  const usageTopic = isTopic(topic) ? topic : undefined;
+  if (command === '' || command === 'help' || args.includes('--help') || args.includes('-h'))
+    return { command: 'help', usage: usageTopic === undefined ? [OVERVIEW, ...Object.values(USAGE)].join('\n\n') : USAGE[usageTopic] };
+  if (command === '--version' || command === 'version') return { command: 'version' };
+  if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
+  if (usageTopic === 'etcd') return { command: 'etcd', words: rest };
+  const parsed = parseOrExplain(usageTopic, rest);
+  return typeof parsed === 'string' ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` } : parsed;
+}
+
+function isTopic(word: string): word is keyof typeof USAGE {
+  return Object.hasOwn(USAGE, word);
+}
+
+type Command = Exclude<keyof typeof USAGE, 'etcd'>;
+
+function parseOrExplain(command: Command, rest: readonly string[]): Parsed {
+  try {
+    return parse(command, rest);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
+/** A flag takes a path if the help text calls its value FILE or DIR. */
+function withPathsExpanded(command: Command, values: Values): Values {
+  const isPath = (flag: string): boolean => new RegExp(`${flag} (FILE|DIR)\\b`).test(USAGE[command]);
+  return new Map([...values].map(([flag, value]) => [flag, isPath(flag) ? expandPath(value) : value]));
+}
+
+/** Throws if a path cannot be expanded. */
+function parse(command: Command, rest: readonly string[]): Parsed {
+  if (isClusterCommand(command)) {
+    const parsed = parseClusterCommand(command, rest);
+    return typeof parsed === 'string' || parsed.kubeconfig === undefined
+      ? parsed
+      : { ...parsed, kubeconfig: expandPath(parsed.kubeconfig) };
+  }
+  const line = readCommandLine(rest, VALUE_FLAGS[command], command === 'serve' ? SERVE_SWITCHES : []);
+  if (typeof line === 'string') return line;
+  const takesPatterns = command === 'check' || command === 'run' || command === 'lesson';
+  const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
+  const values = withPathsExpanded(command, line.values);
+  if (command === 'check') return checkArguments(files, values);
+  if (command === 'grade') return gradeArguments(files, values);
+  if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
+  if (command === 'lesson') return lessonArguments(files);
+  const seed = wholeNumber(values.get('--seed') ?? '1');
+  const nodes = wholeNumber(values.get('--nodes') ?? '3');
+  if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
+  if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MOST_NODES}, not "${values.get('--nodes')}"`;
+  if (nodes > MOST_NODES)
+    return `--nodes takes 1 to ${MOST_NODES}, not "${values.get('--nodes')}". A simulated cluster with more nodes does not start in time`;
+  const maxNodes = wholeNumber(values.get('--max-nodes') ?? '5000');
+  if (maxNodes === undefined || maxNodes < nodes || maxNodes > 5000)
+    return `--max-nodes takes ${nodes} to 5000, not "${values.get('--max-nodes')}"`;
+  const preset = values.get('--preset');
+  if (presetNamed(preset) === undefined) return `--preset takes ${presets.map(({ name }) => name).join(' or ')}, not "${preset}"`;
+  if (values.has('--max-nodes') && presetNamed(preset)?.hasCloud === false)
+    return `--max-nodes needs a cloud provider, which the preset ${preset} does not have`;
+  if (!['1', '3', '5'].includes(values.get('--etcd-members') ?? '1'))
+    return `--etcd-members takes 1, 3 or 5, not "${values.get('--etcd-members')}"`;
+  const runtime = values.get('--runtime') ?? DEFAULT_RUNTIME;
+  if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
+  const common = { seed, nodes, runtime };
+  return command === 'run' ? runArguments(files, values, common) : serveArguments(files, values, common);
+}
+
+/** What both commands need to create a cluster. */
+interface NewCluster {
+  readonly seed: number;
+  readonly nodes: number;
+  readonly runtime: RuntimeName;
+}
+
+function runArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
+  if (files.length === 0) return 'name at least one manifest file, or - for standard input';
+  const fail = values.get('--fail');
+  const number = /^node-([1-9]\d*)$/.exec(fail ?? 'node-1')?.[1];
+  if (number === undefined || Number(number) > nodes) return `--fail takes a node of the cluster, node-1 to node-${nodes}, not "${fail}"`;
+  return {
+    command: 'run',
+    files,
+    until: values.get('--until'),
+    fail,
+    seed,
+    nodes,
+    maxNodes: maxNodesOf(values),
+    etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
+    preset: values.get('--preset') ?? DEFAULT_PRESET.name,
+    runtime,
+    tracePath: values.get('--trace'),
+    images: values.get('--images'),
+  };
+}
+
+function checkArguments(files: readonly string[], values: Values): Parsed {
+  const format = values.get('--format') ?? 'text';
+  if (files.length === 0) return 'name at least one file or folder';
+  if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
+  const unchecked = values.get('--unchecked') ?? 'error';
+  if (unchecked !== 'note' && unchecked !== 'error') return `--unchecked takes note or error, not "${unchecked}"`;
+  return { command: 'check', files, format, unchecked };
+}
+
+function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
+  if (files.length > 0) return `serve takes no files: "${files[0]}"`;
+  const port = wholeNumber(values.get('--port') ?? '0');
+  if (port === undefined || port > 65_535) return `--port takes 0 to 65535, not "${values.get('--port')}"`;
+  const etcdPort = wholeNumber(values.get('--etcd-port') ?? '0');
+  if (etcdPort === undefined || etcdPort > 65_535) return `--etcd-port takes 0 to 65535, not "${values.get('--etcd-port')}"`;
+  if (values.has('--etcd-tls') && !values.has('--etcd-port')) return '--etcd-tls needs --etcd-port';
+  const allowedPorts = (values.get('--allow-ports')?.split(',') ?? []).map((text) => wholeNumber(text) ?? 0);
+  if (allowedPorts.some((each) => each < 1 || each > 65_535))
+    return `--allow-ports takes ports from 1 to 65535, with commas between them, not "${values.get('--allow-ports')}"`;
+  const quotaText = values.get('--etcd-quota-bytes');
+  if (quotaText !== undefined && !/^[1-9]\d{0,11}$/.test(quotaText))
+    return `--etcd-quota-bytes takes a positive number of bytes, not "${quotaText}"`;
+  const speedText = values.get('--speed') ?? '1';
+  const speed = speedText === 'max' ? 'max' : /^\d{1,4}(\.\d{1,4})?$/.test(speedText) ? Number(speedText) : 0;
+  if (speed !== 'max' && (speed < 0.01 || speed > 1000)) return `--speed takes 0.01 to 1000 or max, not "${speedText}"`;
+  const historyMegabytes = values.has('--history') ? (wholeNumber(values.get('--history') ?? '') ?? -1) : undefined;
+  if (historyMegabytes !== undefined && (historyMegabytes < 0 || historyMegabytes > 16_384))
+    return `--history takes 0 to 16384 megabytes, not "${values.get('--history')}"`;
+  const settled = values.has('--session') && SET_BY_A_SESSION.find((flag) => values.has(flag));
+  if (typeof settled === 'string') return `a session has the settings of its cluster: leave out ${settled}`;
+  return {
+    command: 'serve',
+    session: values.get('--session'),
+    importFile: values.get('--import'),
+    historyMegabytes,
+    port,
+    etcdPort: values.has('--etcd-port') ? etcdPort : undefined,
+    hasEtcdTls: values.has('--etcd-tls'),
+    hasNewKeys: values.has('--new-keys'),
+    allowedPorts,
+    etcdQuotaBytes: quotaText === undefined ? undefined : Number(quotaText),
+    speed,
+    seed: values.has('--seed') ? seed : undefined,
+    nodes: values.has('--nodes') ? nodes : undefined,
+    maxNodes: maxNodesOf(values),
+    etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
+    preset: values.get('--preset'),
+    runtime: values.has('--runtime') ? runtime : undefined,
+    kubeconfig: values.get('--kubeconfig'),
+    data: values.get('--data'),
+    auditLog: values.get('--audit-log'),
+    images: values.get('--images'),
+  };
+}
+
+function maxNodesOf(values: Values): number | undefined {
+  const text = values.get('--max-nodes');
+  return text === undefined ? undefined : wholeNumber(text);
+}

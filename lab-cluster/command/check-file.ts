@@ -1,0 +1,74 @@
+// Checks the text of one file for `kubelab check` and `kubelab run`, and prints its problems with their lines.
+import { LineCounter } from 'yaml';
+import { checkManifest } from '../index.ts';
+import { isBinary } from '../clients/kubectl/yaml-text.ts';
+import { Definitions } from '../clients/manifests/definitions.ts';
+import { roleOfFile } from '../clients/manifests/manifest-file.node.ts';
+import { finished, ManifestReader } from '../clients/manifests/manifest-reader.ts';
+import type { Problem, Reading } from '../clients/manifests/manifest-types.ts';
+import { uncheckedProblems } from '../clients/manifests/unchecked-documents.ts';
+
+const NOT_TEXT = 'This file is not text in UTF-8, or in UTF-16 with a byte order mark, so it is not checked.';
+
+export interface Finding {
+  readonly file: string;
+  /** Line number, starting from 1. */
+  readonly line: number;
+  readonly column: number;
+  readonly severity: Problem['severity'];
+  readonly message: string;
+  /** Titles of the editor's quick fixes. */
+  readonly fixes: readonly string[];
+}
+
+export interface Source {
+  readonly file: string;
+  readonly text: string;
+  /** The argument that led to the file: the file itself, or a folder. */
+  readonly named: string;
+}
+
+interface Checked {
+  readonly problems: readonly Problem[];
+  readonly objects: number;
+}
+
+export function checkSource({ file, text, named }: Source, definitions: Definitions): Checked {
+  if (isBinary(text))
+    return { objects: 0, problems: [{ start: 0, end: 0, severity: 'error', code: 'file', message: NOT_TEXT, fixes: [] }] };
+  const role = roleOfFile(file);
+  const reading = finished(new ManifestReader(checkManifest, definitions, 'command').read(file, text, role));
+  const problems = [...reading.problems, ...uncheckedProblems({ text, role, isNamed: file === named }, reading)];
+  const objects = reading.documents.filter(({ isTemplate, kind, items }) => !isTemplate && (kind !== 'List' || items > 0)).length;
+  return { objects, problems: problems.sort((a, b) => a.start - b.start) };
+}
+
+/** Explains in plain words why kubectl cannot read the YAML of a file. */
+export function syntaxLines(file: string, text: string): readonly string[] {
+  const source = { file, text, named: file };
+  const problems = checkSource(source, new Definitions()).problems.filter(({ code, severity }) => code === 'yaml' && severity === 'error');
+  return problems
+    .slice(0, 1)
+    .map(createLocator(source))
+    .map((finding) => lineOf({ ...finding, fixes: [] }));
+}
+
+/** What the editor shows of a file. */
+export function readingOf(file: string, text: string): Reading {
+  return finished(new ManifestReader(checkManifest).read(file, text, roleOfFile(file)));
+}
+
+export function createLocator({ file, text }: Source): (problem: Problem) => Finding {
+  const lines = new LineCounter();
+  lines.addNewLine(0);
+  for (const { index } of text.matchAll(/\n/g)) lines.addNewLine(index + 1);
+  return ({ start, severity, message, fixes }) => {
+    const { line, col: column } = lines.linePos(start);
+    return { file, line, column, severity, message, fixes: fixes.map(({ title }) => title) };
+  };
+}
+
+export function lineOf({ file, line, column, severity, message, fixes }: Finding): string {
+  const offered = fixes.map((title) => `\n  quick fix: ${title}`).join('');
+  return `${file}:${line}:${column}: ${severity}: ${message}${offered}`;
+}

@@ -1,0 +1,66 @@
+// `kubelab check`: prints the errors and warnings that the editor shows in manifests, and says what it has not checked.
+import { Definitions } from '../clients/manifests/definitions.ts';
+import { readText } from '../clients/manifests/manifest-file.node.ts';
+import type { CheckArguments } from './arguments.ts';
+import { checkSource, createLocator, lineOf, type Source } from './check-file.ts';
+import { manifestFiles } from './manifest-folder.ts';
+import type { Output } from './run.ts';
+
+/** All files are in memory together, because any of them may have a definition. */
+const MOST_CHARACTERS = 256_000_000;
+const UNCHECKED =
+  'error: some manifests were not checked. Add the definitions of custom resources and render templates, or allow this with --unchecked note';
+
+/** Returns the exit code: 1 if there are errors, or input that should have been checked and was not. */
+export function check({ files, format, unchecked }: CheckArguments, output: Output): 0 | 1 {
+  const { sources, errors } = readSources(files);
+  // A custom resource is checked by a definition in any of the files.
+  const definitions = new Definitions();
+  for (const { file, text } of sources) definitions.setFile(file, text);
+  const withoutObjects = new Set(files);
+  let hasUnchecked = false;
+  const findings = sources.flatMap((source) => {
+    const { problems, objects } = checkSource(source, definitions);
+    if (objects > 0) withoutObjects.delete(source.named);
+    const failing = new Set(unchecked === 'error' ? problems.filter(({ isUnchecked }) => isUnchecked) : []);
+    hasUnchecked ||= failing.size > 0;
+    const locate = createLocator(source);
+    return problems.map((problem) => locate(failing.has(problem) ? { ...problem, severity: 'error' } : problem));
+  });
+  if (format === 'json') output.out(JSON.stringify(findings, undefined, 2));
+  else for (const finding of findings) output.out(lineOf(finding));
+  const hasErrors = errors.length > 0 || findings.some(({ severity }) => severity === 'error');
+  // A file without objects has its own finding. It may be one of several that a pattern matched.
+  const isFile = new Set(sources.map(({ file }) => file));
+  const empty = [...withoutObjects].filter((named) => !isFile.has(named) || withoutObjects.size === new Set(files).size);
+  for (const error of hasErrors ? errors : empty.map((named) => `"${named}" has no Kubernetes object to check`))
+    output.err(`error: ${error}`);
+  if (hasUnchecked) output.err(UNCHECKED);
+  return hasErrors || empty.length > 0 ? 1 : 0;
+}
+
+function readSources(files: readonly string[]): { readonly sources: readonly Source[]; readonly errors: readonly string[] } {
+  const sources: Source[] = [];
+  const errors: string[] = [];
+  const attempt = <T>(file: string, read: (file: string) => T): T | undefined => {
+    try {
+      return read(file);
+    } catch (error) {
+      errors.push(`the path "${file}" cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+      return undefined;
+    }
+  };
+  const refuse = (link: string): void => void errors.push(`"${link}" is a link out of its folder, so it is not read. Name it to check it`);
+  let characters = 0;
+  for (const named of new Set(files)) {
+    for (const file of attempt(named, () => manifestFiles(named, refuse)) ?? []) {
+      const text = attempt(file, readText);
+      // Most JSON files in a folder belong to other tools.
+      if (text === undefined || (file !== named && /\.json$/i.test(file) && !/"(?:apiVersion|kind)"/.test(text))) continue;
+      characters += text.length;
+      if (characters > MOST_CHARACTERS) return { sources: [], errors: ['the files have more than 256 MB together. Check them in parts'] };
+      sources.push({ file, text, named });
+    }
+  }
+  return { sources, errors };
+}

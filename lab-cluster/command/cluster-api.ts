@@ -1,0 +1,50 @@
+// A KubeApi for the command line: each request runs the simulation until it is answered.
+import type { ApiRequest, ApiResponse, Cluster, ObjectList, SpanId } from '../index.ts';
+import type { KubeApi, WatchListener, WatchSession } from '../clients/kubectl/kube-api.ts';
+
+/** Virtual time after which a request fails, as in kubectl. */
+const REQUEST_LIMIT_US = 60_000_000;
+
+export class ClusterApi implements KubeApi {
+  readonly #cluster: Cluster;
+  /** The spans of this caller's inputs, in order. `kubelab run` prints the steps that follow from them. */
+  readonly inputs: SpanId[] = [];
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  request(request: ApiRequest): Promise<ApiResponse> {
+    if (request.method === 'GET') return Promise.resolve(this.#cluster.read(request));
+    let response: ApiResponse | undefined;
+    this.#cluster.apply({ type: 'api', request }, (output) => {
+      if (output.type !== 'api') return;
+      response = output.response;
+      this.inputs.push(output.span);
+    });
+    const limitUs = this.#cluster.nowUs + REQUEST_LIMIT_US;
+    while (response === undefined && this.#cluster.nowUs < limitUs && this.#cluster.step());
+    if (response === undefined)
+      return Promise.reject(new Error(`${request.method} ${request.path} was not answered within 60 virtual seconds`));
+    return Promise.resolve(response);
+  }
+
+  /** Runs the simulation until the caller cancels the watch. Simplified: each change reports all objects again, and deletions are left out. */
+  watch(path: string, listener: WatchListener): WatchSession {
+    let isOpen = true;
+    const limitUs = this.#cluster.nowUs + REQUEST_LIMIT_US;
+    const run = (): void => {
+      let reported = -1;
+      do {
+        if (this.#cluster.revision === reported) continue;
+        reported = this.#cluster.revision;
+        const { items = [] } = this.#cluster.read({ method: 'GET', path }).body as Partial<ObjectList>;
+        listener.frames(items.map((object) => ({ type: 'MODIFIED', object })));
+      } while (isOpen && this.#cluster.nowUs < limitUs && this.#cluster.step());
+      if (isOpen) listener.closed();
+    };
+    // The listener needs the session before its first call.
+    void Promise.resolve().then(run);
+    return { cancel: () => (isOpen = false) };
+  }
+}

@@ -1,0 +1,137 @@
+// Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the samples, with one
+// change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the real clock. For all other dates, the tests
+// set the clock back.
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { ObjectList } from '../index.ts';
+import { RELEASE } from '../base/release.ts';
+import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/credentials.ts';
+import { ServedCommand } from '../testing/served-command.ts';
+import { ServedLab } from '../testing/served-lab.ts';
+import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
+import { openKeptFolder } from '../host/node/disk/saved-folder.ts';
+
+interface Sample extends Credentials {
+  readonly dateMs: number;
+  readonly files: Readonly<Record<string, string>>;
+  /** The UIDs in each collection. */
+  readonly uids: Readonly<Record<string, readonly string[]>>;
+  /** The files of a lesson. */
+  readonly folder: Readonly<Record<string, string>>;
+}
+
+const SAMPLES = path.join(import.meta.dirname, '../testing/testdata/saved-by-0.1.0');
+const SESSION = path.join(SAMPLES, 'session.kubelab');
+const isSameRelease = (RELEASE as string) === '0.1.0';
+const root = mkdtempSync(path.join(tmpdir(), 'kubelab-earlier-'));
+const soon = { timeout: 60_000 };
+
+afterEach(() => void vi.restoreAllMocks());
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+/** Also sets the clock to a minute after the sample was made. */
+function unpack(name: string): Sample & { readonly dir: string } {
+  const sample = JSON.parse(gunzipSync(readFileSync(path.join(SAMPLES, `${name}.json.gz`))).toString()) as Sample;
+  const dir = mkdtempSync(path.join(root, name));
+  for (const [file, text] of Object.entries(sample.files)) {
+    mkdirSync(path.dirname(path.join(dir, file)), { recursive: true });
+    writeFileSync(path.join(dir, file), text, { mode: 0o600 });
+  }
+  const startMs = performance.now();
+  vi.spyOn(Date, 'now').mockImplementation(() => Math.round(sample.dateMs + 60_000 + performance.now() - startMs));
+  return { ...sample, dir };
+}
+
+async function expectWhole(user: ClusterUser, { uids }: Sample): Promise<void> {
+  for (const [collection, expected] of Object.entries(uids)) {
+    const { items } = await user.call<ObjectList>('GET', collection);
+    expect(items.map(({ metadata }) => metadata.uid)).toEqual(expected);
+  }
+  expect(await user.call('GET', '/api/v1/namespaces/default/configmaps/greeting')).toMatchObject({ data: { text: 'grüß dich' } });
+}
+
+async function expectRollout(user: ClusterUser): Promise<void> {
+  const web = '/apis/apps/v1/namespaces/default/deployments/web';
+  await user.call('PUT', `${web}/scale`, { metadata: { name: 'web' }, spec: { replicas: 2 } });
+  await expect.poll(() => user.call('GET', web), soon).toMatchObject({ status: { readyReplicas: 2 } });
+}
+
+async function served(flags: readonly string[], kubeconfig?: string) {
+  const command = new ServedCommand('--speed', 'max', ...flags);
+  onTestFinished(async () => void (await command.end()));
+  return { command, user: new ClusterUser(await command.ready(), kubeconfig) };
+}
+
+function editor(): ServedLab {
+  const lab = new ServedLab(undefined, { openKept: (request, report) => Promise.resolve(openKeptFolder(request, report)) });
+  onTestFinished(async () => {
+    for (const method of ['unserve', 'pause', 'unkeep'] as const) await lab.call(method, null);
+    await lab.stop();
+  });
+  return lab;
+}
+
+test('a data directory keeps its objects and credentials, and warns until --new-keys replaces the keys', async () => {
+  const sample = unpack('data-directory');
+  const start = (...flags: readonly string[]) => served(['--data', sample.dir, ...flags], sample.files['kubeconfig']);
+  for (let starts = 0; starts < 2; starts++) {
+    const { command, user } = await start();
+    await expectWhole(user, sample);
+    expect(await user.usersOf(sample)).toEqual(ACCEPTED);
+    expect(command.err).toEqual([expect.stringMatching(/^warning: the keys of this saved cluster can be guessed.* --new-keys /)]);
+    await command.end();
+  }
+  const replaced = await start('--new-keys');
+  await expectWhole(replaced.user, sample);
+  const issued = await replaced.user.issue();
+  await replaced.command.end();
+  const { command, user } = await start();
+  expect([await user.usersOf(sample), await user.usersOf(issued)]).toEqual([REJECTED, ACCEPTED]);
+  expect(await user.frontProxyAuthorities()).not.toContain(GUESSABLE_AUTHORITY);
+  await expectRollout(user);
+  expect([replaced.command.err, command.err]).toEqual([[], []]);
+});
+
+test("the editor's cluster keeps its objects, credentials and bookmark, and works with new keys", async () => {
+  const sample = unpack('editor');
+  const lab = editor();
+  const keep = { dir: path.join(sample.dir, 'cluster'), holder: 'window' };
+  expect(await lab.call('keep', keep)).toEqual({ outcome: 'kept', options: expect.objectContaining({ workers: 1 }) });
+  const { keyRisk, past } = await lab.call('start', { timeOfDay: true, speed: 'max' });
+  const user = new ClusterUser(await lab.call('serve', { dir: path.join(sample.dir, 'serve') }), sample.files['serve/kubeconfig']);
+  await expectWhole(user, sample);
+  expect([keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
+
+  await lab.call('replaceKeys', null);
+  await lab.call('keep', keep);
+  expect(await lab.call('start', { timeOfDay: true, speed: 'max' })).not.toHaveProperty('keyRisk');
+  await expectWhole(user, sample);
+  expect([await user.usersOf(sample), await user.usersOf(await user.issue())]).toEqual([REJECTED, ACCEPTED]);
+  await expectRollout(user);
+
+  const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0 });
+  expect(note === undefined).toBe(isSameRelease);
+  await expectWhole(user, sample);
+  expect([lab.cluster?.keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
+});
+
+test('a lesson continues at its task', async () => {
+  const { dir, folder } = unpack('lesson');
+  const lab = editor();
+  await lab.call('keep', { dir, holder: 'window' });
+  expect(await lab.call('startLesson', { folder, options: { timeOfDay: true } })).toMatchObject({ isContinued: true });
+  expect(lab.cluster?.objectAt('pods/default/hello')).toBeDefined();
+});
+
+test('a session file of the same cluster opens with its objects and credentials, and says that its keys are shared', async () => {
+  const sample = unpack('data-directory');
+  const { command, user } = await served(['--session', SESSION]);
+  await expectWhole(user, sample);
+  expect(await user.usersOf(sample)).toEqual(ACCEPTED);
+  // A change of the simulation that gives this file another hash needs a new version in release.ts.
+  const opened = isSameRelease ? 'ran again to its recorded hash 6828ef312c2f2a12' : 'without its history';
+  expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
+});

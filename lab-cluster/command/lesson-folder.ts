@@ -1,0 +1,87 @@
+// Reads the folders of lessons and submissions from disk.
+import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { FOLDER_LIMITS, LESSON_FILE, type Lesson, type LessonFolder, nearestName, readLesson } from '../index.ts';
+import { readText } from '../clients/manifests/manifest-file.node.ts';
+
+export interface FolderContent {
+  readonly files: LessonFolder;
+  /** The files that did not fit. */
+  readonly ignored: readonly string[];
+}
+
+/** Scripts and manifests. A file without an extension may be a script, too. */
+const SUBMISSION_PART = /\.(?:sh|ya?ml|json)$|(?:^|\/)[^./]+$/i;
+const LESSON_PART = /^(?:lesson\.yaml$|(?:files|setup|images)\/)/;
+const MOST_ENTRIES = 10_000;
+
+/** `named` is a folder, its lesson.yaml, or a lesson of the course. Throws an error with the problems of the lesson. */
+export function lessonAt(named: string): Lesson {
+  const folder = folderOf(named);
+  const read = readLesson(readFolder(folder, LESSON_PART).files);
+  if ('problems' in read) throw new Error(read.problems.map((problem) => `${folder}${path.sep}${problem}`).join('\n'));
+  return read.lesson;
+}
+
+/**
+ * Reads the files that match `needed`, and as many others as fit, the smallest first. So a screenshot does no harm. Links are left out,
+ * because they could point to any file of the computer.
+ */
+export function readFolder(folder: string, needed = SUBMISSION_PART): FolderContent {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) throw new Error(`"${folder}" is not a folder`);
+  const sized = filesBelow(folder).map((name) => ({ name, size: lstatSync(path.join(folder, name)).size, isNeeded: needed.test(name) }));
+  const [files, ignored] = [new Map<string, string>(), [] as string[]];
+  let bytes = 0;
+  for (const { name, size, isNeeded } of sized.toSorted((a, b) => Number(b.isNeeded) - Number(a.isNeeded) || a.size - b.size)) {
+    if (files.size < FOLDER_LIMITS.files && bytes + size <= FOLDER_LIMITS.characters) {
+      bytes += size;
+      files.set(name, readText(path.join(folder, name)));
+    } else if (isNeeded) throw new Error(`"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`);
+    else ignored.push(name);
+  }
+  return { files: Object.fromEntries([...files].toSorted(([a], [b]) => (a < b ? -1 : 1))), ignored };
+}
+
+/** Throws an error if `file` is in `folder`, and a link there would lead a write to another place. */
+export function refuseLinks(folder: string, file: string): void {
+  const names = path.relative(folder, file).split(path.sep);
+  if (names[0] === '..' || path.isAbsolute(names.join(path.sep))) return;
+  const places = names.filter((name) => name !== '').map((_, index) => path.join(folder, ...names.slice(0, index + 1)));
+  const link = places.find((place) => lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink());
+  if (link !== undefined) throw new Error(`"${link}" is a link, so "${file}" is not written`);
+}
+
+/** Paths with `/`, in order. */
+function filesBelow(folder: string): readonly string[] {
+  const [files, folders] = [[] as string[], ['']];
+  for (const inside of folders) {
+    for (const entry of readdirSync(path.join(folder, inside), { withFileTypes: true })) {
+      if (entry.name.startsWith('.') || entry.name === 'node_modules' || entry.name === '__MACOSX') continue;
+      if (entry.isDirectory()) folders.push(`${inside}${entry.name}/`);
+      if (entry.isFile()) files.push(inside + entry.name);
+    }
+    if (files.length + folders.length > MOST_ENTRIES)
+      throw new Error(`"${folder}" is too large: it has more than ${MOST_ENTRIES} files and folders`);
+  }
+  return files.sort();
+}
+
+/** Throws an error if there is no such lesson. */
+export function folderOf(named: string): string {
+  if (path.basename(named) === LESSON_FILE) return path.dirname(named);
+  if (existsSync(path.join(named, LESSON_FILE))) return named;
+  const course = courseFolders();
+  const found = course.get(named.replace(/^\d+-/, ''));
+  if (found !== undefined) return found;
+  const near = nearestName(named, [...course.keys()]);
+  throw new Error(
+    `"${named}" is no folder with a ${LESSON_FILE}, and no lesson of the course${near === undefined ? '' : `; did you mean "${near}"?`}`,
+  );
+}
+
+/** The lessons and drills that come with the command, by their names without the number. */
+function courseFolders(): ReadonlyMap<string, string> {
+  const root = path.join(path.dirname(realpathSync(process.argv[1] ?? '.')), '../../walkthroughs');
+  const lists = ['lessons', 'drills'].map((list) => path.join(root, list)).filter((list) => existsSync(list));
+  return new Map(lists.flatMap((list) => readdirSync(list).map((name) => [name.replace(/^\d+-/, ''), path.join(list, name)] as const)));
+}

@@ -1,0 +1,221 @@
+// `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
+// steps.
+import { writeFileSync } from 'node:fs';
+import {
+  createBootCheck,
+  type Cluster,
+  createCluster,
+  historyLimits,
+  type ImageDefinition,
+  type KubeObject,
+  failureLines,
+  outsidePorts,
+  spanLines,
+} from '../index.ts';
+import { applyManifests } from '../clients/kubectl/apply.ts';
+import { type ReadObjects, readObjects } from '../clients/kubectl/read-objects.ts';
+import { RestMapper } from '../clients/kubectl/resources.ts';
+import type { RunArguments } from './arguments.ts';
+import { syntaxLines } from './check-file.ts';
+import { ClusterApi } from './cluster-api.ts';
+import { type Until, parseCondition } from './condition.ts';
+import { errorCode } from '../host/node/disk/error-code.ts';
+import { readImageFolder } from './image-folder.ts';
+import { readText } from '../clients/manifests/manifest-file.node.ts';
+import { outsideLines } from './service-lines.ts';
+import { whyLines } from '../features/cluster-commands/why-lines.ts';
+import { withoutControllerLines } from './without-controller.ts';
+
+const BOOT_LIMIT_US = 120_000_000;
+const RUN_LIMIT_US = 600_000_000;
+const FAILOVER_US = 370_000_000;
+/** A user solves the first problems first, and often the others with them. */
+const MOST_PROBLEMS = 20;
+
+/** Receives the printed lines. Tests collect them. */
+export interface Output {
+  out(line: string): void;
+  err(line: string): void;
+}
+
+/** Returns the exit code: 0 if the manifests were applied and the condition was met, otherwise 1. */
+export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
+  const until = args.until === undefined ? undefined : parseCondition(args.until);
+  if (typeof until === 'string') {
+    output.err(`error: ${until}`);
+    return 1;
+  }
+  const manifests = readManifests(args.files, output);
+  if (manifests === undefined) return 1;
+  if (manifests.every(({ objects }) => objects.length === 0)) {
+    for (const { source, text, errors } of manifests) for (const line of [...errors, ...syntaxLines(source, text)]) output.err(line);
+    if (manifests.every(({ errors }) => errors.length === 0)) output.err('error: no objects passed to apply');
+    return 1;
+  }
+  const images = ownImages(args, output);
+  if (images === undefined) return 1;
+  const cluster = createCluster({
+    seed: args.seed,
+    workers: args.nodes,
+    preset: args.preset,
+    runtime: args.runtime,
+    images,
+    ...historyLimits(),
+    ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
+  });
+  const isUp = createBootCheck(cluster);
+  while (!isUp()) {
+    if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) {
+      output.err('error: the cluster did not start');
+      return 1;
+    }
+  }
+  // The add-ons finish their start first, so that the steps below are those of the user's objects.
+  cluster.runToIdle(BOOT_LIMIT_US);
+  const startUs = cluster.nowUs;
+  const { length } = cluster.parts.machines.controlPlanes;
+  const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
+  output.out(`cluster ready at ${seconds(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`);
+  const { ok: applied, objects } = await applyAll(cluster, manifests, output);
+  const reached = runToEnd(cluster, until);
+  const end = outcome(cluster, until, reached);
+  const failure = reached && args.fail !== undefined ? failNode(cluster, args.fail) : [];
+  output.out('');
+  for (const line of spanLines(cluster.spans(startUs, cluster.nowUs, Number.POSITIVE_INFINITY, false))) output.out(line);
+  output.out('');
+  for (const line of withoutControllerLines(objects)) output.out(line);
+  for (const line of problemLines(cluster, objects)) output.out(line);
+  for (const line of outsideLines(outsidePorts(cluster.parts))) output.out(line);
+  output.out(end);
+  for (const line of failure) output.out(line);
+  const written = args.tracePath === undefined || writeTrace(cluster, args.tracePath, output);
+  output.out(`trace hash: ${cluster.traceHash}`);
+  return applied && reached && written ? 0 : 1;
+}
+
+function ownImages({ images }: RunArguments, output: Output): readonly ImageDefinition[] | undefined {
+  try {
+    return images === undefined ? [] : readImageFolder(images);
+  } catch (error) {
+    output.err(`error: ${textOf(error)}`);
+    return undefined;
+  }
+}
+
+interface ManifestFile extends ReadObjects {
+  readonly source: string;
+  readonly text: string;
+}
+
+function readManifests(files: readonly string[], output: Output): ManifestFile[] | undefined {
+  const read: ManifestFile[] = [];
+  for (const source of files) {
+    let text: string;
+    try {
+      text = readText(source);
+    } catch (error) {
+      const isMissing = errorCode(error) === 'ENOENT';
+      output.err(`error: the path "${source}" ${isMissing ? 'does not exist' : `cannot be read: ${textOf(error)}`}`);
+      return undefined;
+    }
+    read.push({ source, text, ...readObjects(text, source === '-' ? 'STDIN' : source) });
+  }
+  return read;
+}
+
+interface Applied {
+  readonly ok: boolean;
+  /** The objects as the server returned them. */
+  readonly objects: readonly KubeObject[];
+}
+
+async function applyAll(cluster: Cluster, files: readonly ManifestFile[], output: Output): Promise<Applied> {
+  const api = new ClusterApi(cluster);
+  const mapper = new RestMapper(api);
+  const stored: KubeObject[] = [];
+  let ok = true;
+  for (const { source, text, objects, errors } of files) {
+    output.out(`$ kubectl apply -f ${source}`);
+    for (const line of errors) output.err(line);
+    const isUnreadable = objects.length === 0 && errors.length > 0;
+    const outcomes = isUnreadable ? [] : await applyManifests(api, mapper, objects, { source, namespace: 'default' });
+    for (const outcome of outcomes) {
+      if (outcome.after !== undefined) stored.push(outcome.after);
+      for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
+    }
+    if (errors.length === 0 && outcomes.every((outcome) => outcome.ok)) continue;
+    ok = false;
+    for (const line of syntaxLines(source, text)) output.err(line);
+  }
+  return { ok, objects: stored };
+}
+
+function runToEnd(cluster: Cluster, until: Until | undefined): boolean {
+  const limitUs = cluster.nowUs + (until?.limitUs ?? RUN_LIMIT_US);
+  if (until === undefined) return cluster.runToIdle(RUN_LIMIT_US);
+  // A condition about an object can change only with a revision; a duration changes with time.
+  let looked = -1;
+  for (;;) {
+    if (cluster.revision !== looked || until.object === undefined) {
+      looked = cluster.revision;
+      if (until.isMet(cluster)) return true;
+    }
+    const next = cluster.nextUs();
+    if (next === undefined || next > limitUs) {
+      cluster.runUntil(limitUs);
+      return until.isMet(cluster);
+    }
+    cluster.step();
+  }
+}
+
+/** Without heartbeats, a node is not ready after 50 s. Its pods are evicted 300 s later. */
+function failNode(cluster: Cluster, machine: string): readonly string[] {
+  const offMs = cluster.dateMs;
+  cluster.apply({ type: 'machine', machine, change: 'switchOff' });
+  cluster.runUntil(cluster.nowUs + FAILOVER_US);
+  cluster.runToIdle(RUN_LIMIT_US);
+  return [`${machine} switched off; idle again at ${seconds(cluster.nowUs)} virtual`, ...failureLines(cluster, machine, offMs)];
+}
+
+function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): string {
+  const at = `${seconds(cluster.nowUs)} virtual, revision ${cluster.revision}`;
+  if (until === undefined) return reached ? `idle at ${at}` : `still busy after 10 virtual minutes, at ${at}`;
+  if (reached) return `${until.text} reached at ${at}`;
+  const missing = until.object !== undefined && cluster.objectAt(until.object) === undefined ? ` (there is no ${until.object})` : '';
+  return `${until.text} not reached within 10 virtual minutes${missing}, at ${at}`;
+}
+
+/** Says for each applied object with a problem why it has it. */
+function problemLines(cluster: Cluster, objects: readonly KubeObject[]): readonly string[] {
+  const problems = objects.flatMap((object) => {
+    const plural = cluster.parts.store.catalog.kindOf(object.apiVersion, object.kind)?.collection;
+    const { namespace, name } = object.metadata;
+    // The lines before already name objects without a controller.
+    if (plural === undefined || withoutControllerLines([object]).length > 0) return [];
+    const found = cluster.why([plural, ...(namespace === undefined ? [] : [namespace]), name].join('/'));
+    return found?.isProblem === true ? [found] : [];
+  });
+  const rest = problems.length - MOST_PROBLEMS;
+  return [...problems.slice(0, MOST_PROBLEMS).flatMap(whyLines), ...(rest > 0 ? [`${rest} more objects have problems`] : [])];
+}
+
+function writeTrace(cluster: Cluster, path: string, output: Output): boolean {
+  const spans = cluster.spans(0, cluster.nowUs, Number.POSITIVE_INFINITY, false);
+  try {
+    writeFileSync(path, `${JSON.stringify({ traceHash: cluster.traceHash, inputs: cluster.inputs, spans }, undefined, 1)}\n`);
+    return true;
+  } catch (error) {
+    output.err(`error: the trace cannot be written: ${textOf(error)}`);
+    return false;
+  }
+}
+
+function textOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+function seconds(us: number): string {
+  return `${(us / 1_000_000).toFixed(3)} s`;
+}

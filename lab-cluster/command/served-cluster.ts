@@ -1,0 +1,53 @@
+// Runs the commands `why`, `packet`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
+import type { ClusterCommand } from '../features/cluster-commands/arguments.ts';
+import { beginCommand } from '../features/cluster-commands/commands.ts';
+import { messageIn, type Question } from '../features/cluster-commands/questions.ts';
+import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
+import { errorCode } from '../host/node/disk/error-code.ts';
+import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
+import { kubectlFiles } from './kubeconfig-files.ts';
+import type { Output } from './run.ts';
+
+/** Returns the exit code. */
+export function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {
+  return withServedCluster(args, output, async (askCluster, namespace) => {
+    const command = beginCommand(args, namespace);
+    let step = command.next();
+    while (step.done !== true) step = command.next(await askCluster(step.value));
+    for (const line of step.value.lines) output.out(line);
+    return step.value.exitCode;
+  });
+}
+
+type Asked = Question | { readonly method: ServedMethod; readonly params: null };
+
+/** Connects `work` with the cluster of a kubeconfig, and prints its error. Returns the exit code. */
+export async function withServedCluster(
+  args: Pick<ClusterCommand, 'kubeconfig' | 'context'>,
+  output: Output,
+  work: (askCluster: (question: Asked) => Promise<unknown>, namespace: string) => Promise<0 | 1>,
+): Promise<0 | 1> {
+  let client: ClusterClient | undefined;
+  try {
+    const opened = openKubeconfig(args.kubeconfig === undefined ? kubectlFiles() : [args.kubeconfig], args.context);
+    client = opened;
+    return await work((question) => ask(opened, question), opened.namespace);
+  } catch (error) {
+    output.err(`error: ${problemOf(error, client)}`);
+    return 1;
+  } finally {
+    client?.close();
+  }
+}
+
+async function ask(client: ClusterClient, question: Asked): Promise<unknown> {
+  if ('path' in question) return client.send(question.path);
+  const { code, text } = await client.send(`${LAB_PATH}${question.method}`, question.params ?? {});
+  if (code === 200) return (JSON.parse(text) as { result: unknown }).result;
+  throw new Error(code === 404 ? `${client.server} is no cluster of this release of kubelab` : messageIn(text, code));
+}
+
+function problemOf(error: unknown, client: ClusterClient | undefined): string {
+  if (errorCode(error) === 'ECONNREFUSED') return `no cluster answers at ${client?.server}. Start one with "kubelab serve"`;
+  return error instanceof Error ? error.message : String(error);
+}

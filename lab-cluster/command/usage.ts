@@ -1,0 +1,164 @@
+// The texts of `kubelab --help`.
+import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
+import { DEFAULT_PRESET, presets } from '../index.ts';
+
+/** About 16 nodes become ready in a virtual second, and a cluster must start within 120. */
+export const MOST_NODES = 1900;
+
+export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
+
+  kubelab run FILE…            applies manifests to a new cluster and prints what each component did
+  kubelab serve                runs a cluster for kubectl, helm, other clients and your browser
+  kubelab why KIND/NAME        says why an object of that cluster is not as you want it
+  kubelab packet KIND/NAME     sends a packet to a Service or pod of that cluster, and prints its path
+  kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
+  kubelab component NAME stop  stops a component of that cluster, such as kube-scheduler. With start, it runs again
+  kubelab fault ACTION         breaks a part of that cluster, says what will happen and what did, and repairs it
+  kubelab control-plane add    adds a control-plane node to that cluster. With remove NODE, it removes one
+  kubelab save FILE            saves that cluster with its history as a session file
+  kubelab replay FILE          runs a session file again and prints the hash of its history
+  kubelab etcd snapshot …      prints the status of a snapshot of etcd, or restores it for kubelab serve
+  kubelab check FILE…          prints the errors in manifests, without a cluster
+  kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
+  kubelab lesson check FOLDER  tries a lesson that you have written
+  kubelab --version            prints the version of kubelab`;
+
+const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
+
+const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
+  [--runtime NAME] [--etcd-members N] [--images DIR] [--trace FILE]
+
+Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
+FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for standard input.
+
+  --until CONDITION  run until the condition holds; fail if it does not within 10 simulated minutes:
+                       deployment/web:ready            all pods of the workload are updated and ready
+                       pod/web-0:condition=Ready       a condition is True
+                       service/web:status.loadBalancer.ingress.0.ip   a field is set
+                       deployment/web:status.readyReplicas=3          a field has a value
+                       pod/web-0:deleted               the object is gone
+                       30s                             this much simulated time has passed (s, m or h; at most 24h)
+                     put a namespace other than default before the name: pod/shop/web-0:deleted
+  --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
+  --seed N           another seed gives another history; the same seed gives the same one (default 1)
+  --nodes N          number of worker nodes, 1 to ${MOST_NODES} (default 3)
+  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
+  --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them)
+  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
+${PRESET_LINES}
+  --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
+  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --trace FILE       write every step to FILE as JSON
+
+Exits with 0 if the cluster got that far, otherwise with 1.`;
+
+const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
+  [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
+  [--etcd-tls] [--new-keys] [--allow-ports N,N]
+
+Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
+When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
+Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it prints to standard error.
+
+  --port N           port to listen on (default 0: any free port)
+  --kubeconfig FILE  add this cluster to FILE, for example ~/.kube/config, and make it the current context. The other
+                     entries stay. At the end the command removes its own entries and leaves no context current
+                     (default: a separate file, whose path is in the line of JSON)
+  --nodes N          number of worker nodes, 1 to ${MOST_NODES} (default 3, or as saved in the data directory)
+  --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
+                     needed for 10 minutes (default: the number of nodes stays the same)
+  --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them, or as saved
+                     in the data directory). With another number than the saved one, the data moves to new members
+  --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
+${PRESET_LINES}
+  --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)
+  --seed N           another seed gives another history (default 1, or as saved in the data directory)
+  --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
+                     can while it has something to do, and its clock stands still in between
+  --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
+  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
+                     grows without limit; remove it while no server uses it
+  --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
+  --import FILE      first create the objects of another cluster: the output of kubectl get -o yaml or -o json
+  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (docs/keys.md)
+  --allow-ports N,N  let a cluster from a session file or import call webhooks and APIServices on these ports of this computer
+  --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
+                     the file gets only the stored state
+  --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
+                     port). The line of JSON names it as "etcd". Without --etcd-tls, every user of the computer can use it
+  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (docs/etcdctl.md)
+  --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
+
+Like a real API server, this one keeps the last five to ten minutes of history.`;
+
+const SAVE_USAGE = `kubelab save FILE [--kubeconfig FILE] [--context NAME]
+
+Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (docs/time.md).
+The file holds the cluster's Secrets and keys without encryption. "kubelab serve --session FILE" and the editor open it.
+
+  --kubeconfig FILE  the kubeconfig of the served cluster (default: $KUBECONFIG, or ~/.kube/config)
+  --context NAME     its context (default: the current one)`;
+
+const REPLAY_USAGE = `kubelab replay FILE
+
+Runs the inputs of a session file again, and prints the hash of the history. The release that wrote the file gets the recorded hash.
+Another release starts the file's stored state instead, and says so.
+
+Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
+
+const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked error|note]
+
+Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. Nothing is started.
+
+  FILE               a file of at most 32 MB, - for standard input, a pattern such as *.yaml, or a folder: all .yaml, .yml and
+                     .json files in it and below, at most 10,000 (node_modules and .git are left out)
+  --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
+                     json: a list of {file, line, column, severity, message, fixes}
+  --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates, and
+                     custom resources whose definition is in none of the files
+
+In a patch that a kustomization.yaml names, only the given fields are checked.
+
+Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
+with 0. Warnings do not count as errors.`;
+
+const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE]
+
+Starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
+
+  LESSON             the folder of a lesson or drill, or the name of one of the course, for example desired-state
+  --submission DIR   the learner's files. task-1.sh, task-2.sh … have the commands for each task, or solution.sh those for
+                     all. Without scripts, its manifests are applied. Scripts run in the simulation, never on this computer
+  --junit FILE       also write the result as JUnit XML, with one test case for each goal
+
+Exits with 0 if every goal is met, otherwise with 1. Tasks that manifests alone cannot show are skipped, and earn no points.`;
+
+const LESSON_USAGE = `kubelab lesson check FOLDER…
+
+Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
+mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
+docs/teachers.md describes the format.
+
+Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
+
+const ETCD_USAGE = `kubelab etcd snapshot status FILE [-w table|json|fields]
+kubelab etcd snapshot restore FILE --data-dir DIR [--bump-revision N --mark-compacted] [--skip-hash-check]
+
+Does what etcdutl does with a file of "etcdctl snapshot save". status prints its hash, revision, number of keys and size.
+restore makes a data directory for "kubelab serve --data DIR". DIR must be new or empty.
+
+  --bump-revision N  continue N revisions later, so that clients of the old cluster notice the restore
+  --skip-hash-check  accept a file without the SHA-256 at its end, or with a wrong one`;
+
+export const USAGE = {
+  run: RUN_USAGE,
+  serve: SERVE_USAGE,
+  ...CLUSTER_USAGE,
+  save: SAVE_USAGE,
+  replay: REPLAY_USAGE,
+  etcd: ETCD_USAGE,
+  check: CHECK_USAGE,
+  grade: GRADE_USAGE,
+  lesson: LESSON_USAGE,
+} as const;

@@ -1,0 +1,59 @@
+// Compares the server's YAML with the output of Kubernetes, and reads it back with another YAML library.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { oracleFolder } from '../../../testing/recordings.ts';
+
+const tables = join(oracleFolder(), 'tables');
+
+describe('YAML, compared with the output of Kubernetes', () => {
+  it.each(['pods', 'nodes', 'services'])('is the same text for %s', (plural) => {
+    const objects = JSON.parse(readFileSync(join(tables, `get-${plural}.objects.json`), 'utf8')) as unknown;
+    expect(yamlText(objects)).toBe(readFileSync(join(tables, `get-${plural}.yaml`), 'utf8'));
+  });
+});
+
+describe('YAML', () => {
+  it('can be read back, whatever the value is', () => {
+    const anything = fc.jsonValue({ maxDepth: 4 });
+    fc.assert(
+      fc.property(anything, (value) => {
+        const isContainer = typeof value === 'object' && value !== null;
+        const document = isContainer ? value : { value };
+        expect(parse(yamlText(document), { version: '1.2' })).toEqual(JSON.parse(JSON.stringify(document)));
+      }),
+      { numRuns: 500, seed: 1 },
+    );
+  });
+
+  it.each([
+    ['n', '"n"'],
+    ['1', '"1"'],
+    ['0x1f', '"0x1f"'],
+    ['1e3', '"1e3"'],
+    ['2026-11-20T11:42:44Z', '"2026-11-20T11:42:44Z"'],
+    ['12:30', '"12:30"'],
+    ['', '""'],
+    ['nginx:1.27', 'nginx:1.27'],
+    ['a: b', "'a: b'"],
+    ['*', "'*'"],
+    ["it's: so", "'it''s: so'"],
+    ['- x', "'- x'"],
+    ['-x', '-x'],
+    [' lead', "' lead'"],
+    ['tab\there', '"tab\\there"'],
+    ['one\ntwo', '|-\n  one\n  two'],
+    ['one\ntwo\n', '|\n  one\n  two'],
+    ['ends in space \nx', '"ends in space \\nx"'],
+    ['ünïcode ☸', 'ünïcode ☸'],
+  ])('writes %j as %j', (text, written) => {
+    expect(yamlText({ k: text })).toBe(`k: ${written}\n`);
+  });
+
+  it('sorts keys like go-yaml, with numbers by value', () => {
+    expect(yamlText({ a10: 1, a2: 1, B: 1, 'f:b': 1, '.': 1 })).toBe('.: 1\nB: 1\na2: 1\na10: 1\nf:b: 1\n');
+  });
+});

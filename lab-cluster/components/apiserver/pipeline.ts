@@ -1,0 +1,95 @@
+// The stages that every request passes before its operation: route, authenticate, authorise. The steps of a write are in
+// `write/steps.ts`.
+import type { Result, Status } from '../../api/shared/errors/status.ts';
+import type { ApiRequest, UserInfo } from '../../api/shared/requests/request.ts';
+import type { Context } from '../../base/sim/sim.ts';
+import type { Arrival, AuditRecord } from './audit/audit-record.ts';
+import { ANONYMOUS, authenticate, type TokenNotes } from './authn/authenticate.ts';
+import { impersonate } from './authn/impersonate.ts';
+import { accessOf } from './authz/access.ts';
+import { allowedText, forbiddenFor } from './authz/authorize.ts';
+import type { Call } from './call.ts';
+import { timeoutProblem } from './request/request-timeout.ts';
+import type { Route } from './request/route.ts';
+import { ServeDetail, type StepName } from './serve-detail.ts';
+import type { Server } from './server-state.ts';
+
+export interface RequestStage {
+  readonly name: StepName;
+  /** Returns a text for the trace, or an error that ends the request. */
+  run(call: Call, server: Server): string | Status;
+}
+
+const NOT_SERVED = 'no resource of this server';
+
+const requestStages: readonly RequestStage[] = [
+  {
+    name: 'route',
+    // Unknown paths are not rejected here, but after authorisation. So anonymous users cannot find out what exists.
+    run: ({ request, route }) =>
+      timeoutProblem(request, route) ??
+      (route.type === 'refused' ? NOT_SERVED : route.type === 'resource' ? route.kind.resource : route.path),
+  },
+  {
+    name: 'authenticate',
+    run: (call, server) => {
+      const user = authenticate(call.request, server, notesOf(call));
+      if (!user.ok) return user.status;
+      call.user = user.value;
+      call.detail.user = user.value.name;
+      call.detail.pod = user.value.extra?.['authentication.kubernetes.io/pod-name']?.[0] ?? '';
+      if (call.audit !== undefined) server.auditor.logReceived(call.audit, call);
+      const acting = impersonate(call.request, user.value, server.authorizers);
+      return acting === undefined ? user.value.name : actAs(call, acting);
+    },
+  },
+  {
+    name: 'authorise',
+    run: (call, server) => {
+      const access = accessOf(call.request, call.route, call.user);
+      const opinion = (call.opinion = server.authorizers.authorize(access));
+      return opinion.decision === 'allow' ? allowedText(opinion, call.user) : forbiddenFor(access, opinion.reason);
+    },
+  },
+];
+
+/** Replaces the user of the request by the one that it impersonates. */
+function actAs(call: Call, acting: Result<UserInfo>): string | Status {
+  if (!acting.ok) return acting.status;
+  const { name } = call.user;
+  if (call.audit !== undefined) call.audit.impersonator = call.user;
+  call.user = acting.value;
+  call.detail.user = acting.value.name;
+  return `${name}, acting as ${acting.value.name}`;
+}
+
+/** Receives remarks about the user's token, for the client and the audit log. */
+export function notesOf(call: Call): TokenNotes {
+  return { warn: (text) => warn(call, text), annotate: (key, value) => call.detail.annotate(key, value) };
+}
+
+/** Adds a warning for the client. Equal warnings are sent only once. */
+export function warn(call: Call, text: string): void {
+  call.warnings.push(text);
+}
+
+/** Creates the call for a request, before its first stage. */
+export function createCall(request: ApiRequest, ctx: Context, route: Route, audit?: AuditRecord, arrival?: Arrival): Call {
+  return { request, ctx, route, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit, arrival };
+}
+
+/** Runs the stages. Returns the error of the stage that rejected the request, if any. */
+export function passRequestStages(call: Call, server: Server): Status | undefined {
+  for (const stage of requestStages) {
+    const problem = noteStep(call, stage.name, stage.run(call, server));
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+/** Records the outcome of a step in the trace: a text, or the error that ends the request. Returns the error. */
+export function noteStep(call: Call, step: StepName, outcome: string | Status): Status | undefined {
+  const isRefused = typeof outcome !== 'string';
+  call.detail.pass(step, isRefused ? `refused: ${outcome.message ?? outcome.reason ?? outcome.code}` : outcome);
+  return isRefused ? outcome : undefined;
+}

@@ -1,0 +1,48 @@
+// Ends the span of a call to a webhook, with the facts for the cluster view.
+import type { WebhookDetail } from '../../../api/admissionregistration/webhook-detail.ts';
+import type { ClientConfig } from '../../../api/admissionregistration/webhooks.ts';
+import type { Context, Sim } from '../../../base/sim/sim.ts';
+import type { Way } from './post-review.ts';
+
+export type CallFacts = Pick<WebhookDetail, 'webhook' | 'configuration' | 'type' | 'verdict'> &
+  Partial<Pick<WebhookDetail, 'message' | 'patch' | 'warnings' | 'isReinvocation'>>;
+
+/** The trace keeps many spans, and an answer can have megabytes. */
+const MOST_CHARACTERS = 4_000;
+const MOST_WARNINGS = 10;
+
+const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {
+  allowed: 'The webhook allowed the request',
+  patched: 'The webhook changed the object',
+  denied: 'The webhook denied the request',
+  failed: 'The call failed',
+  ignored: 'The call failed, and failurePolicy Ignore lets the request go on',
+  converted: 'The webhook converted the objects',
+};
+
+export function endCallSpan(sim: Sim, span: Context, { service }: ClientConfig, way: Way, facts: CallFacts): void {
+  const { url, place, code, tookMs } = way;
+  const { webhook, configuration, type, verdict, patch, warnings = [], isReinvocation = false } = facts;
+  const message = shortened(facts.message ?? '');
+  const detail: WebhookDetail = {
+    ...{ webhook, configuration, type, url, where: place.type, verdict, message, isReinvocation },
+    ...(place.type === 'pod' && { pod: place.pod }),
+    ...(service !== undefined && { service: `${service.namespace}/${service.name}` }),
+    ...(patch !== undefined && { patch: shortened(patch) }),
+    warnings: warnings.slice(0, MOST_WARNINGS).map(shortened),
+    durationMs: Math.round(tookMs * 10) / 10,
+  };
+  const where = place.type === 'pod' ? `in pod ${place.pod}` : place.type === 'computer' ? 'on this computer' : `at ${url}`;
+  sim.trace.end(span, {
+    did: `called the ${type} webhook ${webhook} ${where}${isReinvocation ? ' again' : ''}`,
+    saw: code === 0 ? `No answer from ${url}.` : `HTTP ${code} from ${url} after ${detail.durationMs} ms.`,
+    decided: `${VERDICTS[verdict]}${message === '' ? '.' : `: ${message}`}`,
+    code,
+    detail,
+  });
+}
+
+/** Copies the characters, because a part of a text keeps the whole text in memory. */
+function shortened(text: string): string {
+  return text.length <= MOST_CHARACTERS ? text : `${text.slice(0, MOST_CHARACTERS).split('').join('')}…`;
+}

@@ -1,0 +1,68 @@
+// The loop of every controller: take a key from the queue, reconcile it, and record the result in the trace.
+// Models the worker functions of pkg/controller (processNextWorkItem).
+import type { Status } from '../../api/shared/errors/status.ts';
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import type { WorkQueue } from './work-queue.ts';
+
+/** What a controller reports about one pass, as short sentences. */
+export interface PassReport {
+  /** What the controller did and why. The view prints it after the controller's name. Absent when it did nothing. */
+  readonly did?: string;
+  readonly saw?: string;
+  readonly decided?: string;
+  readonly wrote?: string;
+}
+
+/** The result of a pass: the desired state is reached, the key must be checked again later, or the pass failed and is retried. */
+export type Outcome =
+  | { readonly kind: 'done'; readonly report: PassReport }
+  | { readonly kind: 'requeueAfter'; readonly delayMs: number; readonly report: PassReport }
+  | { readonly kind: 'retry'; readonly why: string; readonly report: PassReport };
+
+export function done(report: PassReport): Outcome {
+  return { kind: 'done', report };
+}
+
+export function requeueAfter(delayMs: number, report: PassReport): Outcome {
+  return { kind: 'requeueAfter', delayMs, report };
+}
+
+/** Retries the key with back-off. `why` is the response that caused the failure. */
+export function retry(why: Status | string, report: PassReport = {}): Outcome {
+  return { kind: 'retry', why: typeof why === 'string' ? why : (why.message ?? why.reason ?? `code ${why.code}`), report };
+}
+
+export interface ReconcileLoop {
+  readonly queue: WorkQueue;
+  /** Number of keys that are reconciled at the same time. */
+  readonly workers: number;
+  /** The object that the trace shows for a key, for example `deployments/default/web`. */
+  nameOf(key: string): string;
+  reconcile(ctx: Context, key: string): Task<Outcome>;
+}
+
+export function startReconcileLoop(sim: Sim, loop: ReconcileLoop): void {
+  for (let worker = 0; worker < loop.workers; worker++) sim.spawn(work(sim, loop));
+}
+
+function* work(sim: Sim, { queue, nameOf, reconcile }: ReconcileLoop): Task<void> {
+  for (;;) {
+    const { key, ctx } = yield* queue.take();
+    const span = sim.trace.start('reconcile', ctx, { object: nameOf(key), verb: 'reconcile' });
+    const outcome = yield* reconcile(span, key);
+    sim.trace.end(span, reportOf(outcome));
+    if (outcome.kind === 'retry') {
+      queue.addRateLimited(key, span);
+    } else {
+      queue.forget(key);
+      if (outcome.kind === 'requeueAfter') queue.addAfter(key, outcome.delayMs, span);
+    }
+    queue.done(key);
+  }
+}
+
+function reportOf(outcome: Outcome): PassReport {
+  if (outcome.kind !== 'retry') return outcome.report;
+  const { decided } = outcome.report;
+  return { ...outcome.report, decided: `${decided === undefined ? '' : `${decided}; `}try again, because ${outcome.why}` };
+}

@@ -1,0 +1,63 @@
+// Expands the disk of a claim that asks for more space. The kubelet then grows the file system. Models kubernetes-csi/external-resizer.
+import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
+import type { PersistentVolumeClaim, PersistentVolumeClaimStatus } from '../../../api/core/persistent-volume-claim/types.ts';
+import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
+import type { Result } from '../../../api/shared/errors/status.ts';
+import type { Condition } from '../../../api/shared/object/object.ts';
+import { compareQuantities, milliValue } from '../../../api/shared/quantities/quantity.ts';
+import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import type { DriverTools } from './driver-tools.ts';
+import { DRIVER } from './disk-driver.ts';
+
+const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.';
+
+export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Task<Outcome> {
+  const { client, informers, recorder, sim } = tools;
+  const claim = informers.informer(persistentVolumeClaims).get(key);
+  const wanted = claim?.spec.resources?.requests?.['storage'] ?? '0';
+  if (claim?.status.phase !== 'Bound' || compareQuantities(wanted, claim.status.capacity?.['storage'] ?? '0') <= 0)
+    return done({ saw: 'the claim has its size', decided: 'nothing to do' });
+  const name = claim.spec.volumeName ?? '';
+  const volume = informers.informer(persistentVolumes).get(name);
+  const isExpanded = claim.status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
+  const isLargeEnough = volume !== undefined && compareQuantities(volume.spec.capacity?.['storage'] ?? '0', wanted) >= 0;
+  if (volume?.spec.csi?.driver !== DRIVER || (isExpanded && isLargeEnough)) return done({ decided: 'the kubelet does the rest' });
+  const report = { saw: `claim ${key} asks for ${wanted}`, decided: 'expand its disk' };
+  recorder.event(ctx, claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
+  const now = sim.clock.timestamp;
+  const begun = yield* reportState(tools, ctx, claim, 'ControllerResizeInProgress', {
+    type: 'Resizing',
+    status: 'True',
+    lastTransitionTime: now,
+  });
+  if (!begun.ok) return retry(begun.status, report);
+  const answer = yield* tools.ask(ctx, { do: 'resize-disk', name: volume.spec.csi.volumeHandle, sizeBytes: milliValue(wanted) / 1000 });
+  if (!answer.ok) {
+    const why = `resize volume ${JSON.stringify(name)} by resizer ${JSON.stringify(DRIVER)} failed: rpc error: code = Internal desc = ${answer.message}`;
+    recorder.event(ctx, claim, 'Warning', 'VolumeResizeFailed', why);
+    return retry(answer.message, report);
+  }
+  const grown = yield* client.patch(ctx, persistentVolumes, undefined, name, { spec: { capacity: { storage: wanted } } }, 'merge');
+  if (!grown.ok) return retry(grown.status, report);
+  const pending = { type: 'FileSystemResizePending', status: 'True', lastTransitionTime: now, message: PENDING } as const;
+  const ended = yield* reportState(tools, ctx, claim, 'NodeResizePending', pending);
+  if (!ended.ok) return retry(ended.status, report);
+  recorder.event(ctx, claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
+  return done({ ...report, did: `expanded disk ${name} to ${wanted}`, wrote: `persistentvolumes/${name}` });
+}
+
+function reportState(
+  { client }: DriverTools,
+  ctx: Context,
+  { metadata, spec }: PersistentVolumeClaim,
+  state: string,
+  condition: Condition,
+): Task<Result<PersistentVolumeClaim>> {
+  const status: PersistentVolumeClaimStatus = {
+    allocatedResources: { storage: spec.resources?.requests?.['storage'] ?? '0' },
+    allocatedResourceStatuses: { storage: state },
+    conditions: [condition],
+  };
+  return client.patch(ctx, persistentVolumeClaims, metadata.namespace, metadata.name, { status }, 'merge', 'status');
+}

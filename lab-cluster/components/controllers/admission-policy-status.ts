@@ -1,0 +1,40 @@
+// Writes type errors in the expressions of admission policies into their status.
+// Models pkg/controller/validatingadmissionpolicystatus.
+import { validatingAdmissionPolicies } from '../../api/admissionregistration/validating-admission-policy/kind.ts';
+import { expressionWarnings } from '../../api/admissionregistration/validating-admission-policy/type-check.ts';
+import { done, retry } from '../client/reconcile-loop.ts';
+import { defineController, watch } from './define-controller.ts';
+
+const MANAGER = 'validatingadmissionpolicy-status';
+
+export const admissionPolicyStatusController = defineController({
+  name: 'validatingadmissionpolicy-status-controller',
+  role: {
+    plain: 'It checks the expressions of every ValidatingAdmissionPolicy and lists unknown fields in its status.',
+    port: 'Checks new harbour rules for spelling mistakes before they turn a ship away.',
+    office: 'Proofreads the house rules and writes notes in the margin.',
+  },
+  watches: [watch(validatingAdmissionPolicies)],
+  *reconcile(tools, ctx, name) {
+    const policy = tools.informer(validatingAdmissionPolicies).get(name);
+    if (policy === undefined) return done({ saw: `${name} is gone`, decided: 'nothing to do' });
+    const { generation = 0 } = policy.metadata;
+    if (generation <= (policy.status?.observedGeneration ?? 0))
+      return done({ saw: `this generation of ${name} was checked before`, decided: 'nothing to do' });
+    const { catalog } = tools.custom;
+    const warnings = expressionWarnings(policy.spec, {
+      all: () => catalog.kinds,
+      of: (apiVersion, kind) => catalog.kindOf(apiVersion, kind),
+    });
+    const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
+    const body = {
+      apiVersion: policy.apiVersion,
+      kind: policy.kind,
+      metadata: { name },
+      status: { observedGeneration: generation, typeChecking },
+    };
+    const report = { saw: `${name} is new or has changed`, decided: `write ${warnings.length} warnings about its expressions` };
+    const written = yield* tools.client.apply(ctx, validatingAdmissionPolicies, body, { fieldManager: MANAGER, subresource: 'status' });
+    return written.ok ? done({ ...report, wrote: `validatingadmissionpolicies/${name}` }) : retry(written.status, report);
+  },
+});

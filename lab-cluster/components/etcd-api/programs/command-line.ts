@@ -1,0 +1,148 @@
+// Reads the command line of etcdctl and etcdutl as cobra does, and prints their help.
+import { goQuote } from '../../../api/shared/errors/field-errors.ts';
+import type { Bytes } from '../messages.ts';
+
+/** Models pkg/cobrautl. */
+export const EXIT = { error: 1, badConnection: 2, invalidInput: 3, badFeature: 4, interrupted: 5, badArguments: 128 } as const;
+
+/** Ends the program. Without a message, it prints nothing. */
+export class Failure extends Error {
+  readonly exitCode: number;
+
+  constructor(message: string, exitCode: number = EXIT.error) {
+    super(message);
+    this.exitCode = exitCode;
+  }
+}
+
+export function badArguments(message: string): Failure {
+  return new Failure(message, EXIT.badArguments);
+}
+
+export interface CommandSyntax {
+  /** One or two words: `get`, `lease grant`. */
+  readonly name: string;
+  readonly operands?: string;
+  readonly summary: string;
+  /** A flag that takes a value ends with `=`. Its letter follows a comma: `write-out,w=`. */
+  readonly flags?: readonly string[];
+}
+
+export class CommandLine {
+  readonly operands: readonly Bytes[];
+  /** The words after `--`. */
+  readonly rest: readonly Bytes[];
+  readonly #values: ReadonlyMap<string, Bytes>;
+
+  constructor(words: readonly Bytes[], flags: readonly string[], defaults: ReadonlyMap<string, Bytes> = new Map()) {
+    const operands: Bytes[] = [];
+    const values = new Map<string, Bytes>();
+    const rest = [...words];
+    for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
+      if (!/^-./.test(word)) {
+        operands.push(word);
+        continue;
+      }
+      const [, long, letter, attached] = /^(?:--([^=]*)(?:=|$)|-(.)=?)([^]*)$/.exec(word) ?? [];
+      const flag = flags.find((each) => each.replace('=', '').split(',')[long === undefined ? 1 : 0] === (long ?? letter));
+      if (flag === undefined)
+        throw new Failure(long === undefined ? `unknown shorthand flag: '${letter}' in ${word}` : `unknown flag: --${long}`);
+      const hasValue = attached !== '' || word.endsWith('=');
+      const value = hasValue ? attached : flag.endsWith('=') ? rest.shift() : 'true';
+      if (value === undefined) throw new Failure(`flag needs an argument: ${word}`);
+      const name = flag.split(/[,=]/)[0] ?? '';
+      if (defaults.has(name))
+        throw new Failure(
+          `conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag): ${variableOf(name)}`,
+        );
+      values.set(name, name === 'endpoints' && values.has(name) ? `${values.get(name)},${value}` : value);
+    }
+    this.operands = operands;
+    this.rest = rest;
+    this.#values = new Map([...defaults, ...values]);
+  }
+
+  /** The operands before and after `--`. */
+  get all(): readonly Bytes[] {
+    return [...this.operands, ...this.rest];
+  }
+
+  text(name: string): Bytes | undefined {
+    return this.#values.get(name);
+  }
+
+  has(name: string): boolean {
+    const text = this.text(name) ?? 'false';
+    if (!/^(true|false|[tf01])$/i.test(text)) throw this.#invalid(name, `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
+    return /^[t1]/i.test(text);
+  }
+
+  number(name: string, absent = 0): number {
+    const text = this.text(name) ?? String(absent);
+    if (!/^[-+]?\d{1,18}$/.test(text)) throw this.#invalid(name, `strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`);
+    return Number(text);
+  }
+
+  durationMs(name: string, absentMs: number): number {
+    const text = this.text(name);
+    if (text === undefined) return absentMs;
+    const parts = [...text.matchAll(/(\d{1,6}(?:\.\d+)?)(ms|s|m|h)/gy)];
+    if (text === '' || parts.map(([part]) => part).join('') !== text) throw this.#invalid(name, `time: invalid duration ${goQuote(text)}`);
+    return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (UNITS_MS[unit] ?? 0), 0);
+  }
+
+  #invalid(name: string, problem: string): Failure {
+    return new Failure(`invalid argument ${goQuote(this.text(name) ?? '')} for "--${name}" flag: ${problem}`);
+  }
+}
+
+const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+
+/** The environment variable that stands for a flag of etcdctl. */
+export function variableOf(flag: string): string {
+  return `ETCDCTL_${flag.toUpperCase().replaceAll('-', '_')}`;
+}
+
+/** The command with its other words, or a help text. A command may be shortened, such as `compact` for `compaction`. */
+export function findCommand<Command extends CommandSyntax>(
+  program: { readonly name: string; readonly flags: readonly string[]; readonly commands: readonly Command[] },
+  words: readonly Bytes[],
+): { readonly command: Command; readonly words: readonly Bytes[] } | { readonly help: string } {
+  const rest = words.filter((word, at) => word !== 'help' || at > 0);
+  const wantsHelp = rest.length < words.length || rest.some((word, at) => /^(-h|--help)$/.test(word) && !rest.slice(0, at).includes('--'));
+  const valueFlags = [program, ...program.commands].flatMap(({ flags = [] }) => flags).filter((flag) => flag.endsWith('='));
+  const takesValue = (word = ''): boolean =>
+    word.startsWith('-') && valueFlags.some((flag) => flag.slice(0, -1).split(',').includes(word.replace(/^--?/, '')));
+  let commands = program.commands;
+  const path = [program.name];
+  while (commands.length > 1 || commands[0]?.name !== path.slice(1).join(' ')) {
+    const at = rest.findIndex((word, index) => !word.startsWith('-') && !takesValue(rest[index - 1]));
+    if (at < 0) return { help: helpOf(path.join(' '), commands, program.flags) };
+    const [word = ''] = rest.splice(at, 1);
+    const wordOf = ({ name }: Command): string => name.split(' ')[path.length - 1] ?? '';
+    const [name, other] = new Set(commands.map(wordOf).filter((each) => each.startsWith(word)));
+    if (name === undefined || other !== undefined)
+      throw new Failure(
+        `unknown command ${goQuote(word)} for "${path.join(' ')}"\nRun '${path.join(' ')} --help' for the commands that kubelab simulates.`,
+      );
+    commands = commands.filter((command) => wordOf(command) === name);
+    path.push(name);
+  }
+  const [command] = commands;
+  if (!wantsHelp) return { command, words: rest };
+  const usage = `NAME:\n\t${command.name} - ${command.summary}\n\nUSAGE:\n\t${[...path, command.operands ?? '[flags]'].join(' ')}\n`;
+  return { help: usage + flagLines('OPTIONS', command.flags) + flagLines('GLOBAL OPTIONS', program.flags) };
+}
+
+function helpOf(path: string, commands: readonly CommandSyntax[], flags: readonly string[]): string {
+  const lines = commands.map(({ name, summary }) => `\t${name.padEnd(20)}${summary}\n`).sort();
+  return `USAGE:\n\t${path} <command> [flags]\n\nCOMMANDS:\n${lines.join('')}${flagLines('OPTIONS', flags)}`;
+}
+
+function flagLines(title: string, flags: readonly string[] = []): string {
+  const lines = flags.map(
+    (flag) =>
+      `\t${flag.replace(/^([^,=]+)(?:,(.))?/, (_, name: string, letter?: string) => `${letter === undefined ? '   ' : `-${letter},`} --${name}`)}\n`,
+  );
+  return lines.length === 0 ? '' : `\n${title}:\n${lines.join('')}`;
+}

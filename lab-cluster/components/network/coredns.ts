@@ -1,0 +1,139 @@
+// CoreDNS: resolves the names of Services over the simulated network, from its local copy of Services and EndpointSlices
+// and as its Corefile says.
+import { services } from '../../api/core/service/kind.ts';
+import { endpointSlices } from '../../api/discovery/endpoint-slice/kind.ts';
+import type { Transport } from '../client/client.ts';
+import { componentUser } from '../client/component-user.ts';
+import { createInformerFactory } from '../client/informer-factory.ts';
+import { createClient } from '../client/rest-client.ts';
+import type { Context, Rng, Sim, Task } from '../../base/sim/sim.ts';
+import { readCorefile, type ServerBlock } from './corefile.ts';
+import type { DnsAnswer } from './dns.ts';
+import { answerWith, type OwnAnswer, serverFor } from './dns-plugins.ts';
+import { type DnsQuery, type DnsResponse, isOutsideName, type WholeZone } from './dns-records.ts';
+import { nameServersOf, queryAddress } from './name-servers.ts';
+
+const PATH = '/etc/coredns/Corefile';
+/** How often the plugin reload looks for a new Corefile. Simplified: without the random part, and only when a query comes. */
+const RELOAD_US = 30_000_000;
+
+/** The container in which it runs. */
+export interface CoreDnsHost {
+  /** The address of its pod. */
+  readonly address: string;
+  readFile(path: string): string | undefined;
+  print(line: string): void;
+  /** Ends the process and its container with an error. */
+  fail(): void;
+  readonly forward: Forward;
+}
+
+/** Asks another DNS server. `servers`: as the plugin forward names them. */
+export type Forward = (query: DnsQuery, servers: readonly string[], ctx: Context) => Task<DnsResponse>;
+
+export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost): void {
+  const { address } = host;
+  let text = host.readFile(PATH) ?? '';
+  const first = readCorefile(text, PATH);
+  if (!first.ok) {
+    host.print(first.problem);
+    return host.fail();
+  }
+  let { servers } = first;
+  let checkedUs = sim.clock.nowUs;
+  const reload = (): void => {
+    const hasPlugin = servers.some(({ plugins }) => plugins.some(({ name }) => name === 'reload'));
+    if (!hasPlugin || sim.clock.nowUs < checkedUs + RELOAD_US) return;
+    checkedUs = sim.clock.nowUs;
+    const latest = host.readFile(PATH) ?? '';
+    if (latest === text) return;
+    text = latest;
+    const next = readCorefile(text, PATH);
+    if (next.ok) servers = next.servers;
+    host.print(next.ok ? '[INFO] Reloading complete' : `[ERROR] Restart failed: ${next.problem}`);
+  };
+  const zone = watchZone(sim, transport);
+  const serverOf = ({ name }: DnsQuery): ServerBlock | undefined => serverFor(servers, name.toLowerCase().replace(/\.$/, ''));
+  const ownAnswer = (query: DnsQuery): OwnAnswer => {
+    const server = serverOf(query);
+    return server === undefined ? REFUSED : answerWith(server, zone, query);
+  };
+  const finish = (query: DnsQuery, response: DnsResponse): DnsResponse => {
+    const server = serverOf(query);
+    const has = (plugin: string): boolean => server?.plugins.some(({ name }) => name === plugin) === true;
+    if (has('log')) host.print(logLine(query, response));
+    return has('loadbalance') ? balanced(response, sim.rng) : response;
+  };
+  nameServersOf(sim.machine).set(address, {
+    resolve: (name) => {
+      reload();
+      const query = { name, type: 'A' };
+      return addressesIn(name, finish(query, ownAnswer(query)));
+    },
+  });
+  sim.net.listen(queryAddress(address), (exchange) => {
+    reload();
+    const query = exchange.request as DnsQuery;
+    const { ctx } = exchange;
+    const own = ownAnswer(query);
+    const alias = aliasOutside(query, own);
+    const open = own.forwarded ?? (alias && ownAnswer(alias).forwarded);
+    if (open === undefined) return exchange.reply(finish(query, own), ctx);
+    sim.spawn(
+      (function* ask(): Task<void> {
+        const { code, records } = yield* host.forward({ name: open.name, type: query.type }, open.servers, ctx);
+        const renamed = records.map((each) => (alias === undefined && each.name === open.name ? { ...each, name: query.name } : each));
+        const answer = { code: alias === undefined ? code : own.code, records: [...own.records, ...renamed] };
+        exchange.reply(finish(query, answer), ctx);
+      })(),
+    );
+  });
+}
+
+/** The query for the name to which an ExternalName Service leads. */
+function aliasOutside({ type }: DnsQuery, { records }: DnsResponse): DnsQuery | undefined {
+  const last = records.at(-1);
+  return last?.type === 'CNAME' && type !== 'CNAME' && isOutsideName(last.data) ? { name: last.data, type } : undefined;
+}
+
+const REFUSED: DnsResponse = { code: 'REFUSED', records: [] };
+
+/** So clients of a headless Service connect to all of its pods. Models the plugin loadbalance. */
+function balanced(response: DnsResponse, rng: Rng): DnsResponse {
+  const addresses = response.records.filter(({ type }) => type === 'A');
+  if (addresses.length < 2) return response;
+  const start = rng.below(addresses.length);
+  const others = response.records.filter(({ type }) => type !== 'A');
+  return { ...response, records: [...others, ...addresses.slice(start), ...addresses.slice(0, start)] };
+}
+
+/** Models the plugin log. Simplified: sizes and times are not measured. */
+function logLine({ name, type, client = '127.0.0.1' }: DnsQuery, { code }: DnsResponse): string {
+  return `[INFO] ${client}:53000 - 1 "${type} IN ${name.replace(/\.?$/, '.')} udp 64 false 512" ${code} qr,aa,rd 128 0.0001s`;
+}
+
+function addressesIn(name: string, { code, records }: DnsResponse): DnsAnswer {
+  const addresses = records.filter(({ type }) => type === 'A').map(({ data }) => data);
+  const alias = records.find(({ type }) => type === 'CNAME');
+  if (addresses.length > 0 || alias === undefined) return code === 'NOERROR' ? { code, name, addresses } : { code: 'NXDOMAIN', name };
+  return { code: 'CNAME', name, target: alias.data.replace(/\.$/, '') };
+}
+
+/** The objects from which names are resolved. */
+function watchZone(sim: Sim, transport: Transport): WholeZone {
+  const client = createClient(sim, transport, { name: 'coredns', user: componentUser('coredns') });
+  const factory = createInformerFactory(sim, client);
+  const serviceInformer = factory.informer(services);
+  const slices = factory.informer(endpointSlices);
+  slices.addIndex('service', ({ metadata }) => {
+    const name = metadata.labels?.['kubernetes.io/service-name'];
+    return name === undefined ? [] : [`${metadata.namespace}/${name}`];
+  });
+  factory.startAll();
+  return {
+    service: (namespace, name) => serviceInformer.get(`${namespace}/${name}`),
+    slices: (namespace, name) => slices.byIndex('service', `${namespace}/${name}`),
+    allServices: () => serviceInformer.list(),
+    allSlices: () => slices.list(),
+  };
+}

@@ -1,0 +1,78 @@
+// Reads MetalLB's configuration from its custom resources, which versions from v0.13 on use.
+// Models internal/config/config.go of MetalLB 0.15.
+// Simplified: IPv6 ranges are ignored, and a pool with both kinds of advertisement is announced in layer 2 only.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
+import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
+import { checkOverlaps, type MetalLbConfig, type Parsed, parsedBy, parsePeer, type Pool, rangeOf } from './config.ts';
+
+/** The kinds with their API versions. The controller needs only the first. */
+export const RESOURCE_KINDS = {
+  IPAddressPool: 'metallb.io/v1beta1',
+  L2Advertisement: 'metallb.io/v1beta1',
+  BGPAdvertisement: 'metallb.io/v1beta1',
+  BGPPeer: 'metallb.io/v1beta2',
+  Node: 'v1',
+} as const;
+export type ResourceKind = keyof typeof RESOURCE_KINDS;
+
+/** The fields of all these kinds that kubelab reads. */
+export interface Resource extends KubeObject {
+  readonly spec?: {
+    readonly addresses?: readonly string[];
+    readonly autoAssign?: boolean;
+    readonly avoidBuggyIPs?: boolean;
+    readonly serviceAllocation?: Pool['allocation'];
+    readonly ipAddressPools?: readonly string[];
+    readonly ipAddressPoolSelectors?: readonly LabelSelector[];
+    readonly nodeSelectors?: readonly LabelSelector[];
+    readonly myASN?: number;
+    readonly peerASN?: number;
+    readonly peerAddress?: string;
+    readonly peerPort?: number;
+    readonly holdTime?: string;
+  };
+}
+
+type Listed = (kind: ResourceKind) => readonly Resource[];
+
+export function configOfResources(listed: Listed): Parsed<MetalLbConfig> {
+  return parsedBy(() => {
+    const sorted = listed('IPAddressPool').toSorted((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1));
+    const pools = sorted.map((pool) => poolFrom(pool, listed));
+    checkOverlaps(pools);
+    const peers = listed('BGPPeer').map(({ spec = {} }) =>
+      parsePeer({
+        'my-asn': spec.myASN,
+        'peer-asn': spec.peerASN,
+        'peer-address': spec.peerAddress,
+        'peer-port': spec.peerPort,
+        'hold-time': spec.holdTime,
+      }),
+    );
+    return { pools, peers };
+  });
+}
+
+function poolFrom({ metadata: { name, labels }, spec = {} }: Resource, listed: Listed): Pool {
+  const isForPool = ({ spec: { ipAddressPools: names = [], ipAddressPoolSelectors: selectors = [] } = {} }: Resource): boolean =>
+    names.length + selectors.length === 0 || names.includes(name) || selectors.some((one) => matchesSelector(one, labels));
+  const [inLayer2, withBgp] = [listed('L2Advertisement').filter(isForPool), listed('BGPAdvertisement').filter(isForPool)];
+  const advertisements = inLayer2.length > 0 ? inLayer2 : withBgp;
+  const isSelected = ({ metadata }: Resource): boolean =>
+    advertisements.some(
+      ({ spec: { nodeSelectors = [] } = {} }) =>
+        nodeSelectors.length === 0 || nodeSelectors.some((one) => matchesSelector(one, metadata.labels)),
+    );
+  return {
+    name,
+    protocol: inLayer2.length > 0 ? 'layer2' : 'bgp',
+    ranges: (spec.addresses ?? []).filter((range) => !range.includes(':')).map((range) => rangeOf(range, name)),
+    isAutomatic: spec.autoAssign !== false,
+    avoidsBuggyIps: spec.avoidBuggyIPs === true,
+    nodes: listed('Node')
+      .filter(isSelected)
+      .map(({ metadata }) => metadata.name),
+    ...(spec.serviceAllocation === undefined ? {} : { allocation: spec.serviceAllocation }),
+  };
+}

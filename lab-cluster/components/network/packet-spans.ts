@@ -1,0 +1,119 @@
+// Records a packet walk in the trace while virtual time passes: a span for the whole request, and one for each place it passes.
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import { sleep } from '../../base/sim/task.ts';
+import type { PacketHop, PacketWalk } from './packet-walk-types.ts';
+import { DNS_PORT } from './name-servers.ts';
+
+/** Time between two places, in ms. Simplified: it is constant and does not depend on the size of the data. */
+const INTERNET_MS = 12;
+const CLOUD_MS = 0.4;
+const CLUSTER_MS = 0.2;
+/** Processing time at a place: a kernel evaluates its rules, a server creates its response. */
+const KERNEL_MS = 0.05;
+const SERVER_MS = 1.5;
+
+/** Places of hops that are no part of the cluster. */
+const OUTSIDE: ReadonlySet<string> = new Set(['client', 'load balancer', 'router']);
+
+/** The detail of the span for a whole request. "Why?" finds the requests of a Service or pod by it. */
+export interface PacketEnds {
+  readonly outcome: PacketWalk['outcome'];
+  /** `namespace/name`, if a user has named the Service. */
+  readonly service: string;
+  /** `namespace/name` of a pod, or another place. */
+  readonly sender: string;
+  /** Whether it is a DNS query. */
+  readonly isLookUp: boolean;
+  /** Each destination that the packet had on its way. */
+  readonly addresses: readonly string[];
+}
+
+/** Returns the walk with its span, once the reply or the refusal is back at the sender. */
+export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<PacketWalk> {
+  const groups = byPlace(walk.hops);
+  // A DNS lookup comes before the packet, but its server is not the sender.
+  const origin = walk.hops.find(({ place }) => place !== 'coredns') ?? walk.hops[0];
+  const lane = sim.child(origin === undefined ? 'Internet client' : laneOf(origin));
+  const root = lane.trace.start('packet', cause, { verb: 'send', object: walk.title });
+  let previous = root;
+  let from = origin;
+  for (const [index, group] of groups.entries()) {
+    const [first] = group;
+    if (first === undefined || from === undefined) continue;
+    if (first.place !== from.place) yield* sleep(sim, wayMs(from, first), cause.background);
+    from = first;
+    // The root span covers what happens at the sender.
+    if (first.place === origin?.place) continue;
+    const placeSim = sim.child(laneOf(first));
+    const span = placeSim.trace.start('packet', previous, {
+      verb: first.direction === 'out' ? 'forward' : 'return',
+      object: first.destination,
+    });
+    yield* sleep(sim, isServer(first) ? SERVER_MS : KERNEL_MS, cause.background);
+    placeSim.trace.end(span, {
+      did: didText(group, groups[index + 1]?.[0], walk),
+      saw: `${first.source} → ${first.destination}`,
+      decided: group.map(({ title, text }) => `${title}: ${text}`).join('; '),
+    });
+    previous = span;
+  }
+  const request = walk.title.replace(/^R/, 'r').replace(/ from .*$/, '');
+  lane.trace.end(root, { did: `sent a ${request}`, decided: walk.verdict, detail: endsOf(walk) });
+  return { ...walk, span: root.span };
+}
+
+function endsOf({ sent, outcome, hops }: PacketWalk): PacketEnds {
+  const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
+  const addresses = new Set(way.map(({ destination }) => destination.split(':')[0] ?? ''));
+  return {
+    outcome,
+    service: sent?.service ?? '',
+    sender: way[0]?.place ?? sent?.fromPod ?? '',
+    isLookUp: way[0]?.destination.endsWith(`:${DNS_PORT}`) === true,
+    addresses: [...addresses],
+  };
+}
+
+/** What one place did with the packet, for `did` of its span. */
+function didText(group: readonly PacketHop[], next: PacketHop | undefined, { chain, hops, outcome }: PacketWalk): string {
+  const [first] = group;
+  if (first === undefined) return '';
+  if (first.direction === 'back') return next === undefined ? '' : `passes the answer on to the ${laneOf(next)}`;
+  if (first.place === 'coredns') return `answers the lookup: ${first.text}`;
+  if (isServer(first)) return outcome === 'answered' ? 'answers the request' : first.text;
+  const server = hops.findLast((hop) => hop.direction === 'out' && isServer(hop));
+  if (server !== undefined && chain !== undefined && group.some(({ title }) => title === chain.chain)) {
+    return `picks ${server.place}, one of ${chain.rows.length} ready pods of Service ${chain.service}`;
+  }
+  return next === undefined ? first.text : `passes the packet on to ${next.node === '' ? `the ${next.place}` : next.node}`;
+}
+
+function wayMs(from: PacketHop, to: PacketHop): number {
+  const places = [from.place, to.place];
+  if (places.includes('client') || places.includes('internet')) return INTERNET_MS;
+  return places.includes('load balancer') || places.includes('router') ? CLOUD_MS : from.node === to.node ? 0 : CLUSTER_MS;
+}
+
+/** True for a pod, false for the network of a node. */
+function isServer({ place, node }: PacketHop): boolean {
+  return place !== node && !OUTSIDE.has(place);
+}
+
+function laneOf({ place, node }: PacketHop): string {
+  if (place === 'client') return 'Internet client';
+  if (place === 'load balancer') return 'Load balancer';
+  if (place === 'router') return 'Router';
+  if (place === 'internet') return 'Internet';
+  return place === node ? `${node} network` : place;
+}
+
+/** Groups consecutive hops at the same place and in the same direction. */
+function byPlace(hops: readonly PacketHop[]): readonly (readonly PacketHop[])[] {
+  const groups: PacketHop[][] = [];
+  for (const hop of hops) {
+    const last = groups.at(-1);
+    if (last?.[0]?.place === hop.place && last[0].direction === hop.direction) last.push(hop);
+    else groups.push([hop]);
+  }
+  return groups;
+}

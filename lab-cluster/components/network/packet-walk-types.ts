@@ -1,0 +1,61 @@
+// The way of a packet through the cluster. Plain data, because the worker sends it to the cluster view.
+import type { SpanId } from '../../base/sim/sim.ts';
+
+/** The rows of one KUBE-SVC chain, in the order in which the kernel tries them. */
+export interface ChainTable {
+  readonly service: string;
+  readonly chain: string;
+  readonly rows: readonly {
+    readonly endpoint: string;
+    readonly probability: number;
+    readonly drawn?: number;
+    readonly share: number;
+    /** The share before the sync. Absent for a new endpoint, and if nothing changed. */
+    readonly shareBefore?: number;
+    readonly chosen: boolean;
+  }[];
+}
+
+/** One hop of a packet. */
+export interface PacketHop {
+  /** client, load balancer, node name, pod name. */
+  readonly place: string;
+  readonly node: string;
+  /** Short title: chain, device or process. */
+  readonly title: string;
+  /** One sentence: what happened here. */
+  readonly text: string;
+  /** iptables rule that matched, in iptables-save form, or empty. */
+  readonly rule: string;
+  readonly source: string;
+  readonly destination: string;
+  /** The component that assigned the address of this hop (API server, CNI, cloud, …). */
+  readonly assignedBy: string;
+  readonly direction: 'out' | 'back';
+}
+
+export interface PacketWalk {
+  readonly span: SpanId;
+  readonly title: string;
+  readonly outcome: 'answered' | 'refused' | 'dropped' | 'unroutable';
+  /** One sentence about the outcome. */
+  readonly verdict: string;
+  readonly hops: readonly PacketHop[];
+  readonly chain?: ChainTable;
+  readonly namedBy: readonly { readonly address: string; readonly what: string; readonly by: string }[];
+  /** The original order, so that the same request can be sent again. */
+  readonly sent?: PacketOrder;
+}
+
+/** A request to send to a Service or to a pod. Without a sender, a client on the internet sends it. */
+export interface PacketOrder {
+  /** `namespace/name` */
+  readonly service?: string;
+  /** `namespace/name`. Used if there is no `service`. */
+  readonly toPod?: string;
+  /** Default: the first port of the Service or pod. */
+  readonly port?: number;
+  /** `namespace/name` */
+  readonly fromPod?: string;
+  readonly fromNode?: string;
+}

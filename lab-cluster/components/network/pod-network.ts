@@ -1,0 +1,211 @@
+// The network of a pod as its programs use it: asks CoreDNS, and connects through kube-proxy's rules with servers in other pods and on the
+// simulated internet.
+import { isInRange } from '../../base/sim/address.ts';
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import { sleep } from '../../base/sim/task.ts';
+import { toBytes } from '../../unix/bytes.ts';
+import type { Connection, DnsReply, Listener, Network, Protocol, RuleFormat, SocketFacts } from '../../unix/network.ts';
+import type { Attempt, Bytes, Errno } from '../../unix/open-file.ts';
+import { awaken, socketsAt } from '../../unix/sockets/machine-sockets.ts';
+import type { NetworkNamespace } from '../../unix/sockets/network-namespace.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
+import { gatewayOf, podNetworkOf } from './cni.ts';
+import { CLUSTER_DOMAIN } from './dns.ts';
+import type { DnsQuery, DnsResponse } from './dns-records.ts';
+import { kernelRules } from './kernel-rules.ts';
+import { linkGate } from './link-gate.ts';
+import { DNS_PORT, queryAddress } from './name-servers.ts';
+import { sendRecorded } from './packet-spans.ts';
+import { ROUTER_ADDRESS } from './router.ts';
+import { routePacket } from './walk.ts';
+import type { ClusterNetwork, PacketSender } from './walk-types.ts';
+
+export interface PodNetworkOptions {
+  /** A process of the pod's machine. */
+  readonly sim: Sim;
+  /** `namespace/name`. Absent for a process of the machine itself. */
+  readonly pod?: string;
+  /** The pod's address. With the host's network, that of the machine. */
+  readonly address: string;
+  /** What the cluster's machines and servers are now. */
+  readonly cluster: () => ClusterNetwork;
+  /** The step that causes the requests of the pod's own programs. */
+  readonly cause: () => Context;
+  /** The request of the user whose command runs now, for example in a shell. Undefined for the pod's own programs. */
+  readonly client?: () => Context | undefined;
+  /** Called with the path of each request that a user's command has sent. */
+  readonly onClientPacket?: (walk: PacketWalk) => void;
+}
+
+const FIRST_NODE_PORT = 30_000;
+const SERVICE_RANGE = '10.96.0.0/16';
+
+/** How long Linux tries to connect, and how long a resolver waits for an answer. */
+const CONNECT_MS = 127_000;
+const DNS_MS = 5_000;
+const RETRIED_MS = 63_000;
+/** The time until Linux notices that no machine has an address. */
+const ARP_MS = 3_070;
+
+export class PodNetwork implements Network {
+  readonly addresses: readonly Bytes[];
+  readonly #options: PodNetworkOptions;
+  /** The last name that was resolved, to say in the trace what an address means. */
+  #resolved = { address: '', name: '' };
+
+  constructor(options: PodNetworkOptions) {
+    this.#options = options;
+    this.addresses = [options.address];
+  }
+
+  get sockets(): readonly SocketFacts[] {
+    return this.#own.sockets;
+  }
+
+  get #own(): NetworkNamespace {
+    return socketsAt(this.#options.sim.machine, this.#options.address);
+  }
+
+  listen(...ports: number[]): Attempt<Listener> {
+    return this.#own.listen(ports);
+  }
+
+  listenUdp(port: number): Attempt<Listener> {
+    return this.#own.udp.listen([port]);
+  }
+
+  *lookUp(name: Bytes, type: Bytes, server: Bytes): Task<DnsReply> {
+    const { sim } = this.#options;
+    const cause = this.#cause;
+    const query: DnsQuery = { name, type, client: this.#options.address };
+    const way = { title: 'DNS query', from: this.#sender, to: server, port: DNS_PORT, protocol: 'udp' } as const;
+    const { walk, delivery } = routePacket(this.#options.cluster(), way, sim.rng);
+    const address = delivery && queryAddress(delivery.packet.destination);
+    const reply = address === undefined ? undefined : yield* sim.net.call<DnsResponse>(address, query, cause, DNS_MS);
+    if (reply?.ok !== true) {
+      if (delivery === undefined)
+        yield* sendRecorded(sim, cause, { ...walk, verdict: `The DNS query for ${name} got no answer. ${walk.verdict}` });
+      const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
+      if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
+      return { code: 'timeout', records: [] };
+    }
+    const found = reply.value.records.find((record) => record.type === 'A')?.data;
+    if (found !== undefined) this.#resolved = { address: found, name };
+    return reply.value;
+  }
+
+  *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
+    if (protocol === 'udp') return yield* this.#sendDatagrams(address, port);
+    const { sim, client, pod, onClientPacket } = this.#options;
+    const from = this.#sender;
+    const isClients = client?.() !== undefined;
+    const cause = this.#cause;
+    const own = this.#own;
+    const to = `${address}:${port}`;
+    const isNodes = own.address === sim.machine.address;
+    let refused: Attempt<Connection> | undefined;
+    if (address.startsWith('127.') || address === own.address || address === '0.0.0.0') {
+      const here = yield* awaken(sim.machine, own.address, port);
+      const opened = here.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+      // On a node, kube-proxy may send the port to a Service.
+      if (opened.ok || !isNodes || port < FIRST_NODE_PORT) return opened;
+      refused = opened;
+    }
+    const title = `Request to ${this.#describe(address, port)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
+    const route = (): ReturnType<typeof routePacket> =>
+      routePacket(this.#options.cluster(), { title, from, to: address, port, protocol: 'tcp' }, sim.rng);
+    let { walk, delivery } = route();
+    const sent = yield* sendRecorded(sim, cause, walk);
+    if (isClients) onClientPacket?.(sent);
+    // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows it.
+    for (let waitMs = 1000; walk.outcome === 'dropped' && waitMs < CONNECT_MS / 2; waitMs *= 2) {
+      yield* sleep(sim, waitMs, cause.background);
+      ({ walk, delivery } = route());
+      if (delivery !== undefined) yield* sendRecorded(sim, cause, walk);
+    }
+    if (delivery === undefined && refused !== undefined) return refused;
+    if (delivery === undefined) return { ok: false, error: yield* this.#failure(walk, address, cause) };
+    const { machine, packet } = delivery;
+    const server = yield* awaken(machine, packet.destination, packet.destinationPort);
+    const gate = machine === sim.machine ? undefined : linkGate(sim, machine, this.#options.cluster(), cause.background);
+    // The handshake passes the link twice.
+    for (let way = 0; way < 2; way++) yield* gate?.() ?? [];
+    const opened = server.open(packet.destinationPort, { from: `${packet.source}:${packet.sourcePort}`, to, namespace: own });
+    if (opened.ok) opened.value.gate = gate;
+    return opened;
+  }
+
+  /** The first datagram decides the way of all others, as connection tracking does. Simplified: DNS servers answer only `lookUp`. */
+  *#sendDatagrams(address: Bytes, port: number): Task<Attempt<Connection>> {
+    const { sim, client, pod, onClientPacket } = this.#options;
+    const own = this.#own.udp;
+    const to = `${address}:${port}`;
+    if (address.startsWith('127.') || address === own.address)
+      return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+    const isClients = client?.() !== undefined;
+    const title = `Datagram to ${this.#describe(address, port)} from pod ${pod}`;
+    const { walk, delivery } = routePacket(
+      this.#options.cluster(),
+      { title, from: this.#sender, to: address, port, protocol: 'udp' },
+      sim.rng,
+    );
+    const sent = yield* sendRecorded(sim, this.#cause, walk);
+    if (isClients) onClientPacket?.(sent);
+    if (walk.outcome === 'refused') return { ok: false, error: 'ECONNREFUSED' };
+    if (delivery === undefined) return { ok: false, error: 'ETIMEDOUT' };
+    const { destination, destinationPort, source, sourcePort } = delivery.packet;
+    const opened = socketsAt(delivery.machine, destination).udp.open(destinationPort, {
+      from: `${source}:${sourcePort}`,
+      to,
+      namespace: own,
+    });
+    return opened.ok || destinationPort !== DNS_PORT ? opened : { ok: false, error: 'ETIMEDOUT' };
+  }
+
+  /** Simplified: like the addresses of Services, load balancers answer no ICMP. */
+  route(address: Bytes): readonly Bytes[] | 'silent' | 'unreachable' {
+    const { sim } = this.#options;
+    if (address.startsWith('127.') || address === this.#options.address) return [address];
+    const cluster = this.#options.cluster();
+    const { walk } = routePacket(cluster, { title: 'ping', from: this.#sender, to: address, port: 0, protocol: 'icmp' }, sim.rng);
+    if (walk.outcome === 'answered') return [gatewayOf(sim.machine), ROUTER_ADDRESS, address];
+    const home = cluster.machines.find((machine) => machine.address === address || podNetworkOf(machine).has(address));
+    if (home === undefined || walk.outcome === 'dropped') return 'silent';
+    const between = home === sim.machine || home.address === address ? [] : [home.address];
+    return [gatewayOf(sim.machine), ...between, address];
+  }
+
+  /** Pods have no rules in their own network. Those of the node are visible only in its network. */
+  rules(format: RuleFormat): Bytes {
+    const { sim, address } = this.#options;
+    return address === sim.machine.address ? toBytes(kernelRules(sim.machine, format)) : '';
+  }
+
+  get #sender(): PacketSender {
+    const { sim, pod, address } = this.#options;
+    if (pod === undefined) return { kind: 'node', node: sim.machine.name };
+    return address === sim.machine.address ? { kind: 'node', node: sim.machine.name, pod } : { kind: 'pod', pod };
+  }
+
+  /** Valid until the program waits. */
+  get #cause(): Context {
+    return this.#options.client?.() ?? this.#options.cause();
+  }
+
+  #describe(address: Bytes, port: number): string {
+    const { name } = this.#resolved;
+    const [service, namespace, ...rest] = this.#resolved.address === address ? name.split('.') : [];
+    return rest.join('.') === `svc.${CLUSTER_DOMAIN}` ? `Service ${namespace}/${service}` : `${address}:${port}`;
+  }
+
+  /** Waits as long as Linux until it reports the error. */
+  *#failure({ outcome }: PacketWalk, address: Bytes, { background }: Context): Task<Errno> {
+    const { sim } = this.#options;
+    if (outcome === 'refused') return 'ECONNREFUSED';
+    // A port that a Service does not have matches no rule of kube-proxy, so the packet leaves the node and is lost.
+    const isAbsent = outcome === 'unroutable' && !isInRange(address, SERVICE_RANGE);
+    // After a dropped packet, 63 s have passed with further attempts.
+    yield* sleep(sim, isAbsent ? ARP_MS : CONNECT_MS - (outcome === 'dropped' ? RETRIED_MS : 0), background);
+    return isAbsent ? 'EHOSTUNREACH' : 'ETIMEDOUT';
+  }
+}

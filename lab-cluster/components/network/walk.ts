@@ -1,0 +1,385 @@
+// Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It only reads
+// the machines and uses no Service objects.
+import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
+import { hasService, siteAt } from './internet/sites.ts';
+import { type NodePassage, passNode } from './node-passage.ts';
+import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
+import { passRouter, routerOf } from './router-passage.ts';
+import { WalkNotes } from './walk-notes.ts';
+import { type LoadBalancer, type PacketRequest, type PacketSender, type ClusterNetwork, loadBalancersOf } from './walk-types.ts';
+import { isInRange } from '../../base/sim/address.ts';
+import { healthChecksOf } from '../../base/sim/health-checks.ts';
+import type { Machine } from '../../base/sim/machine.ts';
+import { NETFILTER_SLOT } from '../../base/sim/netfilter.ts';
+import type { Packet } from '../../base/sim/netfilter-walk.ts';
+import type { Rng } from '../../base/sim/sim.ts';
+import { isLoopbackOnlyAt } from '../../unix/sockets/machine-sockets.ts';
+import type { PacketWalk } from './packet-walk-types.ts';
+
+export const INTERNET_CLIENT = '203.0.113.7';
+
+/** A packet that passes more nodes than this is in a loop. It is dropped, like a packet whose time to live expires. */
+const MOST_NODES = 6;
+/** Health checks of the load balancer. Providers have 8 to 30 s and two to six failures. */
+const CHECK_EVERY_US = 10_000_000;
+const CHECKS_UNTIL_UNHEALTHY = 3;
+const CHECKS_UNTIL_HEALTHY = 2;
+const FIRST_EPHEMERAL_PORT = 32768;
+const EPHEMERAL_PORTS = 28232;
+
+/** The server that a packet has reached, and the sender as the server sees it. */
+export interface Delivery {
+  readonly machine: Machine;
+  readonly packet: Packet;
+}
+
+export function walkPacket(network: ClusterNetwork, request: PacketRequest, rng: Rng): PacketWalk {
+  return routePacket(network, request, rng).walk;
+}
+
+/** `delivery` is absent if no server accepts the connection. */
+export function routePacket(
+  network: ClusterNetwork,
+  request: PacketRequest,
+  rng: Rng,
+): { readonly walk: PacketWalk; readonly delivery?: Delivery } {
+  const walk = new Walk(network, request, rng);
+  walk.run();
+  const result = walk.notes.result(request.title);
+  return { walk: result, ...(walk.delivery === undefined ? {} : { delivery: walk.delivery }) };
+}
+
+class Walk {
+  readonly notes = new WalkNotes();
+  delivery: Delivery | undefined;
+  readonly #network: ClusterNetwork;
+  readonly #request: PacketRequest;
+  readonly #rng: Rng;
+  /** The nodes that the packet has passed, in order. The reply passes them in reverse. */
+  readonly #passages: NodePassage[] = [];
+  #isRouted = false;
+  #balancer: { readonly balancer: LoadBalancer; readonly before: Packet } | undefined;
+
+  constructor(network: ClusterNetwork, request: PacketRequest, rng: Rng) {
+    this.#network = network;
+    this.#request = request;
+    this.#rng = rng;
+  }
+
+  run(): void {
+    const { from, to, port, protocol } = this.#request;
+    const sourcePort = FIRST_EPHEMERAL_PORT + this.#rng.below(EPHEMERAL_PORTS);
+    const start: Packet = { protocol, source: INTERNET_CLIENT, sourcePort, destination: to, destinationPort: port, mark: 0 };
+    if (from.kind === 'internet') this.#fromInternet(start);
+    else if (from.kind === 'pod') this.#fromPod(from.pod, start);
+    else this.#fromNode(from, start);
+  }
+
+  #fromInternet(packet: Packet): void {
+    const { notes } = this;
+    notes.name(INTERNET_CLIENT, 'the client, outside the cluster', 'its own network');
+    notes.hop('client', '', 'Client', `connects to ${packet.destination}:${packet.destinationPort}`, packet);
+    const balancers = loadBalancersOf(this.#network.machines);
+    const balancer = balancers.find(({ ip }) => ip === packet.destination);
+    if (balancer !== undefined) return this.#throughBalancer(balancer, packet);
+    const router = routerOf(this.#network);
+    if (router !== undefined) return this.#throughRouter(router, packet);
+    const node = this.#machineAt(packet.destination);
+    if (node !== undefined) {
+      notes.name(node.address, `machine ${node.name}`, 'the machines’ network');
+      return this.#atNode(node, packet, undefined);
+    }
+    notes.end('unroutable', `No router outside the cluster has a route to ${packet.destination}: the address exists only on the nodes.`);
+  }
+
+  #throughRouter(router: Machine, packet: Packet): void {
+    const next = passRouter({ network: this.#network, rng: this.#rng, notes: this.notes }, router, packet);
+    if (next === undefined) return;
+    this.notes.name(next.address, `machine ${next.name}`, 'the machines’ network');
+    this.#isRouted = true;
+    this.#atNode(next, packet, undefined);
+  }
+
+  #throughBalancer(balancer: LoadBalancer, packet: Packet): void {
+    const { notes } = this;
+    const assignedBy = 'cloud-controller-manager';
+    notes.name(balancer.ip, `load balancer ${balancer.name}`, assignedBy);
+    const entry = balancer.ports.find(
+      ({ port, protocol }) => port === packet.destinationPort && protocol.toLowerCase() === packet.protocol,
+    );
+    if (entry === undefined) {
+      notes.hop('load balancer', '', 'Load balancer', `has no listener on port ${packet.destinationPort}`, packet, { assignedBy });
+      return notes.end('refused', `The load balancer has no listener on port ${packet.destinationPort}; it serves ${portsOf(balancer)}.`);
+    }
+    const { sourceRanges } = balancer;
+    if (sourceRanges?.some((range) => isInRange(packet.source, range)) === false) {
+      notes.hop('load balancer', '', 'Load balancer', `accepts only clients in ${sourceRanges.join(', ')}`, packet, { assignedBy });
+      return notes.end('dropped', `The load balancer drops packets from ${packet.source}: loadBalancerSourceRanges allows others.`);
+    }
+    const nodes = this.#healthyNodes(balancer);
+    const node = nodes[this.#rng.below(Math.max(1, nodes.length))];
+    const machine = node === undefined ? undefined : this.#machineAt(node);
+    if (node === undefined || machine === undefined) {
+      notes.hop('load balancer', '', 'Load balancer', 'has no node to send to', packet, { assignedBy });
+      return notes.end('dropped', 'The load balancer has no node of the cluster to send to, so the packet is lost.');
+    }
+    const onward: Packet = { ...packet, destination: node, destinationPort: entry.nodePort };
+    this.#balancer = { balancer, before: packet };
+    const text = `picks ${machine.name}, one of ${nodes.length} nodes, and sends to its port ${entry.nodePort}`;
+    notes.hop('load balancer', '', 'Load balancer', text, onward, { assignedBy });
+    notes.name(node, `machine ${machine.name}`, 'the machines’ network');
+    notes.name(`:${entry.nodePort}`, 'node port of the Service', 'kube-apiserver');
+    this.#atNode(machine, onward, undefined);
+  }
+
+  /** Simplified: the health checks themselves are no packets. A node without a health check port answers them while it is up. */
+  #healthyNodes({ nodes, healthCheckPort }: LoadBalancer): readonly string[] {
+    return nodes.filter((address) => {
+      const machine = this.#machineAt(address);
+      if (machine === undefined || !this.#passesChecks(machine)) return false;
+      return healthCheckPort === undefined || (healthChecksOf(machine).get(healthCheckPort) ?? 0) > 0;
+    });
+  }
+
+  /** The load balancer notices a change only after several checks. */
+  #passesChecks(machine: Machine): boolean {
+    const checks = Math.floor(this.#network.unchangedUs(machine) / CHECK_EVERY_US);
+    return this.#network.isUp(machine) ? checks >= CHECKS_UNTIL_HEALTHY : checks < CHECKS_UNTIL_UNHEALTHY;
+  }
+
+  #fromPod(pod: string, start: Packet): void {
+    const { notes } = this;
+    const home = this.#homeOf(pod);
+    if (home === undefined) return notes.end('unroutable', `Pod ${pod} has no address, so it cannot send.`);
+    notes.name(home.address, `pod ${pod}`, `CNI on ${home.machine.name}, from ${podCidrOf(home.machine)}`);
+    const destination = this.#lookUp({ kind: 'pod', pod }, start.destination, home.address);
+    if (destination === undefined) return;
+    const packet: Packet = { ...start, source: home.address, destination };
+    const text = `connects to ${destination}:${packet.destinationPort}`;
+    notes.hop(pod, home.machine.name, podName(pod), text, packet, { assignedBy: `CNI on ${home.machine.name}` });
+    this.#atNode(home.machine, packet, pod);
+  }
+
+  #fromNode(from: Extract<PacketSender, { kind: 'node' }>, start: Packet): void {
+    const { notes } = this;
+    const { node, pod } = from;
+    const machine = this.#network.machines.find(({ name }) => name === node);
+    if (machine === undefined) return notes.end('unroutable', `No machine has the name ${node}.`);
+    notes.name(machine.address, `machine ${node}`, 'the machines’ network');
+    const destination = this.#lookUp(from, start.destination, machine.address);
+    if (destination === undefined) return;
+    // Linux sends with the address of the interface: for pods on this node, that of the bridge.
+    const own = podNetworkOf(machine).has(destination) ? gatewayOf(machine) : machine.address;
+    const source = destination.startsWith('127.') ? '127.0.0.1' : own;
+    const packet: Packet = { ...start, source, destination };
+    const title = pod === undefined ? `process on ${node}` : podName(pod);
+    notes.hop(pod ?? node, node, title, `connects to ${destination}:${packet.destinationPort}`, packet, {
+      assignedBy: 'the machines’ network',
+    });
+    this.#atNode(machine, packet, pod, true);
+  }
+
+  /** Simplified: the picture of a request shows the lookup as one hop, though its query passes the nodes like any other packet. */
+  #lookUp(from: PacketSender, to: string, source: string): string | undefined {
+    if (/^\d+\.\d+\.\d+\.\d+$/.test(to)) return to;
+    const { notes } = this;
+    const [, sender] = senderOf(from);
+    const query: PacketRequest = { title: 'DNS query', from, to: CLUSTER_DNS, port: DNS_PORT, protocol: 'udp' };
+    const { walk, delivery } = routePacket(this.#network, query, this.#rng);
+    const server = delivery && nameServersOf(delivery.machine).get(delivery.packet.destination);
+    const ends = { source, destination: `${CLUSTER_DNS}:${DNS_PORT}` };
+    if (server === undefined) {
+      notes.say('coredns', 'DNS lookup', `no DNS server answers the query for ${to}`, ends);
+      notes.end('dropped', `${sender} cannot resolve ${to}. ${walk.verdict}`);
+      return undefined;
+    }
+    const answer = server.resolve(to);
+    const [first] = answer.code === 'NOERROR' ? answer.addresses : [];
+    if (first === undefined) {
+      const why =
+        answer.code === 'CNAME'
+          ? `it is an alias of ${answer.target}, which is outside the cluster`
+          : 'no such name, or no ready pod behind it';
+      notes.say('coredns', 'DNS lookup', `${to}: ${why}`, ends);
+      notes.end('unroutable', `The name ${to} resolves to no address in the cluster: ${why}.`);
+      return undefined;
+    }
+    notes.say('coredns', 'DNS lookup', `${to} is ${first}`, ends);
+    return first;
+  }
+
+  /** `pod` is the sender if the packet starts on this node. `isOwn`: a process of the machine itself sends it. */
+  #atNode(machine: Machine, packet: Packet, pod: string | undefined, isOwn = false): void {
+    const { notes } = this;
+    if (!this.#network.isUp(machine))
+      return notes.end('unroutable', `${machine.name} is down: nothing at ${machine.address} receives the packet.`);
+    if (this.#isLostOnTheWayTo(machine)) return;
+    if (this.#passages.length >= MOST_NODES) return notes.end('dropped', 'The packet was sent in circles until its time to live expired.');
+    const passage = passNode({ network: this.#network, rng: this.#rng, notes }, machine, { ...packet, mark: 0 }, isOwn);
+    this.#passages.push(passage);
+    switch (passage.next) {
+      case 'ended':
+        return this.#back(passage, undefined);
+      case 'delivered':
+        return this.#deliver(machine, passage, pod);
+      case 'other-node':
+        return this.#atNode(passage.machine, passage.packet, undefined);
+      case 'internet':
+        return this.#outside(passage.machine, passage);
+    }
+  }
+
+  /** Ends the walk if the link from the last machine drops the packet, or its reply. */
+  #isLostOnTheWayTo(machine: Machine): boolean {
+    const isFromOutside = this.#request.from.kind === 'internet';
+    const from = this.#passages.at(-1)?.at ?? (isFromOutside ? this.#network.internet : undefined);
+    const link = from && this.#network.link?.(from, machine);
+    if (link === undefined) return false;
+    const isLost = link.isCut || (link.loss > 0 && this.#rng.unit() >= (1 - link.loss) ** 2);
+    const state = link.isCut ? 'is cut' : `loses ${Math.round(link.loss * 100)}% of its packets`;
+    if (isLost) this.notes.end('dropped', `The link between ${from?.name} and ${machine.name} ${state}, so the packet is lost.`);
+    return isLost;
+  }
+
+  /** Routers and firewalls drop what no site of the simulated internet expects. */
+  #outside(machine: Machine, passage: NodePassage): void {
+    const { notes } = this;
+    const { packet } = passage;
+    const { protocol, destination, destinationPort } = packet;
+    if (this.#isLostOnTheWayTo(machine)) return;
+    if (destinationPort === DNS_PORT && this.#network.isOut?.('upstream DNS') === true)
+      return notes.end('dropped', `The DNS server at ${destination} does not answer.`);
+    const site = this.#network.isUp(machine) ? siteAt(destination) : undefined;
+    if (site === undefined) return notes.end('dropped', `No site of the simulated internet has the address ${destination}.`);
+    const port = protocol === 'icmp' ? 'ICMP' : `${protocol.toUpperCase()} port ${destinationPort}`;
+    if (!hasService(site, protocol, destinationPort)) return notes.end('dropped', `${site.name} does not answer on ${port}.`);
+    const assignedBy = 'the simulated internet';
+    this.delivery = { machine, packet };
+    notes.name(destination, site.name, assignedBy);
+    notes.hop('internet', '', site.name, `answers on ${port}`, packet, { assignedBy });
+    notes.end('answered', `${site.name} answered, which is a site of the simulated internet.`);
+    this.#back(passage, site.name);
+  }
+
+  #deliver(machine: Machine, passage: NodePassage, sender: string | undefined): void {
+    const { notes } = this;
+    const { packet } = passage;
+    const owner = podNetworkOf(machine).get(packet.destination);
+    const key = owner?.split('/').slice(0, 2).join('/');
+    const place = key ?? machine.name;
+    const title = key === undefined ? `process on ${machine.name}` : podName(key);
+    const assignedBy = key === undefined ? 'the machines’ network' : `CNI on ${machine.name}`;
+    if (key !== undefined) notes.name(packet.destination, `pod ${key}`, `CNI on ${machine.name}, from ${podCidrOf(machine)}`);
+    const { destination: ip, destinationPort: port, protocol } = packet;
+    const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
+    if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)
+      return notes.end('dropped', `CoreDNS in pod ${key} does not answer.`);
+    const answer = this.#network.answers(machine, question);
+    if (answer.kind === 'open') {
+      this.delivery = { machine, packet };
+      const itself = key !== undefined && key === sender ? ', calling itself through its Service' : '';
+      notes.hop(place, machine.name, title, `answers on port ${packet.destinationPort}${itself}`, packet, { assignedBy });
+      notes.end('answered', `${key === undefined ? title : `Pod ${key} on ${machine.name}`} answered${quoted(answer.page)}.`);
+    } else if (answer.kind === 'closed' || key === undefined) {
+      notes.hop(place, machine.name, title, `no process listens on port ${packet.destinationPort}`, packet, { assignedBy });
+      notes.end('refused', refusedBecause(machine, key, packet));
+    } else {
+      notes.hop(place, machine.name, title, 'has the address, but its network no longer exists', packet, { assignedBy });
+      return notes.end('dropped', `Pod ${key} has ${packet.destination}, but its sandbox no longer runs.`);
+    }
+    this.#back(passage, title);
+  }
+
+  /** Returns the reply or the refusal through every node that has tracked the connection, in reverse order. */
+  #back(last: NodePassage, by: string | undefined): void {
+    const { notes } = this;
+    if (by === undefined && notes.outcome !== 'refused') return;
+    let reply = reversed(last.next === 'ended' ? last.before : last.packet);
+    for (const [index, passage] of this.#passages.toReversed().entries()) {
+      const restored = reversed(passage.before);
+      if (!isSameFlow(reply, restored)) {
+        const text = `connection tracking restores ${restored.source}:${restored.sourcePort} as the sender`;
+        notes.hop(passage.at.name, passage.at.name, 'conntrack', text, restored, { direction: 'back' });
+        reply = restored;
+      }
+      const earlier = this.#passages[this.#passages.length - 2 - index];
+      if (earlier === undefined) continue;
+      const text = `sends it to ${earlier.at.name}, through which ${reply.destination} is reached`;
+      notes.hop(passage.at.name, passage.at.name, `route to ${earlier.at.name}`, text, reply, { direction: 'back' });
+    }
+    if (this.#balancer !== undefined) {
+      reply = reversed(this.#balancer.before);
+      const assignedBy = 'cloud-controller-manager';
+      notes.hop('load balancer', '', 'Load balancer', 'forwards it with its own address as the sender', reply, {
+        direction: 'back',
+        assignedBy,
+      });
+    }
+    if (this.#isRouted) notes.hop('router', '', 'Router', `sends it on to ${reply.destination}`, reply, { direction: 'back' });
+    const { from } = this.#request;
+    const what = notes.outcome === 'answered' ? 'the answer' : 'a refusal';
+    const text = `gets ${what} from ${reply.source}:${reply.sourcePort}, to which it connected`;
+    const [place, title] = senderOf(from);
+    notes.hop(place, this.#nodeOf(from), title, text, reply, { direction: 'back' });
+  }
+
+  #nodeOf(from: PacketRequest['from']): string {
+    if (from.kind === 'node') return from.node;
+    return from.kind === 'internet' ? '' : (this.#homeOf(from.pod)?.machine.name ?? '');
+  }
+
+  #machineAt(address: string): Machine | undefined {
+    return this.#network.machines.find((machine) => machine.address === address);
+  }
+
+  #homeOf(pod: string): { readonly machine: Machine; readonly address: string } | undefined {
+    for (const machine of this.#network.machines) {
+      for (const [address, owner] of podNetworkOf(machine)) {
+        if (owner === pod || owner.startsWith(`${pod}/`)) return { machine, address };
+      }
+    }
+    return undefined;
+  }
+}
+
+/** The place and the title of its hops. */
+function senderOf(from: PacketSender): readonly [string, string] {
+  if (from.kind === 'internet') return ['client', 'Client'];
+  const { pod } = from;
+  return pod === undefined
+    ? [from.kind === 'node' ? from.node : '', `process on ${from.kind === 'node' ? from.node : ''}`]
+    : [pod, podName(pod)];
+}
+
+/** The packet with source and destination swapped, as the other side sends it. */
+function reversed(packet: Packet): Packet {
+  const { source, sourcePort, destination, destinationPort } = packet;
+  return { ...packet, source: destination, sourcePort: destinationPort, destination: source, destinationPort: sourcePort, mark: 0 };
+}
+
+function isSameFlow(a: Packet, b: Packet): boolean {
+  return (
+    a.source === b.source && a.sourcePort === b.sourcePort && a.destination === b.destination && a.destinationPort === b.destinationPort
+  );
+}
+
+function podName(key: string): string {
+  return key.slice(key.indexOf('/') + 1);
+}
+
+function portsOf(balancer: LoadBalancer): string {
+  return balancer.ports.map(({ port }) => port).join(', ') || 'none';
+}
+
+function quoted(page: string | undefined): string {
+  const line = /<title>([^<]+)/i.exec(page ?? '')?.[1] ?? page?.split('\n')[0]?.trim() ?? '';
+  return line === '' ? '' : `: “${line.slice(0, 60)}”`;
+}
+
+function refusedBecause(machine: Machine, pod: string | undefined, { destination, destinationPort, protocol }: Packet): string {
+  if (pod !== undefined && isLoopbackOnlyAt(machine, destination, destinationPort, protocol))
+    return `Pod ${pod} listens on port ${destinationPort} only at 127.0.0.1: make its program listen at 0.0.0.0.`;
+  if (pod !== undefined) return `Nothing in pod ${pod} listens on port ${destinationPort}: check targetPort against the container.`;
+  const proxied = machine.kernel.has(NETFILTER_SLOT) ? '' : '; kube-proxy has written no rules there';
+  return `No rule on ${machine.name} forwards ${destination}:${destinationPort}, and no process there listens on it${proxied}.`;
+}

@@ -1,0 +1,120 @@
+// ctr: runs containers in containerd without Kubernetes, whose own containers are in the namespace k8s.io.
+import type { Task } from '../../../base/sim/sim.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Process } from '../../../unix/program.ts';
+import { type ContainerRecord, containerTable, imageStore } from '../runtime/container-table.ts';
+import { localContainers, localImages } from '../runtime/local-containers.ts';
+import type { CommandHost, NodeCommand } from './command.ts';
+import { askRuntime, findLocal, followOutput } from './local-runtime.ts';
+
+const KUBERNETES = 'k8s.io';
+const GROUPS: Readonly<Record<string, string>> = {
+  c: 'containers',
+  container: 'containers',
+  t: 'tasks',
+  task: 'tasks',
+  i: 'images',
+  image: 'images',
+};
+
+export const ctr: NodeCommand = (host) =>
+  function* run(process) {
+    const words = process.argv.slice(1).map(toText);
+    const at = words.findIndex((word) => word === '-n' || word === '--namespace');
+    const namespace = at < 0 ? 'default' : words.splice(at, 2)[1];
+    const flags = words.filter((word) => word.startsWith('-'));
+    const [group = '', ...operands] = words.filter((word) => !word.startsWith('-'));
+    const [action = '', ...rest] = operands;
+    const isKubernetes = namespace === KUBERNETES;
+    switch (`${GROUPS[group] ?? group} ${group === 'run' ? '' : action}`.trim()) {
+      case 'run':
+        return yield* runContainer(host, process, { image: action, name: rest[0] ?? '', command: rest.slice(1), flags });
+      case 'images pull':
+        return yield* finish(process, yield* askRuntime(host, { op: 'pull', image: rest[0] ?? '' }), 'done\n');
+      case 'images ls':
+      case 'images list':
+        return yield* printRows(
+          process,
+          ['REF', 'SIZE'],
+          [...(isKubernetes ? imageStore : localImages)(host.sim.machine).values()].map((image) => [
+            image.name,
+            `${(image.sizeBytes / 2 ** 20).toFixed(1)} MiB`,
+          ]),
+        );
+      case 'containers ls':
+      case 'containers list':
+        return yield* printRows(
+          process,
+          ['CONTAINER', 'IMAGE', 'RUNTIME'],
+          listed(host, isKubernetes).map(({ id, name, image }) => [isKubernetes ? id : name, image, 'io.containerd.runc.v2']),
+        );
+      case 'tasks ls':
+      case 'tasks list':
+        return yield* printRows(
+          process,
+          ['TASK', 'STATUS'],
+          listed(host, isKubernetes).map(({ id, name, state }) => [
+            isKubernetes ? id : name,
+            state === 'exited' ? 'STOPPED' : state.toUpperCase(),
+          ]),
+        );
+      case 'tasks kill':
+      case 'containers rm':
+      case 'containers delete':
+        return yield* end(host, process, rest.at(-1) ?? '', action === 'kill');
+      default:
+        yield* process.complain('ctr: kubelab simulates only run, images (pull, ls), containers (ls, rm) and tasks (ls, kill)\n');
+        return 1;
+    }
+  };
+
+function listed({ sim }: CommandHost, isKubernetes: boolean): readonly ContainerRecord[] {
+  return [...(isKubernetes ? containerTable : localContainers)(sim.machine).containers.values()];
+}
+
+function* runContainer(
+  host: CommandHost,
+  process: Process,
+  {
+    image,
+    name,
+    command,
+    flags,
+  }: { readonly image: string; readonly name: string; readonly command: readonly string[]; readonly flags: readonly string[] },
+): Task<number> {
+  if (name === '') return yield* finish(process, { ok: false, problem: 'container id must be provided' });
+  if (findLocal(host, name) !== undefined) return yield* finish(process, { ok: false, problem: `container "${name}": already exists` });
+  if (!localImages(host.sim.machine).has(image)) return yield* finish(process, { ok: false, problem: `image "${image}": not found` });
+  const answer = yield* askRuntime(host, { op: 'run', image, name, command });
+  if (!answer.ok || answer.container === undefined || flags.includes('-d') || flags.includes('--detach'))
+    return yield* finish(process, answer);
+  const code = yield* followOutput(host, process, answer.container.id);
+  if (flags.includes('--rm')) yield* askRuntime(host, { op: 'remove', id: answer.container.id });
+  return code;
+}
+
+function* end(host: CommandHost, process: Process, name: string, isKill: boolean): Task<number> {
+  const found = findLocal(host, name);
+  if (found === undefined) return yield* finish(process, { ok: false, problem: `container "${name}" in namespace "default": not found` });
+  if (isKill) return yield* finish(process, yield* askRuntime(host, { op: 'stop', id: found.id, timeoutMs: 0 }));
+  if (found.state === 'running')
+    return yield* finish(process, { ok: false, problem: `failed to delete container "${name}": cannot delete a non stopped container` });
+  return yield* finish(process, yield* askRuntime(host, { op: 'remove', id: found.id }));
+}
+
+function* finish(
+  process: Process,
+  answer: { readonly ok: true } | { readonly ok: false; readonly problem: string },
+  text = '',
+): Task<number> {
+  if (answer.ok) yield* process.print(text);
+  else yield* process.complain(toBytes(`ctr: ${answer.problem}\n`));
+  return answer.ok ? 0 : 1;
+}
+
+function* printRows(process: Process, heads: readonly string[], rows: readonly (readonly string[])[]): Task<number> {
+  const all = [heads, ...rows];
+  const widths = heads.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)) + 4);
+  yield* process.print(toBytes(all.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('')}\n`).join('')));
+  return 0;
+}

@@ -1,0 +1,109 @@
+// Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
+import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import { imageFiles } from '../generated/images.ts';
+import type { ImageDefinition } from './image-definition.ts';
+import { readImage } from './image-file.ts';
+import { type ImageReference, parseImageReference } from './image-reference.ts';
+import { officialImages } from './official-images.ts';
+import { hasTag } from './tag-rule.ts';
+import { unlistedImage, sizeFromName } from './unlisted-image.ts';
+
+/** `missing`: why the pull fails. */
+export type FoundImage = ImageReference &
+  ({ readonly definition: ImageDefinition; readonly sizeBytes: number } | { readonly missing: MissingImage });
+
+/** `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry. */
+export type MissingImage = 'repository' | 'tag' | 'host';
+
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
+/** Registries that mirror Docker Hub's official images under another path. */
+const MIRRORS = /^(?:public\.ecr\.aws\/docker|ecr-public\.aws\.com\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
+/** Names that no public DNS resolves (RFC 2606 and 6761). */
+const RESERVED_HOST = /(?:^|\.)(?:invalid|example|test|example\.(?:com|net|org))$/;
+const MAX_CACHED_NAMES = 1_000;
+
+export class ImageCatalogue {
+  readonly #userImages = new Map<string, ImageDefinition>();
+  readonly #cache = new Map<string, FoundImage | undefined>();
+
+  /** The user's images replace built-in ones with the same name. */
+  constructor(userImages: readonly ImageDefinition[] = []) {
+    for (const image of userImages) for (const name of [image.repository, ...image.aliases]) this.#userImages.set(name, image);
+  }
+
+  /** Undefined when the name is not a valid image reference. */
+  find(name: string): FoundImage | undefined {
+    if (this.#cache.has(name)) return this.#cache.get(name);
+    const reference = parseImageReference(name);
+    const found = reference === undefined ? undefined : this.#lookUp(reference);
+    if (this.#cache.size < MAX_CACHED_NAMES) this.#cache.set(name, found);
+    return found;
+  }
+
+  #lookUp(reference: ImageReference): FoundImage {
+    const { repository, tag } = reference;
+    const canonical = repository.replace(MIRRORS, 'docker.io/library/');
+    const definition = this.#userImages.get(canonical) ?? builtInImage(canonical);
+    if (definition === undefined) {
+      const host = repository.slice(0, repository.indexOf('/')).replace(/:\d+$/, '');
+      if (RESERVED_HOST.test(host)) return { ...reference, missing: 'host' };
+      if (isMisspeltComponent(canonical)) return { ...reference, missing: 'tag' };
+      const official = /^docker\.io\/library\/(.+)$/.exec(canonical)?.[1];
+      if (official !== undefined && !officialImages.has(official)) return { ...reference, missing: 'repository' };
+    } else if (tag !== '' && definition.tags !== undefined && !hasTag(definition.tags, tag)) return { ...reference, missing: 'tag' };
+    const found = definition ?? unlistedImage(canonical);
+    return { ...reference, definition: /alpine/.test(tag) ? alpineVariant(found) : found, sizeBytes: sizeOf(found, tag) };
+  }
+}
+
+/** Kubernetes' registry has no other image whose name is that close to one of its components. It answers "not found", as for a tag. */
+function isMisspeltComponent(repository: string): boolean {
+  const name = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/]+)$/.exec(repository)?.[1] ?? '';
+  // A name of another length is another program, such as kubectl.
+  const similar = COMPONENTS.filter((component) => Math.abs(component.length - name.length) <= 2);
+  return name.startsWith('kub') && nearestName(name, similar) !== undefined;
+}
+
+const alpineVariants = new Map<ImageDefinition, ImageDefinition>();
+
+/** `nginx:alpine` has the files and tools of Alpine Linux instead of Debian's, and no bash. */
+function alpineVariant(image: ImageDefinition): ImageDefinition {
+  const alpine = builtInImage('docker.io/library/alpine');
+  if (image.contents !== 'debian' || alpine === undefined) return image;
+  const known = alpineVariants.get(image);
+  if (known !== undefined) return known;
+  const { contents, tools, files } = alpine;
+  const variant: ImageDefinition = { ...image, contents, tools: [...image.tools, ...tools], files: { ...files, ...image.files } };
+  alpineVariants.set(image, variant);
+  return variant;
+}
+
+/** A variant with a small base system has a fraction of the usual size. */
+function sizeOf({ repository, sizeBytes }: ImageDefinition, tag: string): number {
+  if (sizeBytes === undefined) return sizeFromName(repository, tag);
+  const share = /alpine/.test(tag) ? 0.3 : /slim/.test(tag) ? 0.35 : 1;
+  return Math.round(sizeBytes * share);
+}
+
+/** Each image file is checked when a pod first uses the image, so that a cluster starts faster. */
+const builtIn = new Map<string, ImageDefinition>();
+let fileNames: ReadonlyMap<string, string> | undefined;
+
+function builtInImage(repository: string): ImageDefinition | undefined {
+  fileNames ??= namesOfFiles();
+  const file = fileNames.get(repository);
+  if (file === undefined) return undefined;
+  const known = builtIn.get(file);
+  if (known !== undefined) return known;
+  const read = readImage(imageFiles[file]);
+  if (!read.ok) throw new Error(`images/${file}: ${read.problems.join('; ')}`);
+  builtIn.set(file, read.image);
+  return read.image;
+}
+
+function namesOfFiles(): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  for (const [file, { image, aliases = [] }] of Object.entries(imageFiles))
+    for (const name of [image, ...aliases]) names.set(parseImageReference(name)?.repository ?? '', file);
+  return names;
+}

@@ -1,0 +1,170 @@
+// Parses an image file (YAML) into a definition, or into a list of problems. docs/images.md describes the format.
+import { parseDocument } from 'yaml';
+import { operatorOf } from '../../operators/read-operator.ts';
+import { webhookRulesOf } from '../../operators/webhook-rules.ts';
+import { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
+import {
+  COMPONENTS,
+  type FileState,
+  type ImageDefinition,
+  type ImageExit,
+  type ImageRoute,
+  type LogEntry,
+  type NeededWrite,
+  type TagRule,
+} from './image-definition.ts';
+import { parseImageReference } from './image-reference.ts';
+
+export type ImageFile =
+  | { readonly ok: true; readonly image: ImageDefinition }
+  /** `ports[0]: must be a whole number from 1 to 65535, not "http"` */
+  | { readonly ok: false; readonly problems: readonly string[] };
+
+const MB = 1_000_000;
+const DEFAULT_START_MS = 200;
+const DEFAULT_STOP = { afterMs: 100, code: 0 } as const;
+
+export function readImageText(text: string): ImageFile {
+  const document = parseDocument(text, { stringKeys: true });
+  const [error] = document.errors;
+  if (error !== undefined) return { ok: false, problems: [`not valid YAML: ${error.message.split('\n')[0] ?? ''}`] };
+  return readImage(document.toJS({ maxAliasCount: 0 }));
+}
+
+/** Like `readImageText`, for YAML that is already parsed. */
+export function readImage(value: unknown): ImageFile {
+  const problems: string[] = [];
+  const image = definitionOf(FieldReader.of(value, problems));
+  return problems.length === 0 && image !== undefined ? { ok: true, image } : { ok: false, problems };
+}
+
+function definitionOf(file: FieldReader): ImageDefinition | undefined {
+  const repository = repositoryOf(file, 'image', file.requiredText('image'));
+  const aliases = file.texts('aliases').map((name) => repositoryOf(file, 'aliases', name) ?? '');
+  const tags = file.group('tags', tagRule);
+  const sizeMB = file.number('sizeMB', 0, 100_000);
+  const ports = file.has('ports') ? file.ports('ports') : undefined;
+  const page = file.text('page');
+  const requestLog = file.text('requestLog');
+  const workingDir = file.text('workingDir');
+  const server = file.has('server') ? file.requiredTexts('server') : undefined;
+  const component = file.choice('component', COMPONENTS);
+  const operator = file.group('operator', operatorOf);
+  const onlyWith = file.text('onlyWith');
+  const webhookRules = webhookRulesOf(file);
+  const command = file.has('command') ? file.requiredTexts('command') : undefined;
+  const exit = file.group('exit', exitOf);
+  const requiredEnv = file.group('requiredEnv', (group) => ({
+    anyOf: group.requiredTexts('anyOf'),
+    exit: { afterMs: group.duration('after') ?? DEFAULT_START_MS, code: group.number('code', 0, 255) ?? 1, ...messageOf(group) },
+  }));
+  const definition = {
+    aliases,
+    extraPullMs: file.duration('extraPullTime') ?? 0,
+    tlsPorts: file.ports('tlsPorts'),
+    protocol: file.choice('protocol', ['http', 'tcp']) ?? 'http',
+    routes: file.items('routes', routeOf),
+    configuredBy: file.texts('configuredBy'),
+    startMs: file.duration('startTime') ?? DEFAULT_START_MS,
+    memoryBytes: file.quantity('memory') ?? 0,
+    requestMs: file.duration('requestTime') ?? 0,
+    writes: file.items('writes', writeOf),
+    logs: file.items('logs', logEntry),
+    stop: stopOf(file),
+    executables: file.texts('executables'),
+    tools: file.texts('tools'),
+    accounts: file.texts('accounts'),
+    processes: file.texts('processes'),
+    contents: file.choice('contents', ['any', 'none', 'busybox', 'debian']) ?? 'any',
+    args: file.choice('args', ['options', 'command']) ?? 'options',
+    interactive: file.flag('interactive') ?? false,
+    files: file.textMap('files'),
+    env: file.textMap('env'),
+    user: userOf(file),
+    ...(tags === undefined ? {} : { tags }),
+    ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
+    ...(ports === undefined ? {} : { ports }),
+    ...(page === undefined ? {} : { page }),
+    ...(requestLog === undefined ? {} : { requestLog }),
+    ...(server === undefined ? {} : { server }),
+    ...(component === undefined ? {} : { component }),
+    ...(operator === undefined ? {} : { operator }),
+    ...(onlyWith === undefined ? {} : { onlyWith }),
+    ...(webhookRules === undefined ? {} : { webhookRules }),
+    ...(command === undefined ? {} : { command }),
+    ...(workingDir === undefined ? {} : { workingDir }),
+    ...(exit === undefined ? {} : { exit }),
+    ...(requiredEnv === undefined ? {} : { requiredEnv }),
+  } as const;
+  file.rejectUnknownFields();
+  return repository === undefined ? undefined : { repository, ...definition };
+}
+
+function repositoryOf(file: FieldReader, field: string, name: string | undefined): string | undefined {
+  if (name === undefined) return undefined;
+  const reference = parseImageReference(name);
+  const rest = name.slice(name.lastIndexOf('/') + 1);
+  if (reference !== undefined && !/[:@]/.test(rest)) return reference.repository;
+  file.addProblem(
+    field,
+    `must be the name of an image without tag or digest, such as nginx or registry.example.com/shop/api, not "${name}"`,
+  );
+  return undefined;
+}
+
+function tagRule(group: FieldReader): TagRule {
+  return { newest: group.texts('newest'), lines: group.texts('lines'), words: group.texts('words') };
+}
+
+function exitOf(group: FieldReader): ImageExit {
+  return { afterMs: group.duration('after') ?? 0, code: group.number('code', 0, 255) ?? 0, ...messageOf(group) };
+}
+
+function messageOf(group: FieldReader): { readonly message?: string } {
+  const message = group.text('message');
+  return message === undefined ? {} : { message };
+}
+
+function userOf(file: FieldReader): NonNullable<ImageDefinition['user']> {
+  const text = file.text('user');
+  const [, uid, gid = uid] = /^(\d{1,9})(?::(\d{1,9}))?$/.exec(text ?? '') ?? [];
+  if (text !== undefined && uid === undefined)
+    file.addProblem('user', 'must be the number of a user, or those of a user and a group: "101:101"');
+  return { uid: Number(uid ?? 0), gid: Number(gid ?? 0) };
+}
+
+function stopOf(file: FieldReader): ImageDefinition['stop'] {
+  if (file.is('stop', 'ignored')) return 'ignored';
+  const stop = file.group('stop', (group) => ({
+    afterMs: group.duration('after') ?? DEFAULT_STOP.afterMs,
+    code: group.number('code', 0, 255) ?? DEFAULT_STOP.code,
+    logs: group.texts('logs'),
+  }));
+  return stop ?? DEFAULT_STOP;
+}
+
+function routeOf(entry: FieldReader): ImageRoute {
+  return { path: entry.requiredText('path') ?? '', type: entry.text('type') ?? 'text/html', script: entry.requiredText('script') ?? '' };
+}
+
+function writeOf(entry: FieldReader): NeededWrite {
+  const ownerError = entry.text('ownerError');
+  const write = { path: entry.requiredText('path') ?? '', error: entry.requiredText('error') ?? '' };
+  return ownerError === undefined ? write : { ...write, ownerError };
+}
+
+function logEntry(entry: FieldReader): LogEntry {
+  const everyMs = entry.duration('every');
+  const line = entry.requiredText('line') ?? '';
+  const when = entry.group('when', stateOf);
+  return {
+    afterMs: entry.duration('after') ?? 0,
+    line,
+    ...(everyMs === undefined ? {} : { everyMs }),
+    ...(when === undefined ? {} : { when }),
+  };
+}
+
+function stateOf(group: FieldReader): FileState {
+  return { path: group.requiredText('file') ?? '', is: group.choice('is', ['missing', 'readOnly', 'writable']) ?? 'writable' };
+}

@@ -1,0 +1,120 @@
+// Translates a container of a pod's spec into the configuration for the container runtime.
+// Models generateContainerConfig of pkg/kubelet/kuberuntime/kuberuntime_container.go, and security_context.go.
+import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { milliValue } from '../../../api/shared/quantities/quantity.ts';
+import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser } from '../runtime/cri.ts';
+import { containerSecurity } from './container-security.ts';
+import { probedPorts } from './container-probes.ts';
+import { referenceExpander } from './expansion.ts';
+import type { StartAction } from './pod-actions.ts';
+import type { Editable } from '../../../api/shared/object/writable.ts';
+
+const NONE: readonly never[] = [];
+
+export function containerConfig(
+  pod: Pod,
+  { container, init }: StartAction,
+  env: ReadonlyMap<string, string>,
+  attempt: number,
+): ContainerConfig {
+  const declared = (container.ports ?? []).filter((port) => port.protocol !== 'UDP').map((port) => port.containerPort);
+  const ports = [...new Set(declared.concat(probedPorts(container)))];
+  const isJob = (pod.spec.restartPolicy ?? 'Always') !== 'Always' && ports.length === 0;
+  const expand = referenceExpander(env);
+  const user = userOf(pod, container);
+  const security = containerSecurity(pod, container);
+  const {
+    readOnlyRootFilesystem,
+    privileged,
+    allowPrivilegeEscalation,
+    capabilities = privileged === true ? { add: ['ALL'] } : undefined,
+  } = container.securityContext ?? {};
+  const config: Editable<ContainerConfig> = {
+    name: container.name,
+    attempt,
+    image: container.image ?? '',
+    command: container.command?.map(expand) ?? NONE,
+    args: container.args?.map(expand) ?? NONE,
+    env: variablesOf(env),
+    ports,
+    runsToEnd: init ? container.restartPolicy !== 'Always' : isJob,
+    mounts: container.volumeMounts?.map((mount) => mountOf(mount, expand)) ?? NONE,
+    tty: container.tty === true,
+    stdin: container.stdin === true,
+    stdinOnce: container.stdinOnce === true,
+    ...containerResources(container),
+  };
+  if (hasOwnNetwork(pod)) config.hasOwnNetwork = true;
+  if (user !== undefined) config.user = user;
+  if (readOnlyRootFilesystem === true) config.isRootReadOnly = true;
+  if (capabilities !== undefined) config.capabilities = capabilities;
+  if (allowPrivilegeEscalation === false) config.hasNoNewPrivileges = true;
+  if (security !== undefined) config.security = security;
+  if (container.workingDir !== undefined) config.workingDir = container.workingDir;
+  if (container.terminationMessagePath !== undefined) config.terminationMessagePath = container.terminationMessagePath;
+  if (container.terminationMessagePolicy === 'FallbackToLogsOnError') config.usesLogAsMessage = true;
+  return config;
+}
+
+/** Containers without variables of their own have the same map, and so share a list. */
+const variableLists = new WeakMap<ReadonlyMap<string, string>, ContainerConfig['env']>();
+
+function variablesOf(env: ReadonlyMap<string, string>): ContainerConfig['env'] {
+  let list = variableLists.get(env);
+  if (list === undefined) variableLists.set(env, (list = [...env].map(([name, value]) => ({ name, value }))));
+  return list;
+}
+
+function hasOwnNetwork({ spec: { containers, initContainers = [], hostNetwork } }: Pod): boolean {
+  return containers.length === 1 && hostNetwork !== true && !initContainers.some(({ restartPolicy }) => restartPolicy === 'Always');
+}
+
+export function containerResources({ resources: { limits, requests } = {} }: Container): ContainerResources {
+  const cpuLimit = milliValue(limits?.['cpu']) / 1000;
+  const memoryLimitBytes = milliValue(limits?.['memory']) / 1000;
+  return {
+    cpuShares: cpuShares(requests?.['cpu'] ?? limits?.['cpu']),
+    // A limit of 0 is none.
+    ...(cpuLimit === 0 ? {} : { cpuLimit }),
+    ...(memoryLimitBytes === 0 ? {} : { memoryLimitBytes }),
+  };
+}
+
+/** Models MilliCPUToShares of pkg/kubelet/cm/helpers_linux.go. */
+function cpuShares(request: string | undefined): number {
+  return Math.max(2, Math.floor((milliValue(request) * 1024) / 1000));
+}
+
+function mountOf({ name, mountPath, subPath, subPathExpr, readOnly }: VolumeMount, expand: (text: string) => string): CriMount {
+  const inside = subPathExpr === undefined ? subPath : expand(subPathExpr);
+  return {
+    volume: name,
+    path: mountPath,
+    ...(inside === undefined || inside === '' ? {} : { subPath: inside }),
+    ...(readOnly === true ? { isReadOnly: true } : {}),
+  };
+}
+
+/** The container's settings override those of the pod. */
+function userOf({ spec }: Pod, { securityContext: own }: Container): CriUser | undefined {
+  const { securityContext: common } = spec;
+  const uid = own?.runAsUser ?? common?.runAsUser;
+  const gid = own?.runAsGroup ?? common?.runAsGroup;
+  const groups = [...(common?.supplementalGroups ?? []), ...(common?.fsGroup === undefined ? [] : [common.fsGroup])];
+  const isOnlyInTheseGroups = common?.supplementalGroupsPolicy === 'Strict';
+  if (uid === undefined && gid === undefined && groups.length === 0 && !isOnlyInTheseGroups) return undefined;
+  return { groups, isOnlyInTheseGroups, ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }) };
+}
+
+/** Returns an error if the container would run as root although its pod forbids it. Models verifyRunAsNonRoot. */
+export function rootProblem(pod: Pod, container: Container, image: CriImage): string | undefined {
+  const { securityContext: own } = container;
+  const { securityContext: common } = pod.spec;
+  if ((own?.runAsNonRoot ?? common?.runAsNonRoot) !== true) return undefined;
+  const uid = own?.runAsUser ?? common?.runAsUser;
+  if (uid === undefined ? image.uid !== 0 : uid !== 0) return undefined;
+  const { name, namespace = '', uid: podUid } = pod.metadata;
+  const why = uid === 0 ? "container's runAsUser breaks non-root policy" : 'container has runAsNonRoot and image will run as root';
+  return `${why} (pod: "${name}_${namespace}(${podUid})", container: ${container.name})`;
+}

@@ -1,0 +1,190 @@
+// Runs the probes of one container and counts their results. It reports when a probe starts to succeed or fail.
+// Models pkg/kubelet/prober/worker.go.
+import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
+import type { Context, Sim, Task, Timer } from '../../../base/sim/sim.ts';
+import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
+import type { RuntimeClient } from './runtime-client.ts';
+
+export type ProbeKind = 'startup' | 'readiness' | 'liveness';
+
+export interface ProbeHooks {
+  /** A probe failed once. Upstream records an event for each failure. */
+  failed(kind: ProbeKind, output: string, ctx: Context): void;
+  /** A probe could not run, so its result does not count. */
+  errored(kind: ProbeKind, error: string, ctx: Context): void;
+  /** A probe reached its success or failure threshold, and its verdict changed. */
+  changed(kind: ProbeKind, success: boolean, ctx: Context): void;
+}
+
+interface ProbeState {
+  readonly kind: ProbeKind;
+  readonly probe: Probe;
+  /** Startup and readiness probes begin without a verdict, liveness probes with success. */
+  verdict: boolean | undefined;
+  /** Number of consecutive equal results. */
+  equalResults: number;
+  lastResult: boolean | undefined;
+  timer: Timer | undefined;
+}
+
+/** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
+const FOREGROUND_US = 300_000_000;
+
+export class ContainerProbes {
+  readonly #sim: Sim;
+  readonly #runtime: RuntimeClient;
+  readonly #container: CriContainer;
+  readonly #spec: Container;
+  readonly #cause: Context;
+  readonly #hooks: ProbeHooks;
+  readonly #states: readonly ProbeState[];
+  #stopped = false;
+  #onlyReadiness = false;
+
+  constructor(sim: Sim, runtime: RuntimeClient, container: CriContainer, spec: Container, cause: Context, hooks: ProbeHooks) {
+    this.#sim = sim;
+    this.#runtime = runtime;
+    this.#container = container;
+    this.#spec = spec;
+    this.#cause = cause;
+    this.#hooks = hooks;
+    this.#states = [
+      stateOf('startup', spec.startupProbe),
+      stateOf('readiness', spec.readinessProbe),
+      stateOf('liveness', spec.livenessProbe),
+    ].filter((state) => state !== undefined);
+    for (const state of this.#states) this.#arm(state, this.#firstDelayUs(state.probe));
+  }
+
+  get isStarted(): boolean {
+    return this.#has('startup') ? this.#verdict('startup') === true : true;
+  }
+
+  get isReady(): boolean {
+    return this.#has('readiness') ? this.#verdict('readiness') === true : true;
+  }
+
+  /** Stops the startup and liveness probes. The verdict of the startup probe remains. */
+  keepReadiness(): void {
+    this.#onlyReadiness = true;
+    for (const state of this.#states) if (state.kind !== 'readiness') state.timer?.cancel();
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    for (const state of this.#states) state.timer?.cancel();
+  }
+
+  #has(kind: ProbeKind): boolean {
+    return this.#states.some((state) => state.kind === kind);
+  }
+
+  #verdict(kind: ProbeKind): boolean | undefined {
+    return this.#states.find((state) => state.kind === kind)?.verdict;
+  }
+
+  #firstDelayUs(probe: Probe): number {
+    const dueUs = this.#container.startedAtUs + (probe.initialDelaySeconds ?? 0) * 1_000_000;
+    return Math.max(0, dueUs - this.#sim.clock.nowUs);
+  }
+
+  #arm(state: ProbeState, delayUs: number): void {
+    const ctx = this.#context(state, delayUs);
+    state.timer = this.#sim.clock.after(delayUs, ctx.background, () => this.#sim.spawn(this.#probeOnce(state, ctx)));
+  }
+
+  #context(state: ProbeState, delayUs: number): Context {
+    const ageUs = this.#sim.clock.nowUs + delayUs - this.#container.startedAtUs;
+    const awaited = state.kind !== 'liveness' && state.verdict !== true && ageUs < FOREGROUND_US;
+    return awaited ? this.#cause : { span: this.#cause.span, background: true };
+  }
+
+  *#probeOnce(state: ProbeState, ctx: Context): Task<void> {
+    const { kind, probe } = state;
+    // Readiness and liveness probes wait for the startup probe, which ends with its first success.
+    const waits = kind !== 'startup' && !this.isStarted;
+    if (!waits) {
+      const answer = yield* this.#ask(probe, ctx);
+      if (this.#stopped || (this.#onlyReadiness && kind !== 'readiness')) return;
+      if ('error' in answer) this.#hooks.errored(kind, answer.error, ctx);
+      else this.#take(state, answer, ctx);
+      if (kind === 'startup' && state.verdict === true) return;
+      // The container will be stopped. A new container gets new probes.
+      if (kind !== 'readiness' && state.verdict === false) return;
+    }
+    if (!this.#stopped) this.#arm(state, (probe.periodSeconds ?? 10) * 1_000_000);
+  }
+
+  *#ask(probe: Probe, ctx: Context): Task<ProbeResult | { readonly error: string }> {
+    const containerId = this.#container.id;
+    if (probe.exec !== undefined) return yield* this.#run(probe.exec.command ?? [], probe.timeoutSeconds ?? 1, ctx);
+    const problem = portProblem(probe, this.#spec);
+    if (problem !== undefined) return { error: problem };
+    const answered = yield* this.#runtime.call(ctx, 'Probe', { containerId, action: actionOf(probe, this.#spec) });
+    return answered.ok ? answered.value : { error: answered.message };
+  }
+
+  /** Models pkg/probe/exec/exec.go. */
+  *#run(command: readonly string[], timeoutSeconds: number, ctx: Context): Task<ProbeResult | { readonly error: string }> {
+    const request = { containerId: this.#container.id, command, timeoutMs: timeoutSeconds * 1000 };
+    const ended = yield* this.#runtime.call(ctx, 'ExecSync', request);
+    if (ended.ok) return { success: ended.value.exitCode === 0, output: ended.value.output };
+    if (ended.code !== 'DeadlineExceeded') return { error: ended.message };
+    return { success: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s` };
+  }
+
+  #take(state: ProbeState, { success, output }: ProbeResult, ctx: Context): void {
+    const { kind, probe } = state;
+    state.equalResults = state.lastResult === success ? state.equalResults + 1 : 1;
+    state.lastResult = success;
+    if (!success) this.#hooks.failed(kind, output, ctx);
+    const needed = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
+    if (state.equalResults < needed || state.verdict === success) return;
+    state.verdict = success;
+    // A new verdict changes the pod's status, so it continues in the foreground.
+    this.#hooks.changed(kind, success, { span: ctx.span, background: false });
+  }
+}
+
+function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefined {
+  if (probe === undefined) return undefined;
+  return { kind, probe, verdict: kind === 'liveness' ? true : undefined, equalResults: 0, lastResult: undefined, timer: undefined };
+}
+
+/** For a probe or lifecycle hook that connects to a port. */
+export function actionOf(probe: Probe, container: Container): ProbeAction {
+  const { httpGet, grpc, tcpSocket } = probe;
+  if (grpc !== undefined) return { kind: 'grpc', port: grpc.port, service: grpc.service ?? '', timeoutSeconds: probe.timeoutSeconds ?? 1 };
+  if (httpGet === undefined) return { kind: 'tcp', port: portNumber(tcpSocket?.port ?? 0, container) };
+  const { port, path = '/', scheme, host, httpHeaders } = httpGet;
+  return {
+    kind: 'http',
+    port: portNumber(port, container),
+    path,
+    timeoutSeconds: probe.timeoutSeconds ?? 1,
+    ...(httpHeaders === undefined ? {} : { headers: httpHeaders }),
+    scheme: scheme === 'HTTPS' ? 'https' : 'http',
+    ...(host === undefined || host === '' ? {} : { host }),
+  };
+}
+
+/** What is wrong with a port name that the container does not have. Models ResolveContainerPort in pkg/probe/util.go. */
+function portProblem({ httpGet, tcpSocket }: Probe, container: Container): string | undefined {
+  const port = (httpGet ?? tcpSocket)?.port;
+  if (typeof port !== 'string' || portNumber(port, container) > 0) return undefined;
+  return `strconv.Atoi: parsing "${port}": invalid syntax`;
+}
+
+function portNumber(port: number | string, container: Container): number {
+  return typeof port === 'number' ? port : (container.ports?.find((each) => each.name === port)?.containerPort ?? 0);
+}
+
+/** The ports that probes and lifecycle hooks connect to. */
+export function probedPorts(container: Container): readonly number[] {
+  const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
+  return [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].flatMap((handler) => {
+    if (handler === undefined) return [];
+    const port = handler.httpGet?.port ?? handler.tcpSocket?.port ?? ('grpc' in handler ? handler.grpc?.port : undefined);
+    return port === undefined ? [] : [portNumber(port, container)];
+  });
+}

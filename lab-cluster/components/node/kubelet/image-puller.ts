@@ -1,0 +1,120 @@
+// Pulls a container's image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records events.
+// Models pkg/kubelet/images/image_manager.go.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { imageNameProblem, readImageTag } from '../../../api/core/pod/image-reference.ts';
+import type { EventRecorder } from '../../client/event-recorder.ts';
+import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import type { CriImage } from '../runtime/cri.ts';
+import { BackOff } from '../../client/back-off.ts';
+import type { WaitingReason } from './container-status.ts';
+import { goDuration } from '../../../api/shared/time/go-duration.ts';
+import type { RuntimeClient } from './runtime-client.ts';
+
+const FIRST_BACK_OFF_MS = 10_000;
+const MAX_BACK_OFF_MS = 300_000;
+
+export type ImageResult =
+  | { readonly ok: true; readonly image: CriImage; readonly pulled: boolean }
+  | ({ readonly ok: false } & WaitingReason);
+
+export interface ImageRequest {
+  readonly pod: Pod;
+  readonly container: Container;
+  /** `spec.containers{web}`: the part of the pod that events refer to. */
+  readonly fieldPath: string;
+}
+
+export class ImagePuller {
+  readonly #sim: Sim;
+  readonly #runtime: RuntimeClient;
+  readonly #recorder: EventRecorder;
+  readonly #onPulled: () => void;
+  readonly #backOff = new BackOff(FIRST_BACK_OFF_MS, MAX_BACK_OFF_MS);
+  readonly #lastErrors = new Map<string, string>();
+  readonly #waitingPulls: ((value: unknown) => void)[] = [];
+  #pulling = false;
+
+  /** Calls `onPulled` when the images on the node have changed. */
+  constructor(sim: Sim, runtime: RuntimeClient, recorder: EventRecorder, onPulled: () => void) {
+    this.#sim = sim;
+    this.#runtime = runtime;
+    this.#recorder = recorder;
+    this.#onPulled = onPulled;
+  }
+
+  *ensure(ctx: Context, request: ImageRequest): Task<ImageResult> {
+    const name = request.container.image ?? '';
+    const policy = request.container.imagePullPolicy ?? 'IfNotPresent';
+    if (readImageTag(name) === undefined) {
+      const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": ${imageNameProblem(name)}`;
+      this.#recordEvent(ctx, request, 'Warning', 'InspectFailed', message);
+      return { ok: false, reason: 'InvalidImageName', message };
+    }
+    const status = yield* this.#runtime.call(ctx, 'ImageStatus', { image: name });
+    if (!status.ok) return { ok: false, reason: 'ImageInspectError', message: `Failed to inspect image "${name}": ${status.message}` };
+    const present = status.value;
+    if (present !== undefined && policy !== 'Always') {
+      this.#recordEvent(ctx, request, 'Normal', 'Pulled', `Container image "${name}" already present on machine`);
+      return { ok: true, image: present, pulled: false };
+    }
+    if (policy === 'Never') {
+      const message = `Container image "${name}" is not present with pull policy of Never`;
+      this.#recordEvent(ctx, request, 'Warning', 'ErrImageNeverPull', message);
+      return { ok: false, reason: 'ErrImageNeverPull', message };
+    }
+    const key = `${request.pod.metadata.uid}_${name}`;
+    if (this.#backOff.isWaiting(key, this.#sim.clock.nowUs)) {
+      const text = `Back-off pulling image "${name}"`;
+      this.#recordEvent(ctx, request, 'Normal', 'BackOff', text);
+      return { ok: false, reason: 'ImagePullBackOff', message: `${text}: ErrImagePull: ${this.#lastErrors.get(key) ?? ''}` };
+    }
+    this.#recordEvent(ctx, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
+    return yield* this.#pull(ctx, request, name, key);
+  }
+
+  *#pull(ctx: Context, request: ImageRequest, name: string, key: string): Task<ImageResult> {
+    const requestedUs = this.#sim.clock.nowUs;
+    yield* this.#takeTurn();
+    const beganUs = this.#sim.clock.nowUs;
+    const pulled = yield* this.#runtime.call(ctx, 'PullImage', { image: name });
+    this.#endTurn();
+    const nowUs = this.#sim.clock.nowUs;
+    if (!pulled.ok) {
+      this.#backOff.next(key, nowUs, nowUs);
+      this.#lastErrors.set(key, pulled.message);
+      this.#recordEvent(ctx, request, 'Warning', 'Failed', `Failed to pull image "${name}": ${pulled.message}`);
+      return { ok: false, reason: 'ErrImagePull', message: pulled.message };
+    }
+    this.#backOff.forget(key);
+    this.#lastErrors.delete(key);
+    const took = goDuration((nowUs - beganUs) / 1000);
+    const waited = goDuration((nowUs - requestedUs) / 1000);
+    const size = `Image size: ${pulled.value.sizeBytes} bytes.`;
+    this.#recordEvent(
+      ctx,
+      request,
+      'Normal',
+      'Pulled',
+      `Successfully pulled image "${name}" in ${took} (${waited} including waiting). ${size}`,
+    );
+    this.#onPulled();
+    return { ok: true, image: pulled.value, pulled: true };
+  }
+
+  /** Waits until all earlier pulls have finished. */
+  *#takeTurn(): Task<void> {
+    if (this.#pulling) yield (resume) => this.#waitingPulls.push(resume);
+    this.#pulling = true;
+  }
+
+  #endTurn(): void {
+    const next = this.#waitingPulls.shift();
+    if (next === undefined) this.#pulling = false;
+    else next(undefined);
+  }
+
+  #recordEvent(ctx: Context, { pod, fieldPath }: ImageRequest, type: 'Normal' | 'Warning', reason: string, message: string): void {
+    this.#recorder.event(ctx, pod, type, reason, message, { fieldPath });
+  }
+}

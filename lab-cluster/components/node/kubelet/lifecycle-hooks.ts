@@ -1,0 +1,66 @@
+// Runs the lifecycle hooks of containers: postStart after the start, preStop before SIGTERM.
+// Models pkg/kubelet/lifecycle/handlers.go, and executePreStopHook of pkg/kubelet/kuberuntime/kuberuntime_container.go.
+import type { Container, LifecycleHandler } from '../../../api/core/pod/spec/container.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import { Promised, sleep } from '../../../base/sim/task.ts';
+import type { CriContainer } from '../runtime/cri.ts';
+import { actionOf } from './container-probes.ts';
+import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
+
+/** The shortest time between SIGTERM and SIGKILL, even with `--force` or after a long hook. */
+export const MIN_GRACE_MS = 2_000;
+
+/** Returns why the hook has failed, or undefined. */
+export function* runHook(
+  kubelet: Kubelet,
+  { id }: CriContainer,
+  spec: Container,
+  handler: LifecycleHandler,
+  ctx: Context,
+): Task<string | undefined> {
+  const { exec, sleep: pause } = handler;
+  if (pause !== undefined) {
+    yield* sleep(kubelet.sim, pause.seconds * 1000, ctx.background);
+    return undefined;
+  }
+  if (exec !== undefined) {
+    const command = exec.command ?? [];
+    const ended = yield* kubelet.runtime.call(ctx, 'ExecSync', { containerId: id, command });
+    if (!ended.ok) return ended.message;
+    const { exitCode, output } = ended.value;
+    return exitCode === 0 ? undefined : `command '${command.join(' ')}' exited with ${exitCode}: ${output}`;
+  }
+  const answered = yield* kubelet.runtime.call(ctx, 'Probe', { containerId: id, action: actionOf(withUserAgent(handler), spec) });
+  if (!answered.ok) return answered.message;
+  // Any answer of the server counts, whatever its status.
+  return answered.value.success || answered.value.output.startsWith('HTTP') ? undefined : answered.value.output;
+}
+
+function withUserAgent(handler: LifecycleHandler): LifecycleHandler {
+  const { httpGet } = handler;
+  const given = httpGet?.httpHeaders ?? [];
+  if (httpGet === undefined || given.some(({ name }) => name.toLowerCase() === 'user-agent')) return handler;
+  return { httpGet: { ...httpGet, httpHeaders: [{ name: 'User-Agent', value: 'kube-lifecycle/1.34' }, ...given] } };
+}
+
+/** Runs the preStop hook, for as long as the grace period allows. Returns what is left of the grace period. */
+export function* runPreStop(kubelet: Kubelet, { pod }: PodWorker, container: CriContainer, graceMs: number, ctx: Context): Task<number> {
+  const { containers, initContainers = [] } = pod.spec;
+  const spec = [...containers, ...initContainers].find(({ name }) => name === container.name);
+  const handler = spec?.lifecycle?.preStop;
+  if (spec === undefined || handler === undefined) return graceMs;
+  const { clock } = kubelet.sim;
+  const startUs = clock.nowUs;
+  const done = new Promised<string | undefined>();
+  const timer = clock.after(graceMs * 1000, ctx.background, () => done.settle(undefined));
+  kubelet.sim.spawn(
+    (function* (): Task<void> {
+      done.settle(yield* runHook(kubelet, container, spec, handler, ctx));
+    })(),
+  );
+  const error = yield* done.wait();
+  timer.cancel();
+  const fieldPath = fieldPathOf(pod, container.name);
+  if (error !== undefined) kubelet.recorder.event(ctx, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', { fieldPath });
+  return Math.max(MIN_GRACE_MS, graceMs - (clock.nowUs - startUs) / 1000);
+}

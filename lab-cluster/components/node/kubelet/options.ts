@@ -1,0 +1,31 @@
+// The start options of a kubelet, like its command-line flags.
+import type { Transport } from '../../client/client.ts';
+import type { Machine } from '../../../base/sim/machine.ts';
+import type { Context } from '../../../base/sim/sim.ts';
+import type { Network } from '../../../unix/network.ts';
+import type { NodeDriver } from '../storage-driver.ts';
+
+export interface KubeletOptions {
+  readonly nodeName: string;
+  readonly transport: Transport;
+  /** Address of the node's container runtime. */
+  readonly runtimeAddress: string;
+  /** For a machine with more CPUs than the others. */
+  readonly capacity?: { readonly cpu: string };
+  /** The network of the node, for requests of the kubelet itself. */
+  readonly network?: (cause: Context) => Network;
+  /** The machine of the node with this name or address, if this machine reaches it. */
+  readonly reach?: (host: string) => Machine | undefined;
+  /** Labels besides those of every node (`--node-labels`): zone, role. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** `--register-with-taints`. */
+  readonly taints?: readonly {
+    readonly key: string;
+    readonly value?: string;
+    readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
+  }[];
+  /** The node's id at the cloud provider, if the cluster has one. */
+  readonly providerId?: string;
+  /** The storage drivers that are installed on the node. */
+  readonly storageDrivers?: readonly NodeDriver[];
+}

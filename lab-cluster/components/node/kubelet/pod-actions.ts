@@ -1,0 +1,145 @@
+// Computes which containers of a pod to start and to kill, from its spec and what runs now. Pure functions: pod-run.ts acts on the result.
+// Models pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
+import { newEphemeralContainers } from './ephemeral-containers.ts';
+import { newestContainer, newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
+
+export interface PodActions {
+  readonly sandbox: CriSandbox | undefined;
+  /** The number of earlier sandboxes, for a new sandbox. */
+  readonly sandboxAttempt: number;
+  readonly start: readonly StartAction[];
+  readonly kill: readonly KillAction[];
+  /** All containers have ended and none will restart. */
+  readonly ended: boolean;
+}
+
+export interface StartAction {
+  readonly container: Container;
+  readonly init: boolean;
+}
+
+export interface KillAction {
+  readonly container: CriContainer;
+  /** The text of the event. */
+  readonly message: string;
+  /** Set if the pod's image changed. The new container starts at once, regardless of the restart policy. */
+  readonly replacement?: Container;
+}
+
+export interface ActionInputs {
+  readonly pod: Pod;
+  readonly runtime: RuntimePod;
+  /** Containers that failed a probe, by id. */
+  readonly unhealthy: ReadonlyMap<string, string>;
+  isStarted(container: CriContainer): boolean;
+  /** Whether a running container must start again to get its new resources. */
+  restartsToResize(container: Container, running: CriContainer): boolean;
+}
+
+export function computePodActions(inputs: ActionInputs): PodActions {
+  const { pod, runtime } = inputs;
+  const sandbox = readySandbox(runtime);
+  const newest = newestSandbox(runtime);
+  const sandboxAttempt = newest === undefined ? 0 : newest.config.attempt + 1;
+  const kill = killsOf(inputs);
+  if (sandbox === undefined && newest !== undefined) return { sandbox, sandboxAttempt, kill, ...beginAgain(inputs) };
+  const init = nextInit(sandbox === undefined || runtime.sandboxes.length === 1 ? inputs : within(sandbox, inputs));
+  if (init.failed) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
+  const debuggers = sandbox === undefined ? [] : newEphemeralContainers(pod, runtime).map((container) => ({ container, init: false }));
+  const start: StartAction[] = [...debuggers, ...init.start.map((container) => ({ container, init: true }))];
+  if (init.done) {
+    const due = pod.spec.containers.filter((container) => isDue(inputs, container));
+    for (const container of due) start.push({ container, init: false });
+    for (const { replacement } of kill) if (replacement !== undefined) start.push({ container: replacement, init: false });
+    const running = pod.spec.containers.some((container) => newestContainer(runtime, container.name)?.state === 'running');
+    if (due.length === 0 && !running) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
+  }
+  return { sandbox, sandboxAttempt, start, kill, ended: false };
+}
+
+/** Running containers that failed a probe, or whose image differs from the pod's spec. */
+function killsOf({ pod, runtime, unhealthy, restartsToResize }: ActionInputs): readonly KillAction[] {
+  const kills: KillAction[] = [];
+  for (const container of runtime.containers) {
+    if (container.state !== 'running') continue;
+    const message = unhealthy.get(container.id);
+    const wanted = pod.spec.containers.find((each) => each.name === container.name);
+    if (message !== undefined) kills.push({ container, message });
+    else if (wanted !== undefined && wanted.image !== container.userSpecifiedImage) {
+      kills.push({ container, message: `Container ${container.name} definition changed, will be restarted`, replacement: wanted });
+    } else if (wanted !== undefined && restartsToResize(wanted, container)) {
+      kills.push({ container, message: `Container ${container.name} resize requires restart`, replacement: wanted });
+    }
+  }
+  return kills;
+}
+
+interface InitPlan {
+  readonly start: readonly Container[];
+  readonly done: boolean;
+  readonly failed: boolean;
+}
+
+/** Init containers run one after another. Sidecars among them keep running. */
+function nextInit(inputs: ActionInputs): InitPlan {
+  const { pod, runtime } = inputs;
+  const restarts: Container[] = [];
+  for (const container of pod.spec.initContainers ?? []) {
+    const newest = newestContainer(runtime, container.name);
+    if (container.restartPolicy === 'Always') {
+      if (newest?.state === 'running') {
+        if (inputs.isStarted(newest)) continue;
+        return { start: restarts, done: false, failed: false };
+      }
+      if (newest !== undefined && hasStartedMain(inputs)) restarts.push(container);
+      else return { start: [...restarts, container], done: false, failed: false };
+      continue;
+    }
+    if (newest?.state === 'exited' && newest.exitCode === 0) continue;
+    if (newest?.state === 'running' || newest?.state === 'created') return { start: restarts, done: false, failed: false };
+    if (newest !== undefined && pod.spec.restartPolicy === 'Never') return { start: [], done: false, failed: true };
+    return { start: [...restarts, container], done: false, failed: false };
+  }
+  return { start: restarts, done: true, failed: false };
+}
+
+/** A pod whose sandbox has ended, for example in a reboot, gets a new one and begins with its first init container. */
+function beginAgain({ pod, runtime }: ActionInputs): Pick<PodActions, 'start' | 'ended'> {
+  const { containers, initContainers: [first] = [], restartPolicy } = pod.spec;
+  if (restartPolicy === 'Never' && runtime.containers.length > 0) return { start: [], ended: true };
+  const hasSucceeded = ({ name }: Container): boolean => {
+    const newest = newestContainer(runtime, name);
+    return newest?.state === 'exited' && newest.exitCode === 0;
+  };
+  const due = restartPolicy === 'OnFailure' ? containers.filter((container) => !hasSucceeded(container)) : containers;
+  if (due.length === 0) return { start: [], ended: true };
+  const start = first === undefined ? due.map((container) => ({ container, init: false })) : [{ container: first, init: true }];
+  return { start, ended: false };
+}
+
+/** Init containers of an earlier sandbox do not count. */
+function within(sandbox: CriSandbox, inputs: ActionInputs): ActionInputs {
+  const containers = inputs.runtime.containers.filter(({ sandboxId }) => sandboxId === sandbox.id);
+  return { ...inputs, runtime: { ...inputs.runtime, containers } };
+}
+
+/** Whether a main container has ever started. After that, a sidecar that ends restarts while the main containers run. */
+function hasStartedMain({ pod, runtime }: ActionInputs): boolean {
+  return hasRun(runtime, pod.spec.containers);
+}
+
+function hasRun(runtime: RuntimePod, containers: readonly Container[]): boolean {
+  return containers.some((container) => newestContainer(runtime, container.name) !== undefined);
+}
+
+function isDue({ pod, runtime }: ActionInputs, container: Container): boolean {
+  const newest = newestContainer(runtime, container.name);
+  // The kubelet or the runtime may have died before it started a created container. Models ShouldContainerBeRestarted.
+  if (newest === undefined || newest.state === 'created') return true;
+  if (newest.state === 'running') return false;
+  const policy = pod.spec.restartPolicy ?? 'Always';
+  return policy === 'Always' || (policy === 'OnFailure' && newest.exitCode !== 0);
+}

@@ -1,0 +1,136 @@
+// Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
+// Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import type { CriSandbox } from '../runtime/cri.ts';
+import type { WaitingReason } from './container-status.ts';
+import { containerConfig, rootProblem } from './container-config.ts';
+import { makeEnvironment } from './environment.ts';
+import { processTarget } from './ephemeral-containers.ts';
+import { goDuration } from '../../../api/shared/time/go-duration.ts';
+import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
+import { runHook } from './lifecycle-hooks.ts';
+import type { StartAction } from './pod-actions.ts';
+import { newestContainer, previousContainer } from './pod-cache.ts';
+import { withoutEntry } from './rare-map.ts';
+
+export type StartResult = { readonly ok: true; readonly text: string } | ({ readonly ok: false } & WaitingReason);
+
+/** The first restart happens at once. Then the delay doubles with each failure, from the first to the maximum value. */
+export const CRASH_FIRST_MS = 10_000;
+export const CRASH_MAX_MS = 300_000;
+/** The number of earlier instances to keep, because the pod's status and `kubectl logs --previous` show them. */
+const MAX_EARLIER_INSTANCES = 1;
+
+export function* startContainer(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  sandbox: CriSandbox,
+  action: StartAction,
+  ctx: Context,
+): Task<StartResult> {
+  const { container, init } = action;
+  const { pod } = worker;
+  const fieldPath = fieldPathOf(pod, container.name);
+  const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
+    kubelet.recorder.event(ctx, pod, type, reason, message, { fieldPath });
+
+  const waiting = crashBackOff(kubelet, worker, action, ctx);
+  if (waiting !== undefined) return waiting;
+
+  const epoch = worker.epoch;
+  worker.interruptible = true;
+  const image = yield* kubelet.puller.ensure(ctx, { pod, container, fieldPath });
+  if (worker.epoch !== epoch) return { ok: false, reason: '', message: '' };
+  worker.interruptible = false;
+  if (!image.ok) {
+    recordEvent('Warning', 'Failed', `Error: ${image.reason}`);
+    return image;
+  }
+  const services = yield* kubelet.serviceVariables.of(pod);
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp });
+  const target = processTarget(kubelet.cache.get(worker.uid), container);
+  const cannotTarget = 'problem' in target ? target.problem : undefined;
+  const problem = environment.ok ? (rootProblem(pod, container, image.image) ?? cannotTarget) : environment.message;
+  if (!environment.ok || problem !== undefined) {
+    recordEvent('Warning', 'Failed', `Error: ${problem}`);
+    return { ok: false, reason: 'CreateContainerConfigError', message: problem ?? '' };
+  }
+  const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
+  const attempt = previous === undefined ? attemptAfterReboot(worker, action) : previous.attempt + 1;
+  const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target);
+  const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
+  if (!created.ok) {
+    recordEvent('Warning', 'Failed', `Error: ${created.description}`);
+    return { ok: false, reason: 'CreateContainerError', message: created.description };
+  }
+  kubelet.cache.putContainer(created.value);
+  recordEvent('Normal', 'Created', `Created container: ${container.name}`);
+  const started = yield* kubelet.runtime.call(ctx, 'StartContainer', { containerId: created.value.id });
+  if (!started.ok) {
+    recordEvent('Warning', 'Failed', `Error: ${started.description}`);
+    return { ok: false, reason: 'RunContainerError', message: started.description };
+  }
+  kubelet.cache.putContainer(started.value);
+  recordEvent('Normal', 'Started', `Started container ${container.name}`);
+  const { postStart } = container.lifecycle ?? {};
+  const hookError = postStart === undefined ? undefined : yield* runHook(kubelet, started.value, container, postStart, ctx);
+  if (hookError !== undefined) {
+    recordEvent('Warning', 'FailedPostStartHook', 'PostStartHook failed');
+    recordEvent('Normal', 'Killing', 'FailedPostStartHook');
+    const timeoutMs = (pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
+    yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: started.value.id, timeoutMs });
+    return { ok: false, reason: 'PostStartHookError', message: hookError };
+  }
+  if (previous !== undefined) yield* removeOldInstances(kubelet, worker, container.name, ctx);
+  return { ok: true, text: `${init ? 'init container' : 'container'} ${container.name}` };
+}
+
+/** Returns an error if the container must wait longer before its restart, counted from its last end. Models doBackOff. */
+function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, ctx: Context): StartResult | undefined {
+  const { container } = action;
+  const { pod } = worker;
+  const runtime = kubelet.cache.get(worker.uid);
+  const newest = newestContainer(runtime, container.name);
+  // Upstream restarts a container in the pass that killed it after a failed probe. That pass knows only how the one before it ended.
+  const wasKilled = newest !== undefined && worker.unhealthy.has(newest.id);
+  const last = wasKilled ? previousContainer(runtime, container.name, newest.attempt) : newest;
+  if (last?.state !== 'exited') return undefined;
+  const nowUs = kubelet.sim.clock.nowUs;
+  // A new image resets the back-off.
+  const key = `${worker.uid}/${container.name}/${container.image ?? ''}`;
+  if (!kubelet.crashBackOff.isWaitingSince(key, last.finishedAtUs, nowUs)) {
+    kubelet.crashBackOff.next(key, last.finishedAtUs, nowUs);
+    return undefined;
+  }
+  const { name, namespace = '', uid } = pod.metadata;
+  const podName = `${name}_${namespace}(${uid})`;
+  const fieldPath = fieldPathOf(pod, container.name);
+  kubelet.recorder.event(ctx, pod, 'Warning', 'BackOff', `Back-off restarting failed container ${container.name} in pod ${podName}`, {
+    fieldPath,
+  });
+  const delay = goDuration(kubelet.crashBackOff.delayMs(key));
+  return {
+    ok: false,
+    reason: 'CrashLoopBackOff',
+    message: `back-off ${delay} restarting failed container=${container.name} pod=${podName}`,
+  };
+}
+
+/** Continues the restart count from the pod's status, because the runtime no longer has the container. */
+function attemptAfterReboot({ reported }: PodWorker, { container, init }: StartAction): number {
+  const statuses = (init ? reported.initContainerStatuses : reported.containerStatuses) ?? [];
+  const status = statuses.find((each) => each.name === container.name);
+  return status?.containerID === undefined ? 0 : status.restartCount + 1;
+}
+
+function* removeOldInstances(kubelet: Kubelet, worker: PodWorker, name: string, ctx: Context): Task<void> {
+  // The newest instance may have ended already.
+  const earlier = kubelet.cache
+    .get(worker.uid)
+    .containers.filter((each) => each.name === name)
+    .slice(0, -1);
+  for (const container of earlier.slice(0, Math.max(0, earlier.length - MAX_EARLIER_INSTANCES))) {
+    yield* kubelet.runtime.call(ctx, 'RemoveContainer', { containerId: container.id });
+    worker.unhealthy = withoutEntry(worker.unhealthy, container.id);
+  }
+}

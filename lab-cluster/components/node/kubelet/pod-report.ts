@@ -1,0 +1,112 @@
+// Reports a pod's status when it changes, and starts and stops the probes of its containers.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { ContainerState, PodStatus } from '../../../api/core/pod/types.ts';
+import type { Context } from '../../../base/sim/sim.ts';
+import type { CriContainer } from '../runtime/cri.ts';
+import { runtimeOf } from '../runtime/products/registry.ts';
+import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
+import { ContainerProbes, type ProbeKind } from './container-probes.ts';
+import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
+import { generatePodStatus } from './pod-status.ts';
+import { setPodStatus } from './status-manager.ts';
+import { statusPatch } from './status-patch.ts';
+import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
+
+/** Sends the status if it changed. Returns a description of it for the trace, or an empty text. */
+export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): string {
+  const previous = worker.wanted ?? worker.reported;
+  const status = generatePodStatus({
+    pod: worker.pod,
+    previous,
+    runtime: kubelet.cache.get(worker.uid),
+    waiting: worker.waiting,
+    verdicts: { isStarted: (container) => isStarted(worker, container), isReady: (container) => isReady(worker, container) },
+    terminal,
+    evicted: worker.evicted?.message,
+    resize: worker.resize?.pending,
+    resizing: worker.resizing,
+    hostIp: kubelet.hostIp,
+    runtimeName: runtimeOf(kubelet.sim.machine).name,
+    now: kubelet.sim.clock,
+  });
+  if (worker.gone) return '';
+  if (isPastDeadline(worker.pod, previous, kubelet.sim.clock)) {
+    kubelet.recorder.event(ctx, worker.pod, 'Normal', deadlineExceeded.reason, deadlineExceeded.message);
+  }
+  const patch = statusPatch(worker.mirrorUid ?? worker.uid, previous, status);
+  if (patch === undefined) return '';
+  setPodStatus(kubelet, worker, status, ctx, previous === worker.reported ? patch : undefined);
+  return `status ${status.phase ?? ''}: ${describeContainers(status)}`;
+}
+
+export function isStarted(worker: PodWorker, container: CriContainer): boolean {
+  return worker.probes.get(container.id)?.isStarted ?? true;
+}
+
+function isReady(worker: PodWorker, container: CriContainer): boolean {
+  return worker.probes.get(container.id)?.isReady ?? true;
+}
+
+/** Starts the probes of running containers and stops those of ended ones. */
+export function updateProbes(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  const { containers } = kubelet.cache.get(worker.uid);
+  for (const [id, probes] of worker.probes) {
+    if (containers.some((container) => container.id === id && container.state === 'running')) continue;
+    probes.stop();
+    worker.probes = withoutEntry(worker.probes, id);
+  }
+  for (const container of containers) {
+    if (container.state !== 'running' || worker.probes.has(container.id)) continue;
+    const spec = specOf(worker, container.name);
+    if (spec === undefined || (spec.livenessProbe ?? spec.readinessProbe ?? spec.startupProbe) === undefined) continue;
+    worker.probes = withEntry(worker.probes, container.id, startProbes(kubelet, worker, container, spec, ctx));
+  }
+}
+
+/** For a pod that is being stopped: its containers no longer restart, but readiness still matters. Models StopLivenessAndStartup. */
+export function probeReadinessOnly(worker: PodWorker): void {
+  for (const probes of worker.probes.values()) probes.keepReadiness();
+}
+
+export function stopProbes(worker: PodWorker): void {
+  for (const probes of worker.probes.values()) probes.stop();
+  worker.probes = emptyMap();
+}
+
+function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContainer, spec: Container, ctx: Context): ContainerProbes {
+  const fieldPath = fieldPathOf(worker.pod, spec.name);
+  const complain = (cause: Context, message: string): void =>
+    kubelet.recorder.event(cause, worker.pod, 'Warning', 'Unhealthy', message, { fieldPath });
+  return new ContainerProbes(kubelet.sim, kubelet.runtime, container, spec, ctx, {
+    failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
+    errored: (kind, error, cause) => complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
+    changed: (kind, success, cause) => {
+      if (!success && kind !== 'readiness') {
+        const outlook = worker.pod.spec.restartPolicy === 'Never' ? '' : ', will be restarted';
+        worker.unhealthy = withEntry(worker.unhealthy, container.id, `Container ${spec.name} failed ${kind} probe${outlook}`);
+      }
+      if (worker.stage === 'stopping') reportStatus(kubelet, worker, cause);
+      else if (!(success && kind === 'liveness')) kubelet.sync(worker, cause);
+    },
+  });
+}
+
+const titles: Readonly<Record<ProbeKind, string>> = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' };
+
+function specOf(worker: PodWorker, name: string): Container | undefined {
+  const { containers, initContainers = [] } = worker.pod.spec;
+  return containers.find((container) => container.name === name) ?? initContainers.find((container) => container.name === name);
+}
+
+function describeContainers(status: PodStatus): string {
+  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  return all
+    .map(({ name, state, ready }) => `${name} ${describeState(state)}${ready && state?.running !== undefined ? ' and ready' : ''}`)
+    .join(', ');
+}
+
+function describeState(state: ContainerState | undefined): string {
+  if (state?.running !== undefined) return 'running';
+  if (state?.terminated !== undefined) return `ended (${state.terminated.reason ?? ''}, exit code ${state.terminated.exitCode})`;
+  return `waiting (${state?.waiting?.reason ?? ''})`;
+}

@@ -1,0 +1,119 @@
+// Changes the resources of running containers. A pod keeps its present resources until its node can give it the new ones.
+// Models pkg/kubelet/allocation/allocation_manager.go, and computePodResizeAction of pkg/kubelet/kuberuntime.
+import { podRequests } from '../../../api/core/pod/pod-resources.ts';
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import type { ResourceRequirements } from '../../../api/shared/quantities/resource-list.ts';
+import { milliValue } from '../../../api/shared/quantities/quantity.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import type { CriContainer } from '../runtime/cri.ts';
+import { resourcesShort } from './admission.ts';
+import { containerResources } from './container-config.ts';
+import type { Kubelet, PodWorker } from './kubelet-state.ts';
+import type { PendingResize } from './refusals.ts';
+
+/** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
+export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod): Pod {
+  const present = worker.pod;
+  worker.resize = undefined;
+  if (wanted.spec === present.spec || !worker.admitted || hasSameResources(wanted, present)) return wanted;
+  const pending = pendingOf(kubelet, worker, wanted);
+  if (pending === undefined) {
+    worker.resizing = true;
+    return wanted;
+  }
+  worker.resize = { wanted, pending };
+  const containers = wanted.spec.containers.map((container, index) => withResourcesOf(container, present.spec.containers[index]));
+  return { ...wanted, spec: { ...wanted.spec, containers } };
+}
+
+/** A new kubelet learns from the pod's status which resources its containers have. */
+export function resumeResize(kubelet: Kubelet, worker: PodWorker): void {
+  const { pod } = worker;
+  if (pod.status.conditions?.some(({ type }) => type.startsWith('PodResize')) !== true) return;
+  const containers = pod.spec.containers.map((container) => {
+    const actual = pod.status.containerStatuses?.find(({ name }) => name === container.name)?.resources;
+    return withResourcesOf(container, { ...container, resources: (actual ?? container.resources ?? {}) as ResourceRequirements });
+  });
+  worker.pod = { ...pod, spec: { ...pod.spec, containers } };
+  worker.pod = allocate(kubelet, worker, pod);
+}
+
+/** When a pod has ended, others may get what they have waited for. */
+export function retryResizes(kubelet: Kubelet, ctx: Context): void {
+  for (const worker of kubelet.workers.values()) {
+    if (worker.resize?.pending.reason !== 'Deferred') continue;
+    worker.pod = allocate(kubelet, worker, worker.resize.wanted);
+    if (worker.resize === undefined) kubelet.sync(worker, ctx);
+  }
+}
+
+function pendingOf(kubelet: Kubelet, worker: PodWorker, wanted: Pod): PendingResize | undefined {
+  const capacity = kubelet.allocatable;
+  const requests = podRequests(wanted.spec);
+  for (const [resource, unit] of [
+    ['memory', 1000],
+    ['cpu', 1],
+  ] as const) {
+    const requested = (requests[resource] ?? 0) / unit;
+    const available = milliValue(capacity[resource]) / unit;
+    if (requested > available)
+      return {
+        reason: 'Infeasible',
+        message: `Node didn't have enough capacity: ${resource}, requested: ${requested}, capacity: ${available}`,
+      };
+  }
+  const short = resourcesShort(kubelet, worker, wanted);
+  return short && { reason: 'Deferred', message: short.message };
+}
+
+function hasSameResources({ spec: next }: Pod, { spec: previous }: Pod): boolean {
+  return next.containers.every(({ resources }, index) => deepEqual(resources, previous.containers[index]?.resources));
+}
+
+function withResourcesOf(container: Container, previous: Container | undefined): Container {
+  const { resources: _, ...rest } = container;
+  return previous?.resources === undefined ? rest : { ...rest, resources: previous.resources };
+}
+
+/** What a running container must get. `restarts`: it can get it only when it starts again. */
+export function resizeOf(container: Container, running: CriContainer): { readonly restarts: boolean } | undefined {
+  if (running.config === undefined) return undefined;
+  const next = containerResources(container);
+  const { cpuShares, cpuLimit, memoryLimitBytes } = running.config;
+  const cpuChanges = next.cpuShares !== cpuShares || next.cpuLimit !== cpuLimit;
+  const memoryChanges = next.memoryLimitBytes !== memoryLimitBytes;
+  if (!cpuChanges && !memoryChanges) return undefined;
+  const mustRestart = (resource: string): boolean =>
+    container.resizePolicy?.some(({ resourceName, restartPolicy }) => resourceName === resource && restartPolicy === 'RestartContainer') ===
+    true;
+  return { restarts: (cpuChanges && mustRestart('cpu')) || (memoryChanges && mustRestart('memory')) };
+}
+
+/** Gives running containers their new resources, if they need no restart for that. */
+export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
+  let isComplete = true;
+  for (const running of kubelet.cache.get(worker.uid).containers) {
+    const container = worker.pod.spec.containers.find(({ name }) => name === running.name);
+    const change = container && running.state === 'running' ? resizeOf(container, running) : undefined;
+    if (change === undefined || container === undefined) continue;
+    if (change.restarts) {
+      isComplete = false;
+      continue;
+    }
+    const resources = containerResources(container);
+    const updated = yield* kubelet.runtime.call(ctx, 'UpdateContainerResources', { containerId: running.id, resources });
+    if (updated.ok) kubelet.cache.replaceContainer(updated.value);
+    else isComplete = false;
+  }
+  if (!isComplete) return;
+  worker.resizing = false;
+  kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeCompleted(worker.pod));
+  kubelet.lifecycle.mark(worker.uid, ctx);
+}
+
+function resizeCompleted({ spec }: Pod): string {
+  const summary = spec.containers.map(({ name, resources }) => ({ name, resources: resources ?? {} }));
+  return `Pod resize completed: ${JSON.stringify({ containers: summary })}`;
+}

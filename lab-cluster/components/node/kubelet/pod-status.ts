@@ -1,0 +1,216 @@
+// Computes a pod's status, with its phase and conditions, from the statuses of its containers. Pure functions.
+// Models pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
+import type { ContainerStatus, Pod, PodPhase, PodStatus } from '../../../api/core/pod/types.ts';
+import type { Condition } from '../../../api/shared/object/object.ts';
+import type { Now } from '../../../base/sim/sim.ts';
+import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
+import { containerStatus, type ContainerVerdicts, type WaitingReason } from './container-status.ts';
+import { ephemeralStatuses } from './ephemeral-containers.ts';
+import type { PendingResize } from './refusals.ts';
+import { newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
+import type { Editable } from '../../../api/shared/object/writable.ts';
+
+export interface PodStatusInputs {
+  readonly pod: Pod;
+  /** The last reported status. Unchanged conditions keep their transition times. */
+  readonly previous: PodStatus;
+  readonly runtime: RuntimePod;
+  readonly waiting: ReadonlyMap<string, WaitingReason>;
+  readonly verdicts: ContainerVerdicts;
+  /** True after all containers have stopped permanently. */
+  readonly terminal: boolean;
+  /** Why the kubelet evicts the pod. */
+  readonly evicted: string | undefined;
+  readonly resize: PendingResize | undefined;
+  /** The containers do not have their new resources yet. */
+  readonly resizing: boolean;
+  readonly hostIp: string;
+  readonly runtimeName: string;
+  readonly now: Now;
+}
+
+export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
+  const { pod, previous, runtime, hostIp, now } = inputs;
+  const { spec } = pod;
+  const waitingFor = (spec.initContainers?.length ?? 0) > 0 ? 'PodInitializing' : 'ContainerCreating';
+  const common = {
+    runtime,
+    waiting: inputs.waiting,
+    verdicts: inputs.verdicts,
+    calendar: now.calendar,
+    runtimeName: inputs.runtimeName,
+    waitingFor,
+    restartPolicy: spec.restartPolicy ?? 'Always',
+  };
+  const initStatuses = spec.initContainers?.map((container) => containerStatus(container, common, true)) ?? [];
+  const statuses = spec.containers.map((container) => containerStatus(container, common, false));
+  const isLate = isPastDeadline(pod, previous, now);
+  const { evicted } = inputs;
+  const computed = isLate || evicted !== undefined ? 'Failed' : phaseOf(pod, initStatuses, statuses, inputs.terminal);
+  // A final phase is reported only after the containers and the sandbox have stopped. Until then the old phase remains.
+  const ended = computed === 'Succeeded' || computed === 'Failed';
+  const phase = ended && !inputs.terminal ? (previous.phase ?? 'Pending') : computed;
+  const sandbox = newestSandbox(runtime);
+  const ip = sandbox?.ip ?? previous.podIP ?? '';
+  const status: { -readonly [Key in keyof PodStatus]: PodStatus[Key] } = {
+    phase,
+    conditions: conditionsOf({
+      pod,
+      computed,
+      initStatuses,
+      statuses,
+      previous,
+      hasNetwork: readySandbox(runtime) !== undefined,
+      now,
+      evicted,
+      resize: inputs.resize,
+      resizing: inputs.resizing,
+    }),
+    hostIP: hostIp,
+    hostIPs: sameIps(previous.hostIPs, hostIp),
+    startTime: previous.startTime ?? now.calendar.timestamp(now.nowUs),
+    containerStatuses: statuses,
+    observedGeneration: pod.metadata.generation ?? 0,
+  };
+  if (ip !== '') {
+    status.podIP = ip;
+    status.podIPs = sameIps(previous.podIPs, ip);
+  }
+  if (initStatuses.length > 0) status.initContainerStatuses = initStatuses;
+  const debuggers = ephemeralStatuses(pod, common);
+  if (debuggers !== undefined) status.ephemeralContainerStatuses = debuggers;
+  // Fields that other components write, or that never change. The nominated node has no use once the pod has its node.
+  if (previous.qosClass !== undefined) status.qosClass = previous.qosClass;
+  if (previous.reason !== undefined) status.reason = previous.reason;
+  if (previous.message !== undefined) status.message = previous.message;
+  if (isLate && inputs.terminal) Object.assign(status, deadlineExceeded);
+  if (evicted !== undefined && inputs.terminal) Object.assign(status, { reason: 'Evicted', message: evicted });
+  return status;
+}
+
+/** The status of a pod that the kubelet rejects before it starts. Models rejectPod. */
+export function rejectedPodStatus(pod: Pod, reason: string, message: string, hostIp: string, now: Now): PodStatus {
+  return {
+    ...pod.status,
+    phase: 'Failed',
+    reason,
+    message: `Pod was rejected: ${message}`,
+    hostIP: hostIp,
+    hostIPs: [{ ip: hostIp }],
+    startTime: now.calendar.timestamp(now.nowUs),
+    observedGeneration: pod.metadata.generation ?? 0,
+  };
+}
+
+function sameIps(previous: readonly { readonly ip: string }[] | undefined, ip: string): readonly { readonly ip: string }[] {
+  return previous?.length === 1 && previous[0]?.ip === ip ? previous : [{ ip }];
+}
+
+function phaseOf(pod: Pod, init: readonly ContainerStatus[], statuses: readonly ContainerStatus[], terminal: boolean): PodPhase {
+  const restartPolicy = pod.spec.restartPolicy ?? 'Always';
+  for (const [index, status] of init.entries()) {
+    if (pod.spec.initContainers?.[index]?.restartPolicy === 'Always') {
+      if (status.started !== true && !terminal && status.state?.terminated === undefined) return 'Pending';
+      continue;
+    }
+    const ended = status.state?.terminated ?? status.lastState?.terminated;
+    if (ended === undefined) return terminal ? 'Failed' : 'Pending';
+    if (ended.exitCode !== 0) return terminal || restartPolicy === 'Never' ? 'Failed' : 'Pending';
+  }
+  let running = 0;
+  let stopped = 0;
+  let succeeded = 0;
+  for (const { state, lastState } of statuses) {
+    const ended = state?.terminated ?? (state?.waiting === undefined ? undefined : lastState?.terminated);
+    if (state?.running !== undefined) running += 1;
+    else if (ended !== undefined) {
+      stopped += 1;
+      if (ended.exitCode === 0) succeeded += 1;
+    } else if (!terminal) return 'Pending';
+  }
+  if (running > 0) return 'Running';
+  if (stopped === 0) return terminal ? 'Failed' : 'Pending';
+  if (terminal) return succeeded === statuses.length ? 'Succeeded' : 'Failed';
+  if (restartPolicy === 'Always') return 'Running';
+  if (succeeded === stopped) return 'Succeeded';
+  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+}
+
+interface ConditionInputs {
+  readonly pod: Pod;
+  readonly computed: PodPhase;
+  readonly initStatuses: readonly ContainerStatus[];
+  readonly statuses: readonly ContainerStatus[];
+  readonly previous: PodStatus;
+  readonly hasNetwork: boolean;
+  readonly now: Now;
+  readonly evicted: string | undefined;
+  readonly resize: PendingResize | undefined;
+  readonly resizing: boolean;
+}
+
+function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
+  const { pod, previous, now } = inputs;
+  const observedGeneration = pod.metadata.generation ?? 0;
+  const made: Condition[] = [];
+  const add = (type: string, yes: boolean, reason?: string, message?: string): void => {
+    const status = yes ? 'True' : 'False';
+    const old = previous.conditions?.find((condition) => condition.type === type);
+    const lastTransitionTime = (old?.status === status ? old.lastTransitionTime : undefined) ?? now.calendar.timestamp(now.nowUs);
+    const condition: Editable<Condition> = { type, status, lastProbeTime: null, lastTransitionTime, observedGeneration };
+    if (reason !== undefined) condition.reason = reason;
+    if (message !== undefined) condition.message = message;
+    made.push(condition);
+  };
+  add('PodReadyToStartContainers', inputs.hasNetwork);
+  addInitialized(inputs, add);
+  addReady(inputs, add);
+  const scheduled = previous.conditions?.find((condition) => condition.type === 'PodScheduled');
+  if (scheduled !== undefined)
+    made.push(scheduled.observedGeneration === observedGeneration ? scheduled : Object.assign({}, scheduled, { observedGeneration }));
+  else add('PodScheduled', true);
+  if (inputs.evicted !== undefined) add('DisruptionTarget', true, 'TerminationByKubelet', inputs.evicted);
+  if (inputs.resize !== undefined) add('PodResizePending', true, inputs.resize.reason, inputs.resize.message);
+  if (inputs.resizing) add('PodResizeInProgress', true);
+  for (const condition of previous.conditions ?? []) {
+    if (condition.type.startsWith('PodResize')) continue;
+    // Other components own the conditions of readiness gates and disruptions.
+    if (!made.some(({ type }) => type === condition.type)) made.push(condition);
+  }
+  return made;
+}
+
+type AddCondition = (type: string, yes: boolean, reason?: string, message?: string) => void;
+
+function addInitialized({ pod, computed, initStatuses }: ConditionInputs, add: AddCondition): void {
+  if (computed === 'Succeeded') return add('Initialized', true, 'PodCompleted');
+  const incomplete = initStatuses
+    .filter((status, index) => (pod.spec.initContainers?.[index]?.restartPolicy === 'Always' ? status.started !== true : !status.ready))
+    .map((status) => status.name);
+  if (incomplete.length === 0 || computed === 'Failed') return add('Initialized', incomplete.length === 0);
+  add('Initialized', false, 'ContainersNotInitialized', `containers with incomplete status: [${incomplete.join(' ')}]`);
+}
+
+function addReady({ pod, computed, initStatuses, statuses, previous }: ConditionInputs, add: AddCondition): void {
+  if (computed === 'Succeeded' || computed === 'Failed') {
+    const reason = computed === 'Succeeded' ? 'PodCompleted' : 'PodFailed';
+    add('Ready', false, reason);
+    return add('ContainersReady', false, reason);
+  }
+  const sidecars = initStatuses.filter((_, index) => pod.spec.initContainers?.[index]?.restartPolicy === 'Always');
+  const unready = [...sidecars, ...statuses].filter((status) => !status.ready).map((status) => status.name);
+  const message = unready.length === 0 ? '' : `containers with unready status: [${unready.join(' ')}]`;
+  const closed = pod.spec.readinessGates?.flatMap(({ conditionType }) => closedGate(conditionType, previous)) ?? [];
+  if (unready.length > 0) add('Ready', false, 'ContainersNotReady', message);
+  else if (closed.length > 0) add('Ready', false, 'ReadinessGatesNotReady', closed.join(', '));
+  else add('Ready', true);
+  if (unready.length > 0) add('ContainersReady', false, 'ContainersNotReady', message);
+  else add('ContainersReady', true);
+}
+
+/** Why a readiness gate is closed. Empty if it is open. */
+function closedGate(type: string, { conditions }: PodStatus): string[] {
+  const status = conditions?.find((condition) => condition.type === type)?.status;
+  if (status === undefined) return [`corresponding condition of pod readiness gate "${type}" does not exist.`];
+  return status === 'True' ? [] : [`the status of pod readiness gate "${type}" is not "True", but ${status}`];
+}

@@ -1,0 +1,143 @@
+// Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
+// Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
+import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import type { CriContainer } from '../runtime/cri.ts';
+import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
+import { MIN_GRACE_MS, runPreStop } from './lifecycle-hooks.ts';
+import { retryResizes } from './pod-resize.ts';
+import { probeReadinessOnly, reportStatus, stopProbes } from './pod-report.ts';
+import { deletePod } from './status-manager.ts';
+import { releaseClaims } from './volumes-in-use.ts';
+import { removeVolumes } from './volumes.ts';
+
+export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
+  worker.stage = 'stopping';
+  worker.retry?.cancel();
+  worker.deadline?.timer.cancel();
+  probeReadinessOnly(worker);
+  if (!worker.ended) reportStatus(kubelet, worker, ctx);
+  worker.graceMs = graceMs(worker);
+  const running = kubelet.cache.get(worker.uid).containers.filter((container) => container.state === 'running');
+  const sidecars = new Set(
+    (worker.pod.spec.initContainers ?? []).filter((each) => each.restartPolicy === 'Always').map((each) => each.name),
+  );
+  yield* stopAll(
+    kubelet,
+    worker,
+    running.filter((container) => !sidecars.has(container.name)),
+    ctx,
+  );
+  // Sidecars end one after another, the last one first, so that each can use those that started before it.
+  for (const name of [...sidecars].toReversed()) {
+    yield* stopAll(
+      kubelet,
+      worker,
+      running.filter((container) => container.name === name),
+      ctx,
+    );
+  }
+  yield* seeEnds(kubelet, worker, ctx);
+  for (const sandbox of kubelet.cache.get(worker.uid).sandboxes) {
+    if (sandbox.state !== 'ready') continue;
+    yield* kubelet.runtime.insist(ctx, 'StopPodSandbox', { sandboxId: sandbox.id });
+    kubelet.cache.putSandbox({ ...sandbox, state: 'notready' });
+  }
+  stopProbes(worker);
+  worker.stage = 'stopped';
+  const wrote = reportStatus(kubelet, worker, ctx, true);
+  retryResizes(kubelet, ctx);
+  // The cleanup follows after the next relist, which confirms that no container runs.
+  kubelet.lifecycle.mark(worker.uid, ctx);
+  return { did: `stopped ${worker.pod.metadata.name}`, saw: whyStop(worker), decided: stopDecision(running, worker.graceMs), wrote };
+}
+
+/** Asks the runtime for the exit codes if its events have not arrived, for example because it has just started again. */
+function* seeEnds(kubelet: Kubelet, { uid }: PodWorker, ctx: Context): Task<void> {
+  if (kubelet.cache.get(uid).containers.every(({ state }) => state === 'exited')) return;
+  const listed = yield* kubelet.runtime.call(ctx, 'ListContainers', {});
+  for (const container of listed.ok ? listed.value : []) if (container.podUid === uid) kubelet.cache.putContainer(container);
+}
+
+/** Cleans up after a stopped pod: removes the object of a deleted pod, then the sandbox. */
+export function* finishPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
+  yield* releaseClaims(ctx, kubelet, worker.uid);
+  if (!worker.gone && worker.pod.metadata.deletionTimestamp === undefined) {
+    removeVolumes(kubelet.sim.machine, worker.uid);
+    return { saw: 'The pod has ended', decided: 'Keep its object until a client deletes it' };
+  }
+  if (!worker.gone) {
+    if (!worker.removed) yield* deletePod(kubelet, worker, ctx);
+    worker.removed = true;
+    return {
+      did: `removed ${worker.pod.metadata.name} from the API`,
+      saw: 'All containers of the deleted pod have ended',
+      wrote: `pod ${worker.key} removed from the API`,
+    };
+  }
+  for (const sandbox of kubelet.cache.get(worker.uid).sandboxes) {
+    yield* kubelet.runtime.insist(ctx, 'RemovePodSandbox', { sandboxId: sandbox.id });
+    kubelet.cache.removeSandbox(sandbox);
+  }
+  removeVolumes(kubelet.sim.machine, worker.uid);
+  kubelet.workers.delete(worker.uid);
+  worker.due = undefined;
+  return {
+    saw: `Pod ${worker.key} is gone from the API`,
+    decided: 'Remove its sandbox',
+    wrote: 'sandbox removed from the container runtime',
+  };
+}
+
+/** Passes a shorter grace period to the runtime while the pod is stopping. */
+export function shortenGrace(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  const shorter = graceMs(worker);
+  if (worker.stage !== 'stopping' || shorter >= worker.graceMs) return;
+  worker.graceMs = shorter;
+  for (const container of kubelet.cache.get(worker.uid).containers) {
+    if (container.state === 'running') kubelet.sim.spawn(stopContainer(kubelet, container, shorter, ctx));
+  }
+}
+
+function* stopAll(kubelet: Kubelet, worker: PodWorker, containers: readonly CriContainer[], ctx: Context): Task<void> {
+  let left = containers.length;
+  if (left === 0) return;
+  const done = new Promised<undefined>();
+  for (const container of containers) {
+    const fieldPath = fieldPathOf(worker.pod, container.name);
+    kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', `Stopping container ${container.name}`, { fieldPath });
+    const stop = function* (): Task<void> {
+      const leftMs = yield* runPreStop(kubelet, worker, container, worker.graceMs, ctx);
+      // A client may have shortened the grace period while the hook ran.
+      yield* stopContainer(kubelet, container, Math.min(leftMs, worker.graceMs), ctx);
+      worker.probes.get(container.id)?.stop();
+      left -= 1;
+      if (left === 0) done.settle(undefined);
+    };
+    kubelet.sim.spawn(stop());
+  }
+  yield* done.wait();
+}
+
+function* stopContainer(kubelet: Kubelet, container: CriContainer, timeoutMs: number, ctx: Context): Task<void> {
+  yield* kubelet.runtime.insist(ctx, 'StopContainer', { containerId: container.id, timeoutMs });
+}
+
+function graceMs(worker: PodWorker): number {
+  if (worker.evicted !== undefined) return worker.evicted.graceMs;
+  const { deletionGracePeriodSeconds } = worker.pod.metadata;
+  const requested = (deletionGracePeriodSeconds ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
+  return Math.max(worker.gone ? 0 : requested, MIN_GRACE_MS);
+}
+
+function whyStop(worker: PodWorker): string {
+  if (worker.gone) return `Pod ${worker.key} is gone from the API`;
+  if (worker.evicted !== undefined) return `Pod ${worker.key} is evicted. ${worker.evicted.message.trim()}`;
+  if (worker.ended) return `All containers of pod ${worker.key} have ended`;
+  return `Pod ${worker.key} is being deleted, with ${worker.pod.metadata.deletionGracePeriodSeconds ?? 0} s of grace`;
+}
+
+function stopDecision(running: readonly CriContainer[], grace: number): string {
+  if (running.length === 0) return 'No container runs: stop only the sandbox';
+  return `SIGTERM to ${running.map((container) => container.name).join(', ')}, SIGKILL after ${grace / 1000} s to what still runs`;
+}

@@ -1,0 +1,48 @@
+// Translates what a pod's containers share into the configuration of its sandbox: host name, DNS and network.
+// Models generatePodSandboxConfig of pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
+import { qosClassOf } from '../../../api/core/pod/pod-resources.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { SandboxConfig } from '../runtime/cri.ts';
+import { resolvConf } from './pod-dns.ts';
+import type { KubeletConfiguration } from './settings.ts';
+
+/** The longest host name of Linux. */
+const MAX_HOSTNAME = 63;
+
+interface SandboxHost {
+  readonly nodeName: string;
+  readonly settings: KubeletConfiguration;
+}
+
+/** `handler`: what the pod's RuntimeClass names. */
+export function sandboxConfig(
+  { metadata, spec, status }: Pod,
+  { nodeName, settings }: SandboxHost,
+  attempt: number,
+  handler = '',
+): SandboxConfig {
+  const { name, namespace = '', uid } = metadata;
+  const hostNetwork = spec.hostNetwork === true;
+  const sysctls = spec.securityContext?.sysctls?.map((each) => [each.name.replaceAll('/', '.'), each.value.replaceAll(' ', '\t')] as const);
+  const { hostname = '', subdomain = '', hostAliases } = spec;
+  // Models GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go.
+  const own = (hostname === '' ? name : hostname).slice(0, MAX_HOSTNAME).replace(/[-.]+$/, '');
+  return {
+    podUid: uid,
+    podName: name,
+    namespace,
+    attempt,
+    hostNetwork,
+    hostname: hostNetwork ? nodeName : own,
+    resolvConf: resolvConf(spec, namespace, settings),
+    qosClass: status.qosClass ?? qosClassOf(spec),
+    ...(handler === '' ? {} : { handler }),
+    ...(spec.hostPID === true ? { hostPid: true } : {}),
+    ...(spec.hostIPC === true ? { hostIpc: true } : {}),
+    ...(sysctls === undefined ? {} : { sysctls: Object.fromEntries(sysctls) }),
+    ...(spec.hostUsers === false ? { hasOwnUsers: true } : {}),
+    ...(spec.shareProcessNamespace === true ? { sharesProcesses: true } : {}),
+    ...(subdomain === '' ? {} : { domain: `${subdomain}.${namespace}.svc.${settings.clusterDomain}` }),
+    ...(hostAliases === undefined ? {} : { hostAliases }),
+  };
+}

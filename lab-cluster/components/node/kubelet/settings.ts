@@ -1,0 +1,133 @@
+// The fields of a KubeletConfiguration that have an effect, their defaults, and the resources that they leave for pods.
+import { milliValue, subtractQuantities } from '../../../api/shared/quantities/quantity.ts';
+import { STATIC_POD_PATH } from '../pod-volumes.ts';
+
+export type Amounts = Readonly<Record<string, string>>;
+
+/** Simplified: all other fields are ignored. */
+export interface KubeletConfiguration {
+  readonly staticPodPath: string;
+  readonly fileCheckFrequency: string;
+  readonly staticPodURL: string;
+  readonly staticPodURLHeader: Readonly<Record<string, readonly string[]>>;
+  readonly httpCheckFrequency: string;
+  readonly syncFrequency: string;
+  readonly nodeStatusUpdateFrequency: string;
+  readonly nodeStatusReportFrequency: string;
+  readonly nodeLeaseDurationSeconds: number;
+  readonly clusterDNS: readonly string[];
+  readonly clusterDomain: string;
+  readonly maxPods: number;
+  readonly podsPerCore: number;
+  readonly kubeReserved: Amounts;
+  readonly systemReserved: Amounts;
+  readonly allowedUnsafeSysctls: readonly string[];
+  readonly evictionHard: Amounts;
+  readonly mergeDefaultEvictionSettings: boolean;
+  readonly evictionSoft: Amounts;
+  readonly evictionSoftGracePeriod: Amounts;
+  readonly evictionMaxPodGracePeriod: number;
+  readonly evictionMinimumReclaim: Amounts;
+  readonly evictionPressureTransitionPeriod: string;
+  readonly imageGCHighThresholdPercent: number;
+  readonly imageGCLowThresholdPercent: number;
+  readonly imageMinimumGCAge: string;
+}
+
+/** Simplified: the folder of static pods and the DNS settings are those that kubeadm writes. Upstream's defaults for them are empty. */
+export const defaultSettings: KubeletConfiguration = {
+  staticPodPath: STATIC_POD_PATH,
+  fileCheckFrequency: '20s',
+  staticPodURL: '',
+  staticPodURLHeader: {},
+  httpCheckFrequency: '20s',
+  syncFrequency: '1m0s',
+  nodeStatusUpdateFrequency: '10s',
+  nodeStatusReportFrequency: '5m0s',
+  nodeLeaseDurationSeconds: 40,
+  clusterDNS: ['10.96.0.10'],
+  clusterDomain: 'cluster.local',
+  maxPods: 110,
+  podsPerCore: 0,
+  kubeReserved: {},
+  systemReserved: {},
+  allowedUnsafeSysctls: [],
+  evictionHard: {
+    'imagefs.available': '15%',
+    'imagefs.inodesFree': '5%',
+    'memory.available': '100Mi',
+    'nodefs.available': '10%',
+    'nodefs.inodesFree': '5%',
+  },
+  mergeDefaultEvictionSettings: false,
+  evictionSoft: {},
+  evictionSoftGracePeriod: {},
+  evictionMaxPodGracePeriod: 0,
+  evictionMinimumReclaim: {},
+  evictionPressureTransitionPeriod: '5m0s',
+  imageGCHighThresholdPercent: 85,
+  imageGCLowThresholdPercent: 80,
+  imageMinimumGCAge: '2m0s',
+};
+
+/** Quantities, as in the status of a Node. */
+export type NodeResources = Readonly<Record<'cpu' | 'ephemeral-storage' | 'memory' | 'pods', string>>;
+
+/** What a machine has by default. */
+export const machineResources = { cpu: '4', 'ephemeral-storage': '100Gi', memory: '8Gi' } as const;
+type MachineResource = keyof typeof machineResources;
+
+export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, cpu: string = machineResources.cpu): NodeResources {
+  const pods = podsPerCore > 0 ? Math.min(maxPods, podsPerCore * Number(cpu)) : maxPods;
+  return { ...machineResources, cpu, pods: String(pods) };
+}
+
+/** What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative. */
+export function unreserved(
+  { kubeReserved, systemReserved }: KubeletConfiguration,
+  resource: MachineResource,
+  has: string = machineResources[resource],
+): string {
+  const reserved = [kubeReserved[resource], systemReserved[resource]].filter((amount) => amount !== undefined);
+  return reserved.reduce<string>(subtractQuantities, has);
+}
+
+/**
+ * What pods can request. Models GetNodeAllocatableReservation. Simplified: hard eviction thresholds are subtracted only if the file sets
+ * them, so that a new node has round numbers.
+ */
+export function allocatableOf(settings: KubeletConfiguration, cpu?: string): NodeResources {
+  const capacity = capacityOf(settings, cpu);
+  const hard = settings.evictionHard === defaultSettings.evictionHard ? {} : settings.evictionHard;
+  const left = (resource: MachineResource, threshold = '0'): string => {
+    const amount = threshold.endsWith('%') ? String(shareOf(threshold, milliValue(capacity[resource]) / 1000)) : threshold;
+    const rest = subtractQuantities(unreserved(settings, resource, capacity[resource]), amount);
+    return milliValue(rest) > 0 ? rest : '0';
+  };
+  const storage = left('ephemeral-storage', hard['nodefs.available']);
+  return { ...capacity, cpu: left('cpu'), 'ephemeral-storage': storage, memory: left('memory', hard['memory.available']) };
+}
+
+/** `10%` of an amount. As upstream, the threshold `100%` is switched off. */
+export function shareOf(percentage: string, whole: number): number {
+  return percentage === '100%' ? 0 : Math.floor((whole * Number(percentage.slice(0, -1))) / 100);
+}
+
+const UNITS_US: Readonly<Record<string, number>> = { h: 3_600_000_000, m: 60_000_000, s: 1_000_000, ms: 1_000, us: 1, ns: 0.001 };
+
+/** `1m30s` in microseconds. NaN if the text is no duration. */
+export function durationUs(text: string): number {
+  if (!/^(?:0|(?:\d+(?:\.\d+)?(?:[mun]s|[hms]))+)$/.test(text)) return Number.NaN;
+  let us = 0;
+  for (const [, value, unit = ''] of text.matchAll(/([\d.]+)([a-z]+)/g)) us += Number(value) * (UNITS_US[unit] ?? 0);
+  return Math.round(us);
+}
+
+const SHORTEST_MS = 1_000;
+/** About a year, which keeps the times of events in whole numbers. */
+const LONGEST_MS = 2 ** 35;
+
+/** The time between two rounds of a loop. Simplified: at least a second, because each round is an event of the simulation. */
+export function periodMs(text: string): number {
+  return Math.min(Math.max(SHORTEST_MS, Math.round(durationUs(text) / 1000)), LONGEST_MS);
+}

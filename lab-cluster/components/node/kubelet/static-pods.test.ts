@@ -1,0 +1,41 @@
+// Tests in a whole cluster how a node runs the pods in its manifest folder.
+import { expect, test } from 'vitest';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { bootedCluster } from '../../../testing/boot.ts';
+import { ClusterClient } from '../../../testing/cluster-client.ts';
+
+const PODS = '/api/v1/namespaces/default/pods';
+
+/** A pod that changes the manifest folder of its node. */
+function editor(name: string, script: string): object {
+  const volumeMounts = [{ name: 'manifests', mountPath: '/manifests' }];
+  const volumes = [{ name: 'manifests', hostPath: { path: '/etc/kubernetes/manifests' } }];
+  const containers = [{ name: 'c', image: 'busybox', command: ['sh', '-c', script], volumeMounts }];
+  return { metadata: { name }, spec: { nodeName: 'node-1', restartPolicy: 'Never', containers, volumes } };
+}
+
+test('a manifest in the folder of a node becomes a pod with a mirror pod, until the file is removed', () => {
+  const client = new ClusterClient(bootedCluster());
+  const manifest = 'apiVersion: v1\\nkind: Pod\\nmetadata: {name: web}\\nspec: {containers: [{name: c, image: "nginx:1.27"}]}\\n';
+  client.post(PODS, editor('add', `printf '${manifest}' > /manifests/web.yaml; echo '{' > /manifests/broken.yaml`));
+  client.run(40);
+  const first = client.get<Pod>(`${PODS}/web-node-1`);
+  expect(first.metadata.ownerReferences?.[0]).toMatchObject({ kind: 'Node', name: 'node-1' });
+  expect(first.metadata.annotations).toMatchObject({ 'kubernetes.io/config.source': 'file' });
+  expect(first.status).toMatchObject({ phase: 'Running', containerStatuses: [{ ready: true, restartCount: 0 }] });
+
+  client.delete(`${PODS}/web-node-1`);
+  client.run(10);
+  const second = client.get<Pod>(`${PODS}/web-node-1`);
+  expect(second.metadata.uid).not.toBe(first.metadata.uid);
+  expect(second.status.containerStatuses?.[0]?.containerID).toBe(first.status.containerStatuses?.[0]?.containerID);
+
+  client.cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
+  client.cluster.apply({ type: 'restart', process: 'kubelet/node-1' });
+  client.run(20);
+  expect(client.get<Pod>(`${PODS}/web-node-1`).status.containerStatuses?.[0]).toMatchObject({ ready: true, restartCount: 0 });
+
+  client.post(PODS, editor('remove', 'rm /manifests/web.yaml'));
+  client.run(40);
+  expect(client.list<Pod>(PODS).map(({ metadata }) => metadata.name)).toEqual(['add', 'remove']);
+});

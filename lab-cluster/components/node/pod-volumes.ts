@@ -1,0 +1,258 @@
+// The volumes of the pods on a machine. The kubelet fills them, and containers mount them.
+import { type Machine, slot } from '../../base/sim/machine.ts';
+import type { Sim } from '../../base/sim/sim.ts';
+import { type Payload, type PayloadFile, writeAtomically } from '../../unix/files/atomic-writer.ts';
+import { filesOf } from '../../unix/files/volume-files.ts';
+import { Volume } from '../../unix/files/volume.ts';
+import type { Bytes } from '../../unix/open-file.ts';
+import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
+import { machineIdentity } from './kubelet/machine-identity.ts';
+import type { AttachedDisk } from './storage-driver.ts';
+
+export interface PodVolume {
+  /** Made when a container first needs its files. So a volume that no process reads costs next to nothing. */
+  readonly volume: Volume;
+  /** The folder or file of `volume` that the pod gets. Empty: all of it. */
+  readonly path: Bytes;
+  /** Containers cannot write to volumes whose content the kubelet replaces. */
+  readonly isReadOnly: boolean;
+  /** As `mount` prints them. */
+  readonly source: Bytes;
+  readonly type: Bytes;
+  /** The name of an attached volume in the node's status. */
+  readonly uniqueName?: string;
+}
+
+/** By `uid/name`: the pod's uid and the volume's name. They survive the kubelet, the container runtime and a reboot, but not the pod. */
+export function podVolumes(machine: Machine): Map<string, PodVolume> {
+  return slot(machine.disk, 'podVolumes', () => new Map());
+}
+
+/** Volumes in memory are lost when their machine is switched off. */
+export function loseVolumesInMemory(machine: Machine): void {
+  const volumes = podVolumes(machine);
+  for (const [key, { type }] of [...volumes]) if (type === 'tmpfs') volumes.delete(key);
+}
+
+export const CONFIGURATION_FILE = '/var/lib/kubelet/config.yaml';
+export const STATIC_POD_PATH = '/etc/kubernetes/manifests';
+/** As kubeadm writes it. Settings that are missing or `0s` have their defaults. */
+const CONFIGURATION = `apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+clusterDNS:
+- 10.96.0.10
+clusterDomain: cluster.local
+fileCheckFrequency: 0s
+httpCheckFrequency: 0s
+nodeStatusReportFrequency: 0s
+nodeStatusUpdateFrequency: 0s
+staticPodPath: ${STATIC_POD_PATH}
+syncFrequency: 0s
+`;
+
+/** Returns false if the file is as on a new machine. */
+export function restoreKubeletFile(machine: Machine): boolean {
+  const files = filesOf(hostFiles(machine), { nowS: 0 });
+  const present = files.readFile(CONFIGURATION_FILE);
+  if (present.ok && present.value === CONFIGURATION) return false;
+  for (const folder of ['/var', '/var/lib', '/var/lib/kubelet']) files.makeFolder(folder, 0o755);
+  return files.writeFile(CONFIGURATION_FILE, CONFIGURATION).ok;
+}
+
+/** False if nothing has looked at the machine's files yet. They are made at their first use. */
+export function hasHostFiles(machine: Machine): boolean {
+  return machine.disk.has('files');
+}
+
+/** As the node's status names it. */
+const RELEASE = 'PRETTY_NAME="Learning Lab Linux"\nNAME="Learning Lab Linux"\nID=debian\n';
+
+/** The files of the machine itself, which `hostPath` volumes show. Simplified: it has none of the files of its components. */
+export function hostFiles(machine: Machine): Volume {
+  return slot(machine.disk, FILES_SLOT, () => {
+    const volume = new DiskVolume();
+    const files = filesOf(volume, { nowS: 0 });
+    for (const path of [
+      '/dev',
+      '/etc',
+      '/etc/kubernetes',
+      STATIC_POD_PATH,
+      '/home',
+      '/lib',
+      '/lib/modules',
+      '/mnt',
+      '/opt',
+      '/proc',
+      '/run',
+      '/srv',
+      '/sys',
+      '/usr',
+      '/var',
+      '/var/lib',
+      '/var/lib/kubelet',
+      '/var/lib/kubelet/plugins',
+      '/var/lib/kubelet/plugins_registry',
+      '/var/lib/kubelet/pods',
+      '/var/log',
+      '/var/log/containers',
+      '/var/log/pods',
+      '/var/run',
+    ])
+      files.makeFolder(path, 0o755);
+    files.makeFolder('/tmp', 0o1777);
+    for (const [path, content] of firstFiles(machine)) files.writeFile(path, content);
+    volume.changes = 0;
+    return volume;
+  });
+}
+
+function firstFiles(machine: Machine): readonly (readonly [path: string, content: Bytes])[] {
+  return [
+    ['/etc/hostname', `${machine.name}\n`],
+    ['/etc/machine-id', `${machineIdentity(machine).machineId}\n`],
+    ['/etc/localtime', 'TZif2\nUTC0\n'],
+    ['/etc/os-release', RELEASE],
+    [CONFIGURATION_FILE, CONFIGURATION],
+    // kube-proxy and iptables lock it.
+    ['/run/xtables.lock', ''],
+  ];
+}
+
+/** What the files of the machine itself take on its disk. It does not make them. */
+export function hostFileBytes(machine: Machine): number {
+  if (hasHostFiles(machine)) return hostFiles(machine).ownBytes;
+  return slot(machine.kernel, 'firstFileBytes', () => firstFiles(machine).reduce((sum, [, content]) => sum + content.length, 0));
+}
+
+/** The file system on an attached disk. It is made at the first use, and takes the whole disk. */
+export function diskFiles({ contents, sizeBytes }: AttachedDisk): Volume {
+  const volume = slot(contents, FILES_SLOT, () => {
+    const made = new DiskVolume({ maxBytes: sizeBytes });
+    filesOf(made, { nowS: 0 }).makeFolder('/lost+found', 0o700);
+    return made;
+  });
+  if (volume.maxBytes !== sizeBytes) (volume as { maxBytes: number }).maxBytes = sizeBytes;
+  return volume;
+}
+
+export interface EmptyDirOptions {
+  readonly isInMemory: boolean;
+  readonly maxBytes: number | undefined;
+  readonly group: number | undefined;
+}
+
+/** Writing fails beyond `maxBytes`. */
+export class EmptyDir implements PodVolume {
+  readonly path = '';
+  readonly isReadOnly = false;
+  readonly source: Bytes;
+  readonly type: Bytes;
+  readonly #options: EmptyDirOptions;
+  #volume: Volume | undefined;
+
+  constructor(options: EmptyDirOptions) {
+    this.#options = options;
+    this.source = options.isInMemory ? 'tmpfs' : '/dev/vda1';
+    this.type = options.isInMemory ? 'tmpfs' : 'ext4';
+  }
+
+  /** What its files take on the machine's disk. */
+  get diskBytes(): number {
+    return this.#options.isInMemory ? 0 : (this.#volume?.ownBytes ?? 0);
+  }
+
+  get volume(): Volume {
+    const { isInMemory, maxBytes, group } = this.#options;
+    this.#volume ??= withRoot(
+      new Volume({ isInMemory, ...(maxBytes === undefined ? {} : { maxBytes }) }),
+      isInMemory ? 0o1777 : 0o777,
+      group,
+    );
+    return this.#volume;
+  }
+}
+
+export interface FilledVolumeOptions {
+  /** The kubelet writes ConfigMaps to the disk, everything else to memory. */
+  readonly isInMemory: boolean;
+  readonly group: number | undefined;
+}
+
+/** The files of a ConfigMap, a Secret, a projected or a downwardAPI volume. */
+export class FilledVolume implements PodVolume {
+  readonly path = '';
+  readonly isReadOnly = true;
+  readonly source: Bytes;
+  readonly type: Bytes;
+  readonly #makeSim: () => Sim;
+  #sim: Sim | undefined;
+  readonly #group: number | undefined;
+  #payload: Payload;
+  #volume: Volume | undefined;
+
+  /** `makeSim` is called when the files are first needed. Those of most pods never are. */
+  constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group }: FilledVolumeOptions) {
+    this.#makeSim = makeSim;
+    this.#payload = payload;
+    this.#group = group;
+    this.source = isInMemory ? 'tmpfs' : '/dev/vda1';
+    this.type = isInMemory ? 'tmpfs' : 'ext4';
+  }
+
+  get volume(): Volume {
+    if (this.#volume === undefined) {
+      this.#volume = withRoot(new Volume(), this.type === 'tmpfs' ? 0o1777 : 0o777, this.#group);
+      this.#write(this.#volume);
+    }
+    return this.#volume;
+  }
+
+  fileAt(path: Bytes): PayloadFile | undefined {
+    return this.#payload.get(path);
+  }
+
+  /** Replaces the files, all at once. */
+  fill(payload: Payload): void {
+    this.#payload = payload;
+    if (this.#volume !== undefined) this.#write(this.#volume);
+  }
+
+  #write(volume: Volume): void {
+    this.#sim ??= this.#makeSim();
+    const { clock, rng } = this.#sim;
+    const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
+    const written = writeAtomically(volume, this.#payload, { nowS, rng });
+    if (written.ok && written.value && this.#group !== undefined) giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
+  }
+}
+
+const SET_GROUP = 0o2000;
+const READ_WRITE = 0o660;
+/** For volumes whose content the kubelet replaces. */
+const READ_ONLY = 0o440;
+
+/**
+ * Lets a group use everything in a folder, and gives it what is made there later. `rights`: those that the group gets at least.
+ * Models changeFilePermission of pkg/volume/volume_linux.go.
+ */
+export function giveToGroup(volume: Volume, folder: Bytes, gid: number, nowS: number, rights = READ_WRITE): void {
+  const files = filesOf(volume, { nowS });
+  const path = folder === '' ? '/' : folder;
+  const facts = files.linkFacts(path);
+  if (!facts.ok) return;
+  files.changeOwner(path, { gid }, 'link');
+  if (facts.value.type === 'link') return;
+  const isFolder = facts.value.type === 'folder';
+  files.changeMode(path, facts.value.mode | rights | (isFolder ? SET_GROUP | 0o110 : 0));
+  const names = isFolder ? files.list(path) : undefined;
+  for (const name of names?.ok === true ? names.value : [])
+    giveToGroup(volume, path === '/' ? `/${name}` : `${path}/${name}`, gid, nowS, rights);
+}
+
+/** Models SetVolumeOwnership of pkg/volume/volume_linux.go. */
+function withRoot(volume: Volume, mode: number, group: number | undefined): Volume {
+  const files = filesOf(volume, { nowS: 0 });
+  files.changeMode('/', group === undefined ? mode : mode | SET_GROUP);
+  if (group !== undefined) files.changeOwner('/', { gid: group });
+  return volume;
+}

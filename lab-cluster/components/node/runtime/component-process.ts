@@ -1,0 +1,117 @@
+// Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated process runs as
+// long as the container: each ends with the other.
+import { rulesFor } from '../../operators/operator-definition.ts';
+import { slot, type Machine } from '../../../base/sim/machine.ts';
+import type { Context } from '../../../base/sim/sim.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import { filesOf } from '../../../unix/files/volume-files.ts';
+import type { ComponentName, ImageDefinition } from '../images/image-definition.ts';
+import { podVolumes } from '../pod-volumes.ts';
+import type { ComponentContainer, ComponentProcess } from './component-types.ts';
+import { type ContainerRecord, logOf } from './container-table.ts';
+import type { ContainerConfig, CriSandbox } from './cri.ts';
+import type { Daemon } from './daemon.ts';
+import { isWithin } from './image-program.ts';
+
+const IN_USE = 'Error: listen: address already in use';
+const NONE: readonly ComponentName[] = [];
+
+/** They belong to the machine, so they go on without containerd. A container that starts again has the key of the one before. */
+function componentsOf(machine: Machine): Map<string, ComponentProcess> {
+  return slot(machine.kernel, 'components', () => new Map());
+}
+
+function keyOf({ sandboxId, name }: ContainerRecord, component: ComponentName): string {
+  return `${sandboxId}/${name}/${component}`;
+}
+
+function componentsIn({ definition: { component, operator }, argv }: ContainerRecord): readonly ComponentName[] {
+  const own = component === undefined ? NONE : [component];
+  return operator !== undefined && rulesFor(operator, argv).length > 0 ? [...own, 'operator'] : own;
+}
+
+/** As the cluster's own component, the program is not the image's server. */
+export function definitionFor(
+  { components }: Daemon,
+  image: ImageDefinition,
+  sandbox: CriSandbox,
+  config: ContainerConfig,
+): ImageDefinition {
+  if (image.onlyWith !== undefined) {
+    const forms = new Set([image.onlyWith, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
+    const { server: _, component: __, ...plain } = image;
+    return [...config.command, ...config.args].some((word) => forms.has(word.toLowerCase())) ? image : plain;
+  }
+  if (image.server === undefined || image.component === undefined || components?.isNeeded(image.component, sandbox) !== true) return image;
+  const { server: _, ...rest } = image;
+  return rest;
+}
+
+/** Call this when the container runs. */
+export function startComponent(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, cause: Context): void {
+  const { operator, startMs, onlyWith } = container.definition;
+  const components = componentsIn(container);
+  if (components.length === 0 || (container.isProcess && onlyWith === undefined) || daemon.components === undefined) return;
+  const place: ComponentContainer = {
+    sandbox,
+    cause,
+    startMs,
+    operator,
+    argv: container.argv,
+    variable: (name) => container.config.env.findLast((one) => one.name === name)?.value ?? '',
+    readFile: (path) => {
+      const found = place.mounted(path);
+      const content = found?.files.readFile(found.path);
+      return content?.ok === true ? toText(content.value) : undefined;
+    },
+    mounted: (path) => findMounted(daemon, container, sandbox, path),
+    print: (line) => logOf(daemon, container.id).write(1, toBytes(`${line}\n`), daemon.sim.clock.nowUs),
+    ended: (by, exitCode) => endWith(daemon, container.id, by, exitCode),
+  };
+  for (const component of components) {
+    const process = daemon.components.start(component, place);
+    if (process === undefined) {
+      place.print(IN_USE);
+      return place.ended(cause, 1);
+    }
+    componentsOf(daemon.sim.machine).set(keyOf(container, component), process);
+  }
+}
+
+/** Call this when the container has ended. */
+export function endComponent({ sim: { machine } }: Daemon, container: ContainerRecord, cause: Context): void {
+  for (const component of componentsIn(container)) componentsOf(machine).get(keyOf(container, component))?.end(cause);
+}
+
+/** Call this when the pod has ended. */
+export function forgetComponents({ sim: { machine } }: Daemon, sandboxId: string): void {
+  const components = componentsOf(machine);
+  for (const [key, process] of components) {
+    if (!key.startsWith(`${sandboxId}/`)) continue;
+    process.forget();
+    components.delete(key);
+  }
+}
+
+/** The machine's kernel keeps the exit code until the container runtime asks for it. */
+function endWith({ sim, table }: Daemon, id: string, cause: Context, exitCode: number): void {
+  const container = table.containers.get(id);
+  if (container?.state !== 'running' || container.stopRequested === true) return;
+  const endsWith = { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error', message: '' };
+  table.containers.set(id, { ...container, cause, endsAtUs: sim.clock.nowUs, endsWith });
+  table.exits.announce?.(id);
+}
+
+/** It touches only that volume, because others make their content at the first use. */
+function findMounted(
+  { sim: { machine, clock } }: Daemon,
+  { config }: ContainerRecord,
+  sandbox: CriSandbox,
+  path: string,
+): ReturnType<ComponentContainer['mounted']> {
+  const mount = config.mounts.find((each) => isWithin(path, each.path));
+  const found = podVolumes(machine).get(`${sandbox.config.podUid}/${mount?.volume}`);
+  if (mount === undefined || found === undefined) return undefined;
+  const inside = [found.path, toBytes(mount.subPath ?? ''), toBytes(path.slice(mount.path.length))].join('/').replace(/^\/*/, '/');
+  return { files: filesOf(found.volume, { nowS: Math.floor(clock.calendar.dateUs(clock.nowUs) / 1_000_000) }), path: inside };
+}

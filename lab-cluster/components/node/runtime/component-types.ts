@@ -1,0 +1,44 @@
+// What containerd knows of the simulated processes that run in containers, such as kube-proxy, and what they know of their container.
+import type { OperatorDefinition } from '../../operators/operator-definition.ts';
+import type { Context } from '../../../base/sim/sim.ts';
+import type { Files } from '../../../unix/files/files.ts';
+import type { ComponentName } from '../images/image-definition.ts';
+import type { CriSandbox } from './cri.ts';
+
+/** Starts the processes of components. The composition root knows them. */
+export interface ComponentHost {
+  /** Whether the component has a task in a container of this pod. Otherwise the container is an ordinary one. */
+  isNeeded(component: ComponentName, sandbox: CriSandbox): boolean;
+  /** Undefined if the component runs already where it can run only once, such as a second kube-proxy in the network of its node. */
+  start(component: ComponentName, container: ComponentContainer): ComponentProcess | undefined;
+}
+
+export interface ComponentProcess {
+  /** Ends it if it runs. */
+  end(cause: Context): void;
+  /** It will not start again, so nothing needs to show that it is down. */
+  forget(): void;
+}
+
+/** What a component knows of its container. */
+export interface ComponentContainer {
+  readonly sandbox: CriSandbox;
+  /** The start of the container. */
+  readonly cause: Context;
+  /** How long the program starts before it does any work. */
+  readonly startMs: number;
+  /** The section of its image file. */
+  readonly operator: OperatorDefinition | undefined;
+  /** Its command line. */
+  readonly argv: readonly string[];
+  /** The value of an environment variable. Empty if it is not set. */
+  variable(name: string): string;
+  /** Reads a file of a volume. Undefined if it does not exist. */
+  readFile(path: string): string | undefined;
+  /** The files of the volume that a path is in, and the path among them. Undefined if it is in no volume. */
+  mounted(path: string): { readonly files: Files; readonly path: string } | undefined;
+  /** Writes a line to the container's log. */
+  print(line: string): void;
+  /** Call this when the process has ended. */
+  ended(cause: Context, exitCode: number): void;
+}

@@ -1,0 +1,69 @@
+// The log of a container's processes: lines with the time of their end, like the log files that containerd writes on a node.
+// Models internal/cri/io/logger.go of containerd.
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { Bytes } from '../../../unix/open-file.ts';
+
+export interface LogLine {
+  readonly atUs: Micros;
+  readonly text: string;
+  /** The process ended, or has not printed more, without a line end. */
+  readonly isPartial?: boolean;
+}
+
+/** What was printed at one instant: complete lines with their ends, or the part of a line. */
+interface Chunk {
+  readonly atUs: Micros;
+  text: Bytes;
+}
+
+/** `--container-log-max-size` of the kubelet. Simplified: a full log starts again at once, and earlier files cannot be read. */
+const MAX_BYTES = 10 * 1024 * 1024;
+/** `max_container_log_line_size` of containerd. A longer line is logged in parts. */
+const MAX_LINE_BYTES = 16 * 1024;
+
+export class ContainerLog {
+  #chunks: Chunk[] = [];
+  #bytes = 0;
+  /** Lines without an end, for standard output and standard error. */
+  readonly #unfinished: [Bytes, Bytes] = ['', ''];
+
+  /** `stream`: 0 for standard output, 1 for standard error. */
+  write(stream: 0 | 1, bytes: Bytes, atUs: Micros): void {
+    const text = this.#unfinished[stream] + bytes;
+    const end = text.lastIndexOf('\n') + 1;
+    if (end > 0) this.#add(text.slice(0, end), atUs);
+    let rest = text.slice(end);
+    for (; rest.length >= MAX_LINE_BYTES; rest = rest.slice(MAX_LINE_BYTES)) this.#add(rest.slice(0, MAX_LINE_BYTES), atUs);
+    this.#unfinished[stream] = rest;
+  }
+
+  /** Logs what stands in unfinished lines, after the last process has ended. */
+  end(atUs: Micros): void {
+    for (const stream of [0, 1] as const) {
+      if (this.#unfinished[stream] !== '') this.#add(this.#unfinished[stream], atUs);
+      this.#unfinished[stream] = '';
+    }
+  }
+
+  /** The lines logged after `fromUs`, until `toUs` inclusive. */
+  between(fromUs: Micros, toUs: Micros): readonly { readonly atUs: Micros; readonly text: Bytes; readonly isPartial?: boolean }[] {
+    return this.#chunks.flatMap(({ atUs, text }) => {
+      if (atUs <= fromUs || atUs > toUs) return [];
+      const lines = text.split('\n');
+      const rest = lines.pop() ?? '';
+      const complete = lines.map((line) => ({ atUs, text: line }));
+      return rest === '' ? complete : [...complete, { atUs, text: rest, isPartial: true }];
+    });
+  }
+
+  #add(text: Bytes, atUs: Micros): void {
+    if (this.#bytes + text.length > MAX_BYTES) {
+      this.#chunks = [];
+      this.#bytes = 0;
+    }
+    this.#bytes += text.length;
+    const last = this.#chunks.at(-1);
+    if (last?.atUs === atUs) last.text += text;
+    else this.#chunks.push({ atUs, text });
+  }
+}

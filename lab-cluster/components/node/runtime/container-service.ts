@@ -1,0 +1,276 @@
+// Creates, starts, stops and removes containers. Their programs define what the processes do.
+// Models containerd's internal/cri/server container_create.go, container_start.go and container_stop.go.
+import type { Context, Micros } from '../../../base/sim/sim.ts';
+import type { ImageDefinition } from '../images/image-definition.ts';
+import { definitionFor, endComponent, startComponent } from './component-process.ts';
+import { createSystem, openSystem, systemsOf } from './container-systems.ts';
+import type { ContainerConfig, ContainerResources, CriReply, CriSandbox } from './cri.ts';
+import { aboutUs, type Daemon, emit, putContainer } from './daemon.ts';
+import { entryPointOf } from './entry-point.ts';
+import { hexIdentifier } from './identifier.ts';
+import { imageStatus } from './image-service.ts';
+import { lifetimeUs, type Program } from './program.ts';
+import { lateProfileProblem, profileProblem } from './security-profiles.ts';
+import type { StartFailure } from './products/product.ts';
+import { type ContainerRecord, containersOf } from './container-table.ts';
+
+const SIGKILL_EXIT_CODE = 137;
+/** A first run longer than this counts as a server, whose end runs in the background. */
+const LONG_RUN_US = 600_000_000;
+/** The time until the parent notices that a process has ended. */
+const REAP_US = 2_000;
+/** What a process serves until one of its programs says more. */
+const NO_SERVER: Program = { stages: [{ doing: 'working' }], exitCode: 0, ports: [] };
+
+export function createContainer(
+  daemon: Daemon,
+  sandbox: CriSandbox,
+  config: ContainerConfig,
+  ctx: Context,
+  done: (reply: CriReply<ContainerRecord>, ctx: Context) => void,
+): void {
+  const { sim, table } = daemon;
+  const found = daemon.catalogue.find(config.image);
+  const image = imageStatus(daemon, config.image);
+  if (image === undefined || found === undefined || 'missing' in found) {
+    return done({ ok: false, error: { code: 'NotFound', message: `image "${config.image}": not found` } }, ctx);
+  }
+  const span = sim.trace.start('runtime', ctx, { verb: 'create', object: nameOf(sandbox, config.name) });
+  const definition = definitionFor(daemon, found.definition, sandbox, config);
+  const rivals = serversOnSamePort(daemon, sandbox, definition);
+  // They have their ports before this container starts.
+  for (const { id } of rivals) openSystem(daemon, id);
+  const entry = entryPointOf(definition, config, { sharesPort: rivals.length > 0 });
+  sim.clock.after(aboutUs(sim, daemon.times.createMs), ctx.background, () => {
+    const id = hexIdentifier(`container ${sandbox.config.podUid} ${config.name} ${config.attempt}`);
+    const container: ContainerRecord = {
+      id,
+      sandboxId: sandbox.id,
+      podUid: sandbox.config.podUid,
+      name: config.name,
+      attempt: config.attempt,
+      image: image.name,
+      userSpecifiedImage: config.image,
+      imageRef: `${daemon.product.imageIdPrefix}${image.ref}`,
+      state: 'created',
+      createdAtUs: sim.clock.nowUs,
+      startedAtUs: 0,
+      finishedAtUs: 0,
+      exitCode: 0,
+      reason: '',
+      message: '',
+      config,
+      definition,
+      argv: entry.argv,
+      isProcess: entry.program === undefined,
+      program: entry.program ?? NO_SERVER,
+      cause: span,
+    };
+    const problem =
+      profileProblem(daemon, config) ?? (daemon.product.findsCommandEarly ? commandProblem(daemon, container, sandbox) : undefined);
+    if (problem !== undefined) {
+      sim.trace.end(span, { decided: problem, code: 1 });
+      return done({ ok: false, error: { code: 'Unknown', message: problem } }, span);
+    }
+    table.bySandbox.set(sandbox.id, (table.bySandbox.get(sandbox.id) ?? []).concat(id));
+    sim.trace.end(span, { wrote: `container ${config.name} (${id.slice(0, 12)}) from ${image.name}`, code: 0 });
+    putContainer(daemon, container, span);
+    done({ ok: true, value: container }, span);
+  });
+}
+
+/** The running containers of a pod whose servers listen on a port that another image's server needs, too. */
+function serversOnSamePort({ table }: Daemon, { id }: CriSandbox, { server, ports = [] }: ImageDefinition): readonly ContainerRecord[] {
+  if (server === undefined) return [];
+  return containersOf(table, id).filter(
+    ({ state, definition }) =>
+      state === 'running' && definition.server !== undefined && definition.ports?.some((port) => ports.includes(port)) === true,
+  );
+}
+
+export function startContainer(
+  daemon: Daemon,
+  containerId: string,
+  ctx: Context,
+  done: (reply: CriReply<ContainerRecord>, ctx: Context) => void,
+): void {
+  const { sim, table } = daemon;
+  const created = table.containers.get(containerId);
+  const sandbox = table.sandboxes.get(created?.sandboxId ?? '');
+  if (created === undefined || sandbox === undefined) return done(noSuchContainer(containerId), ctx);
+  const span = sim.trace.start('runtime', ctx, { verb: 'start', object: nameOf(sandbox, created.name) });
+  sim.clock.after(aboutUs(sim, daemon.times.startMs), ctx.background, () => {
+    const nowUs = sim.clock.nowUs;
+    const failure = lateProfileProblem(daemon, created) ?? (created.isProcess ? startProcess(daemon, created, sandbox, span) : undefined);
+    if (failure !== undefined) {
+      const { answer, ...end } = failure;
+      sim.trace.end(span, { decided: answer, code: end.exitCode });
+      putContainer(daemon, { ...created, ...end, state: 'exited', finishedAtUs: nowUs, cause: span }, span);
+      return done({ ok: false, error: { code: 'Unknown', message: answer } }, span);
+    }
+    const durationUs = created.isProcess ? undefined : lifetimeUs(created.program);
+    const running: ContainerRecord = {
+      ...created,
+      state: 'running',
+      startedAtUs: nowUs,
+      cause: span,
+      ...(durationUs === undefined ? {} : { endsAtUs: nowUs + durationUs, endsWith: naturalEnd(created) }),
+    };
+    const runs = created.isProcess
+      ? `it runs ${created.argv[0]}`
+      : durationUs === undefined
+        ? 'it runs until it is stopped'
+        : `it runs for ${durationUs / 1e6} s`;
+    sim.trace.end(span, { wrote: `process of container ${created.name}: ${runs}`, code: 0 });
+    putContainer(daemon, running, span);
+    startComponent(daemon, running, sandbox, span);
+    scheduleEnd(daemon, running);
+    // The other containers see its process.
+    if (sandbox.config.sharesProcesses === true) openSystem(daemon, containerId);
+    done({ ok: true, value: running }, span);
+  });
+}
+
+/** Starts the entry point. Returns why, if it does not start. */
+function startProcess(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, ctx: Context): StartFailure | undefined {
+  const { product, sim } = daemon;
+  const system = createSystem(daemon, container, sandbox, ctx);
+  const started = system.mountError === undefined ? system.begin(container.argv) : undefined;
+  if (started?.ok === true) return undefined;
+  systemsOf(sim.machine).delete(container.id);
+  const why = started === undefined ? (system.mountError ?? '') : product.commandError(container.argv[0] ?? '', started.error);
+  return product.startFailure(container.id, why);
+}
+
+/** Looks whether the entry point could start. */
+function commandProblem(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox): string | undefined {
+  if (!container.isProcess) return undefined;
+  const { product, sim } = daemon;
+  const system = createSystem(daemon, container, sandbox, container.cause);
+  systemsOf(sim.machine).delete(container.id);
+  const error = system.mountError === undefined ? system.whyNoStart(container.argv) : undefined;
+  const why = error === undefined ? system.mountError : product.commandError(container.argv[0] ?? '', error);
+  return why === undefined ? undefined : product.startFailure(container.id, why).answer;
+}
+
+/** Sends SIGTERM now and SIGKILL after `timeoutMs`. Calls `done` when the container has ended. */
+export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: number, ctx: Context, done: () => void): void {
+  const { sim, table } = daemon;
+  const container = table.containers.get(containerId);
+  const sandbox = table.sandboxes.get(container?.sandboxId ?? '');
+  if (container === undefined || container.state !== 'running' || sandbox === undefined) return done();
+  const span = sim.trace.start('runtime', ctx, { verb: 'stop', object: nameOf(sandbox, container.name) });
+  const callbacks = daemon.endCallbacks.get(containerId) ?? [];
+  const requestedAtUs = sim.clock.nowUs;
+  callbacks.push(() => {
+    const { exitCode = 0, finishedAtUs = 0 } = table.containers.get(containerId) ?? {};
+    const obeyed = exitCode !== SIGKILL_EXIT_CODE || finishedAtUs < requestedAtUs + timeoutMs * 1000;
+    const how = obeyed ? 'It ended on SIGTERM' : `It did not end on SIGTERM, so SIGKILL came after ${timeoutMs / 1000} s`;
+    sim.trace.end(span, { decided: how, wrote: `exit code ${exitCode}`, code: 0 });
+    done();
+  });
+  daemon.endCallbacks.set(containerId, callbacks);
+  const stopping: ContainerRecord = { ...container, cause: span, stopRequested: true };
+  if (container.isProcess) {
+    table.containers.set(containerId, stopping);
+    stopProcess(daemon, containerId, timeoutMs, ctx);
+    return;
+  }
+  // Its end is computed. Its processes, if a client has woken them, save their data.
+  if (timeoutMs > 0) systemsOf(sim.machine).get(containerId)?.signalEntry('TERM');
+  const { onTerm } = container.program;
+  const obeys = onTerm !== undefined && onTerm.afterMs <= timeoutMs;
+  const afterUs = obeys ? aboutUs(sim, onTerm.afterMs) : Math.round(timeoutMs * 1000);
+  const exitCode = obeys ? onTerm.exitCode : SIGKILL_EXIT_CODE;
+  const endsAtUs = Math.min(sim.clock.nowUs + afterUs + REAP_US, container.endsAtUs ?? Number.MAX_SAFE_INTEGER);
+  const updated: ContainerRecord =
+    endsAtUs === container.endsAtUs ? stopping : { ...stopping, endsAtUs, endsWith: { exitCode, reason: reasonOf(exitCode), message: '' } };
+  table.containers.set(containerId, updated);
+  scheduleEnd(daemon, updated);
+}
+
+/** Linux protects process 1: it gets only the signals that it handles, and SIGKILL from outside. */
+function stopProcess({ sim }: Daemon, containerId: string, timeoutMs: number, ctx: Context): void {
+  const systems = systemsOf(sim.machine);
+  if (timeoutMs > 0) systems.get(containerId)?.signalEntry('TERM');
+  sim.clock.after(timeoutMs * 1000, ctx.background, () => systems.get(containerId)?.signalEntry('KILL'));
+}
+
+export function removeContainer(daemon: Daemon, containerId: string, ctx: Context): void {
+  const { table } = daemon;
+  const container = table.containers.get(containerId);
+  if (container === undefined) return;
+  daemon.endTimers.get(containerId)?.cancel();
+  daemon.endTimers.delete(containerId);
+  table.containers.delete(containerId);
+  table.logs.delete(containerId);
+  const siblings = table.bySandbox.get(container.sandboxId) ?? [];
+  table.bySandbox.set(
+    container.sandboxId,
+    siblings.filter((id) => id !== containerId),
+  );
+  emit(daemon, { type: 'container', container, removed: true }, ctx);
+}
+
+/** Changes the limits of a container that runs. */
+export function updateResources(daemon: Daemon, id: string, resources: ContainerResources, ctx: Context): CriReply<ContainerRecord> {
+  const container = daemon.table.containers.get(id);
+  if (container === undefined) return noSuchContainer(id);
+  const updated: ContainerRecord = { ...container, config: { ...container.config, ...resources } };
+  systemsOf(daemon.sim.machine).get(id)?.setLimits(resources);
+  putContainer(daemon, updated, ctx);
+  return { ok: true, value: updated };
+}
+
+/** Starts the timer for a container's end, if its end is known. */
+export function scheduleEnd(daemon: Daemon, container: ContainerRecord): void {
+  const { sim } = daemon;
+  daemon.endTimers.get(container.id)?.cancel();
+  if (container.endsAtUs === undefined) return;
+  const inUs = Math.max(0, container.endsAtUs - sim.clock.nowUs);
+  // Only the end of a first run or of a requested stop is foreground work. Otherwise a cluster with a crash loop would never be idle.
+  const isLong = container.endsAtUs - container.startedAtUs > LONG_RUN_US;
+  const background = container.cause.background || (container.stopRequested !== true && (container.attempt > 0 || isLong));
+  const timer = sim.clock.after(inUs, background, () => endContainer(daemon, container.id));
+  daemon.endTimers.set(container.id, timer);
+}
+
+function endContainer(daemon: Daemon, containerId: string): void {
+  const { sim, table } = daemon;
+  daemon.endTimers.delete(containerId);
+  const container = table.containers.get(containerId);
+  if (container === undefined || container.state !== 'running') return;
+  const { exitCode, reason, message } = container.endsWith ?? naturalEnd(container);
+  const finishedAtUs: Micros = Math.min(container.endsAtUs ?? sim.clock.nowUs, sim.clock.nowUs);
+  const sandbox = table.sandboxes.get(container.sandboxId);
+  const object = sandbox === undefined ? container.name : nameOf(sandbox, container.name);
+  const span = sim.trace.start('runtime', container.cause, { verb: 'exit', object });
+  const { endsAtUs: _, ...rest } = container;
+  const { exitMessage: text } = container.program;
+  const exitMessage = container.stopRequested !== true && text !== undefined ? `: ${text}` : '';
+  sim.trace.end(span, { saw: `The process of container ${container.name} ended with exit code ${exitCode}${exitMessage}`, code: exitCode });
+  putContainer(daemon, { ...rest, state: 'exited', finishedAtUs, exitCode, reason, message }, span);
+  systemsOf(sim.machine).get(containerId)?.signalEntry('KILL');
+  endComponent(daemon, container, span);
+  const callbacks = daemon.endCallbacks.get(containerId) ?? [];
+  daemon.endCallbacks.delete(containerId);
+  for (const act of callbacks) act();
+}
+
+function naturalEnd({ program }: ContainerRecord): { exitCode: number; reason: string; message: string } {
+  const { exitCode, exitReason } = program;
+  return { exitCode, reason: exitReason ?? reasonOf(exitCode), message: '' };
+}
+
+function reasonOf(exitCode: number): string {
+  return exitCode === 0 ? 'Completed' : 'Error';
+}
+
+/** A container without a pod has only its own name. */
+function nameOf(sandbox: CriSandbox, container: string): string {
+  return sandbox.config.namespace === '' ? container : `pods/${sandbox.config.namespace}/${sandbox.config.podName}/${container}`;
+}
+
+function noSuchContainer(id: string): CriReply<never> {
+  return { ok: false, error: { code: 'NotFound', message: `an error occurred when try to find container "${id}": not found` } };
+}

@@ -1,0 +1,92 @@
+// Gives containers their processes and files: at the start, or for a computed program when a client first needs them.
+import { type Machine, slot } from '../../../base/sim/machine.ts';
+import type { Context, Micros } from '../../../base/sim/sim.ts';
+import { toText } from '../../../unix/bytes.ts';
+import type { ContainerLog } from './container-log.ts';
+import { type ContainerRecord, type ContainerTable, doingAt, logOf } from './container-table.ts';
+import { ContainerUnix, type ProcessEnd } from './container-unix.ts';
+import type { CriSandbox } from './cri.ts';
+import type { Daemon } from './daemon.ts';
+import { simOfContainer } from './patience.ts';
+import { podProcesses } from './pod-processes.ts';
+import { serverMemoryBytes } from './server-memory.ts';
+
+const MAX_MESSAGE_LINES = 80;
+const MAX_LOG_MESSAGE_BYTES = 2048;
+
+/** Processes and files of running containers, by id. Those with a computed program get them when something needs them. */
+export function systemsOf(machine: Machine): Map<string, ContainerUnix> {
+  return slot(machine.kernel, 'containerSystems', () => new Map());
+}
+
+/** The processes and files of a running container. Undefined when it does not run. */
+export function openSystem(daemon: Daemon, containerId: string): ContainerUnix | undefined {
+  const { table } = daemon;
+  const known = systemsOf(daemon.sim.machine).get(containerId);
+  if (known !== undefined) return known;
+  const container = table.containers.get(containerId);
+  const sandbox = table.sandboxes.get(container?.sandboxId ?? '');
+  if (container?.state !== 'running' || sandbox === undefined) return undefined;
+  const system = createSystem(daemon, container, sandbox, container.cause);
+  system.begin(container.argv);
+  return system;
+}
+
+export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, ctx: Context): ContainerUnix {
+  const { table } = daemon;
+  const { id, config } = container;
+  const background = ctx.background || config.attempt > 0;
+  const sim = simOfContainer(daemon.sim.onMachine(`container/${id.slice(0, 12)}`), { background, runsToEnd: config.runsToEnd });
+  const log = logOf(daemon, id);
+  const pids =
+    config.targetId === undefined ? podProcesses(daemon.sim.onMachine('pause'), sandbox) : openSystem(daemon, config.targetId)?.pids;
+  const system = new ContainerUnix({
+    id,
+    sim,
+    config,
+    image: container.definition,
+    podName: sandbox.config.podName,
+    sandbox,
+    network: daemon.network(sandbox, sim, () => systemsOf(sim.machine).get(id)?.client),
+    log,
+    serverMemoryBytes: serverMemoryBytes(container),
+    ...(pids === undefined ? {} : { pids }),
+    ...(container.isProcess ? {} : { computed: container.program }),
+    isStarting: () => {
+      const latest = table.containers.get(id);
+      return latest !== undefined && doingAt(latest, sim.clock.nowUs)?.doing === 'starting';
+    },
+    onServe: (program) => {
+      const latest = table.containers.get(id);
+      if (latest !== undefined) table.containers.set(id, { ...latest, program, servesSinceUs: sim.clock.nowUs });
+    },
+    onEnd: (end) => {
+      systemsOf(sim.machine).delete(id);
+      recordEnd(table, id, end, sim.clock.nowUs);
+    },
+  });
+  systemsOf(sim.machine).set(id, system);
+  return system;
+}
+
+/** The machine's kernel keeps the exit code until the container runtime asks for it. */
+function recordEnd(table: ContainerTable, id: string, { exitCode, isOutOfMemory, message }: ProcessEnd, atUs: Micros): void {
+  const container = table.containers.get(id);
+  if (container?.state !== 'running' || (container.stopRequested === true && !container.isProcess)) return;
+  const reason = isOutOfMemory ? 'OOMKilled' : exitCode === 0 ? 'Completed' : 'Error';
+  const usesLog = container.config.usesLogAsMessage === true && exitCode !== 0 && message === '';
+  const text = usesLog ? lastLines(table.logs.get(id), atUs) : message;
+  table.containers.set(id, { ...container, endsAtUs: atUs, endsWith: { exitCode, reason, message: text } });
+  table.exits.announce?.(id);
+}
+
+/** Models readLastStringFromContainerLogs of pkg/kubelet/kuberuntime. */
+function lastLines(log: ContainerLog | undefined, atUs: Micros): string {
+  const lines = log?.between(0, atUs).slice(-MAX_MESSAGE_LINES) ?? [];
+  return toText(
+    lines
+      .map(({ text, isPartial }) => (isPartial === true ? text : `${text}\n`))
+      .join('')
+      .slice(-MAX_LOG_MESSAGE_BYTES),
+  );
+}

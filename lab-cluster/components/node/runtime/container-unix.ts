@@ -1,0 +1,246 @@
+// The processes and files of one container: its entry point, and the commands that clients and probes run in it.
+import { invariant } from '../../../base/sim/invariant.ts';
+import { slot } from '../../../base/sim/machine.ts';
+import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Confinement } from '../../../unix/files/confinement.ts';
+import type { Attempt, Errno } from '../../../unix/files/files.ts';
+import { errorText } from '../../../unix/files/error-text.ts';
+import { ProcessFiles } from '../../../unix/files/process-files.ts';
+import type { Network } from '../../../unix/network.ts';
+import type { Bytes, Credentials, OpenFile, Process, Program, System } from '../../../unix/program.ts';
+import { ContainerSystem } from '../../../unix/system/container-system.ts';
+import { CpuPool } from '../../../unix/system/cpu-pool.ts';
+import { capabilityBits } from '../../../unix/system/capabilities.ts';
+import { findExecutable } from '../../../unix/system/executable.ts';
+import type { KernelSettings } from '../../../unix/system/kernel-settings.ts';
+import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
+import type { PidNamespace } from '../../../unix/system/pid-namespace.ts';
+import type { RunningProcess } from '../../../unix/system/running-process.ts';
+import type { CommandHost } from '../commands/command.ts';
+import { nodeCommands } from '../commands/node-commands.ts';
+import type { ContainerLog } from './container-log.ts';
+import { CLIENT_PROGRAM, commonPrograms, expectPrograms, TERMINATION_MESSAGE_PATH, UNKNOWN_PROGRAM } from './image-files.ts';
+import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
+import type { CriSandbox } from './cri.ts';
+import { machineOf } from './handlers.ts';
+import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
+import { kernelSettingsOf } from './isolation/kernel-settings.ts';
+import { MainStreams } from './main-streams.ts';
+import { finalCommands, namedCommands } from './named-commands.ts';
+import { podSharedMemory } from './pod-processes.ts';
+import { ownPrograms, type ProgramHost } from './own-programs.ts';
+import { runtimeOf } from './products/registry.ts';
+import { programsOfRelease } from './release-programs.ts';
+import { confinementOf } from './security-profiles.ts';
+
+export interface ContainerUnixOptions extends ProgramHost {
+  /** The container's. */
+  readonly id: string;
+  /** Outlives the container runtime. */
+  readonly sim: Sim;
+  readonly sandbox: CriSandbox;
+  readonly network: Network;
+  readonly log: ContainerLog;
+  readonly serverMemoryBytes: number;
+  /** Those of another container, whose processes this one shares. */
+  readonly pids?: PidNamespace;
+  readonly onEnd: (end: ProcessEnd) => void;
+}
+
+/** How the entry point has ended. `message`: what it wrote to its termination message file. */
+export interface ProcessEnd {
+  readonly exitCode: number;
+  readonly isOutOfMemory: boolean;
+  readonly message: string;
+}
+
+let programs: ReadonlyMap<Bytes, Program> | undefined;
+
+function hostOf(system: System): ProgramHost {
+  invariant(system instanceof ContainerUnix, () => 'a program of an image runs outside of a container');
+  return system.options;
+}
+
+function commandHostOf(system: System): CommandHost {
+  invariant(system instanceof ContainerUnix, () => 'a command of a node runs outside of a container');
+  return { sim: system.options.sim, client: system.client };
+}
+
+function allPrograms(): ReadonlyMap<Bytes, Program> {
+  const all = new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
+  const [ofNode, ofImage] = [all.get('etcdctl'), all.get(CLIENT_PROGRAM)] as [Program, Program];
+  // Only pods in the network of their node reach the cluster's own etcd.
+  return all.set('etcdctl', (process) =>
+    ((process.system as ContainerUnix).options.sandbox.config.hostNetwork ? ofNode : ofImage)(process),
+  );
+}
+
+/** `MaxContainerTerminationMessageLength` of the kubelet. */
+const MAX_MESSAGE_BYTES = 4096;
+
+export class ContainerUnix extends ContainerSystem {
+  readonly options: ContainerUnixOptions;
+  readonly streams: MainStreams;
+  /** Settled when the entry point has ended, and with it the container. */
+  readonly end = new Promised<number>();
+  readonly openedAtUs: Micros;
+  readonly confinement: Confinement | undefined;
+  readonly #environment: ReadonlyMap<Bytes, Bytes>;
+  readonly #folder: Bytes;
+  readonly #user: Credentials;
+  /** The requests of users whose commands run here, by their first process. */
+  readonly #clients = new WeakMap<RunningProcess, Context>();
+  #isOutOfMemory = false;
+  /** Computed when a process first looks. */
+  #isolation: ContainerIsolation | undefined;
+  /** The image's own program, until its workers have begun. */
+  #server: RunningProcess | undefined;
+
+  constructor(options: ContainerUnixOptions) {
+    const { sim, config, sandbox, network, log } = options;
+    super(sim, {
+      hostname: toBytes(sandbox.config.hostname),
+      network,
+      volume: ownLayer(options),
+      mounts: mountsOf(options),
+      isRootReadOnly: config.isRootReadOnly === true,
+      sharedMemory: podSharedMemory(sim.machine, sandbox),
+      programs: programsOfRelease(config.image, (programs ??= allPrograms())),
+      background: false,
+      ...(options.pids === undefined ? {} : { pids: options.pids }),
+      onOutOfMemory: () => (this.#isOutOfMemory = true),
+      machine: machineOf(sandbox.config.handler),
+      cpuPool: slot(sim.machine.kernel, 'cpus', () => new CpuPool(DEFAULT_MACHINE.cpus)),
+      cpuWeight: config.cpuShares,
+      ...(config.capabilities === undefined ? {} : { capabilities: config.capabilities }),
+      hasNoNewPrivileges: config.hasNoNewPrivileges === true,
+      serverMemoryBytes: options.serverMemoryBytes,
+      ...(config.cpuLimit === undefined ? {} : { cpus: config.cpuLimit }),
+      ...(config.memoryLimitBytes === undefined ? {} : { memoryLimitBytes: config.memoryLimitBytes }),
+    });
+    this.options = options;
+    this.openedAtUs = sim.clock.nowUs;
+    this.confinement = confinementOf(sim.machine, config);
+    this.streams = new MainStreams(this, log, config);
+    this.#user = userOf(options);
+    this.#environment = environmentOf(options, this.#user.uid);
+    this.#folder = folderOf(options);
+    if (options.image.contents === 'any' && options.computed === undefined) this.#expectStartedPrograms();
+  }
+
+  /** A start script from a volume ends with a program of the image, even if nothing else is known of the image. */
+  #expectStartedPrograms(): void {
+    const { command, args } = this.options.config;
+    for (const path of namedCommands([...command, ...args]).filter((name) => name.includes('/'))) {
+      const script = this.#readAsRoot(path);
+      if (!script.startsWith('\x7fELF')) expectPrograms(this.root.volume, finalCommands(toText(script)), UNKNOWN_PROGRAM, this.#folder);
+    }
+  }
+
+  override get isolation(): ContainerIsolation {
+    const { id, sandbox, config, sim } = this.options;
+    return (this.#isolation ??= containerIsolation(runtimeOf(sim.machine), sandbox, config, id));
+  }
+
+  override get kernelSettings(): KernelSettings {
+    const { sim, sandbox, config } = this.options;
+    return kernelSettingsOf(sim.machine, sandbox, config);
+  }
+
+  override get capabilities(): string {
+    return capabilityBits(this.isolation.capabilities);
+  }
+
+  /** The request of the user whose command runs at this moment, for example in a shell. */
+  get client(): Context | undefined {
+    let process = this.current;
+    while (process?.parent !== undefined) process = process.parent;
+    return process && this.#clients.get(process);
+  }
+
+  /** Runs a command for a user. */
+  runFor(client: Context, ...command: Parameters<ContainerUnix['run']>): ReturnType<ContainerUnix['run']> {
+    this.#startWorkers();
+    const started = this.run(...command);
+    if (started.ok) this.#clients.set(started.value, client);
+    return started;
+  }
+
+  /** They do nothing but appear in `ps`. So they begin with the first command of a client, and cost nothing before. */
+  #startWorkers(): void {
+    const [title, ...workers] = this.options.image.processes;
+    const server = this.#server;
+    this.#server = undefined;
+    if (server === undefined || title === undefined || server.end.settled) return;
+    server.title = toBytes(title);
+    const id = Number(this.options.image.accounts.at(-1)?.split(':')[1] ?? 0);
+    for (const worker of workers) {
+      const { pid } = server.fork(waitForever, { user: { uid: id, gid: id, groups: [id] } });
+      const process = this.process(pid);
+      if (process !== undefined) process.title = toBytes(worker);
+    }
+  }
+
+  /** Why the container cannot start, if a volume cannot be mounted. */
+  get mountError(): string | undefined {
+    const [failed] = this.failedMounts;
+    return failed && `error mounting a volume to rootfs at "${failed.path}": ${errorText(failed.error).toLowerCase()}`;
+  }
+
+  /** Starts the entry point. */
+  begin(argv: readonly string[]): Attempt<RunningProcess> {
+    const isComputed = this.options.computed !== undefined;
+    const started = this.run(isComputed ? [COMPUTED_ENTRY] : argv, this.streams.descriptors, (code) => {
+      this.options.log.end(this.clock.nowUs);
+      this.end.settle(code);
+      this.options.onEnd({ exitCode: code, isOutOfMemory: this.#isOutOfMemory, message: this.#terminationMessage() });
+    });
+    if (started.ok && isComputed) {
+      started.value.argv = argv.map(toBytes);
+      if (this.options.image.executables.includes(argv[0] ?? '')) this.#server = started.value;
+    }
+    if (started.ok && this.streams.terminal !== undefined) this.streams.terminal.foreground = started.value.pid;
+    return started;
+  }
+
+  /**
+   * Makes sure that an image whose programs are unknown has those which a probe or hook runs. A client's command gets no such help: only
+   * what the pod's manifest names must exist.
+   */
+  expectPrograms(command: readonly string[]): void {
+    if (this.options.image.contents !== 'any') return;
+    expectPrograms(this.root.volume, namedCommands(command), CLIENT_PROGRAM, this.#folder);
+  }
+
+  /** The error with which the entry point would not start. */
+  whyNoStart(argv: readonly string[]): Errno | undefined {
+    const files = new ProcessFiles(this, { pid: 0, ...this.#user, folder: this.#folder, umask: 0, descriptors: new Map() });
+    const found = findExecutable(files, this.programs, argv.map(toBytes), this.#environment.get('PATH'));
+    return found.ok ? undefined : found.error;
+  }
+
+  /** Starts a command as the container's user, in its folder and with its variables. */
+  run(argv: readonly string[], descriptors: ReadonlyMap<number, OpenFile>, onEnd: (code: number) => void): Attempt<RunningProcess> {
+    const environment = descriptors.get(0)?.isTerminal === true ? withTerminal(this.#environment) : this.#environment;
+    const command = { argv: argv.map(toBytes), environment, folder: this.#folder };
+    return this.launch({ ...command, ...this.#user, descriptors, onEnd });
+  }
+
+  #terminationMessage(): string {
+    const { terminationMessagePath = TERMINATION_MESSAGE_PATH } = this.options.config;
+    return toText(this.#readAsRoot(terminationMessagePath).slice(0, MAX_MESSAGE_BYTES));
+  }
+
+  /** Empty if the file is missing. */
+  #readAsRoot(path: string): Bytes {
+    const user = { pid: 0, uid: 0, gid: 0, groups: [], folder: this.#folder, umask: 0, descriptors: new Map() };
+    const content = new ProcessFiles(this, user).readFile(toBytes(path));
+    return content.ok ? content.value : '';
+  }
+}
+
+function* waitForever(process: Process): Task<number> {
+  for (;;) yield* process.pause();
+}

@@ -1,0 +1,159 @@
+// The files and programs of an image: those of its base system, and its own. All containers of an image share them.
+import { toBytes } from '../../../unix/bytes.ts';
+import { BUILT_AT_S, createBaseImage } from '../../../unix/files/base-image.ts';
+import { filesOf } from '../../../unix/files/volume-files.ts';
+import { Volume } from '../../../unix/files/volume.ts';
+import { loadPrograms } from '../../../unix/load-programs.ts';
+import type { Bytes, Program, Toolkit } from '../../../unix/program.ts';
+import { programFile } from '../../../unix/system/executable.ts';
+import { programsOf } from '../../../unix/tool.ts';
+import { baseAccounts } from '../images/base-accounts.ts';
+import { baseCommands } from '../images/base-commands.ts';
+import type { ImageContents, ImageDefinition } from '../images/image-definition.ts';
+import { standInFor, standIns } from './stand-ins.ts';
+
+/** The folders in which commands are found, unless the image or the pod says otherwise. */
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** Every container has this file, unless its pod names another one. Simplified: upstream's kubelet mounts it. */
+export const TERMINATION_MESSAGE_PATH = '/dev/termination-log';
+/** A program whose name has no path stands here. */
+const OWN_FOLDER = '/usr/local/bin';
+/** What the program files of an image's own programs name. */
+export const OWN_PROGRAM = 'image';
+/** What the file of a computed entry point names. */
+export const COMPUTED_PROGRAM = 'computed';
+/** What those of an image's `tools` name that the lab does not have: they ask the image's server. */
+export const CLIENT_PROGRAM = 'client';
+/** The same for programs of which only the name is known. */
+export const UNKNOWN_PROGRAM = 'unknown';
+
+/** Starts the simulated server of an image, with the lines that it prints at its start. */
+export const SERVER_ENTRY = '/usr/local/bin/start-server';
+
+/** Commands of a node that images have, too. */
+export const ETCD_TOOLS = ['etcdctl', 'etcdutl'];
+
+/** The files of an image are as old as its base system. */
+const BUILT = { nowS: BUILT_AT_S };
+
+const bases = new Map<ImageContents, Volume>();
+const images = new Map<ImageDefinition, Volume>();
+
+let common: ReadonlyMap<Bytes, Program> | undefined;
+
+/** The programs that program files name, besides the images' own. */
+export function commonPrograms(): ReadonlyMap<Bytes, Program> {
+  if (common === undefined) {
+    const { servers, tools } = loadPrograms();
+    common = new Map([...programsOf([...tools, ...servers]), ...standIns]);
+  }
+  return common;
+}
+
+/** A frozen volume with the files of an image. */
+export function imageFiles(image: ImageDefinition): Volume {
+  let volume = images.get(image);
+  if (volume === undefined) {
+    volume = new Volume({ base: baseFiles(image.contents) });
+    putServer(volume, image);
+    expectPrograms(volume, image.executables, OWN_PROGRAM, '/');
+    // An image that starts a shell has no server that its other programs could ask.
+    const other = image.command === undefined ? CLIENT_PROGRAM : 'absent';
+    for (const name of image.tools) {
+      const program = commonPrograms().has(name) || ETCD_TOOLS.includes(name) ? name : (standInFor(name) ?? other);
+      putProgram(volume, name, program, '/', toolkitOf(image.contents));
+    }
+    for (const [path, content] of Object.entries(image.files)) putOwnFile(volume, toBytes(path), toBytes(content));
+    for (const account of image.accounts) putAccount(volume, account);
+    images.set(image, volume.freeze());
+  }
+  return volume;
+}
+
+function putOwnFile(volume: Volume, path: Bytes, content: Bytes): void {
+  if (!path.endsWith('/')) return putFile(volume, path, content, content.startsWith('#!') ? 0o755 : 0o644);
+  const files = filesOf(volume, BUILT);
+  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at), 0o755);
+  files.changeMode(path.slice(0, -1), 0o777);
+}
+
+/** `nginx:101` */
+function putAccount(volume: Volume, account: string): void {
+  const [name = '', id = ''] = account.split(':');
+  const files = filesOf(volume, BUILT);
+  for (const [path, line] of [
+    ['/etc/passwd', `${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false`],
+    ['/etc/group', `${name}:x:${id}:`],
+  ] as const) {
+    const old = files.readFile(path);
+    files.writeFile(path, `${old.ok ? old.value : ''}${toBytes(line)}\n`);
+  }
+}
+
+/** The program of a simulated server, with its configuration and pages. */
+function putServer(volume: Volume, { server, executables }: ImageDefinition): void {
+  if (server !== undefined) putProgram(volume, SERVER_ENTRY, OWN_PROGRAM);
+  const [program = ''] = server ?? [];
+  const found = loadPrograms().servers.find(({ names }) => names.includes(program));
+  // The program may also be a tool, such as stress.
+  if (found === undefined) return expectPrograms(volume, commonPrograms().has(program) ? [program] : [], program, '/');
+  const own = executables.filter((path) => found.names.includes(path.replace(/^.*\//, '')));
+  const folder = found.folder ?? OWN_FOLDER;
+  for (const name of found.names) putProgram(volume, `${folder}/${name}`, found.names[0] ?? '');
+  for (const name of own.filter((path) => path.includes('/'))) putProgram(volume, name, found.names[0] ?? '');
+  for (const [path, content] of Object.entries(found.files ?? {})) putFile(volume, path, content, 0o644);
+}
+
+/** Adds a program file, unless its path is taken. `folder`: where a relative path begins. */
+export function putProgram(volume: Volume, name: string, program: Bytes, folder = '/', toolkit?: Toolkit): void {
+  const path = toBytes(name.startsWith('/') ? name : name.includes('/') ? `${folder}/${name}` : `${OWN_FOLDER}/${name}`);
+  if (!filesOf(volume, BUILT).facts(path).ok) putFile(volume, path, programFile(program, toolkit), 0o755);
+}
+
+/** Adds programs that an image must have. It keeps those that it already has in another folder. */
+export function expectPrograms(volume: Volume, names: readonly string[], program: Bytes, folder: string): void {
+  const files = filesOf(volume, BUILT);
+  const isFound = (name: string): boolean => DEFAULT_PATH.split(':').some((path) => files.facts(toBytes(`${path}/${name}`)).ok);
+  for (const name of names) if (name.includes('/') || !isFound(name)) putProgram(volume, name, program, folder);
+}
+
+/** Writes a file, and makes the folders on its way. */
+export function putFile(volume: Volume, path: Bytes, content: Bytes, mode: number): void {
+  const files = filesOf(volume, BUILT);
+  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at), 0o755);
+  files.writeFile(path, content);
+  files.changeMode(path, mode);
+}
+
+/** A frozen volume with the files of a base system. */
+export function baseFiles(contents: ImageContents): Volume {
+  let base = bases.get(contents);
+  if (base === undefined) {
+    base = createBase(contents);
+    bases.set(contents, base);
+  }
+  return base;
+}
+
+/** Most images of unknown contents build on Debian. */
+function toolkitOf(contents: ImageContents): Toolkit {
+  return contents === 'busybox' ? 'busybox' : 'gnu';
+}
+
+/** The usual files with the commands of a base system. The image `any` has all of them, because its commands are unknown. */
+function createBase(contents: ImageContents): Volume {
+  const { busybox, debian } = baseCommands;
+  const commands = contents === 'any' ? new Set([...busybox, ...debian]) : contents === 'none' ? new Set<string>() : baseCommands[contents];
+  const present = loadPrograms().tools.flatMap((tool) => {
+    const names = contents === 'any' ? tool.names : tool.names.filter((name) => commands.has(name));
+    return names.length === 0 ? [] : [{ ...tool, names }];
+  });
+  const volume = new Volume({ base: createBaseImage(present, toolkitOf(contents)) });
+  putFile(volume, TERMINATION_MESSAGE_PATH, '', 0o666);
+  const { passwd, group } = baseAccounts[contents === 'busybox' ? contents : 'debian'];
+  putFile(volume, '/etc/passwd', passwd, 0o644);
+  putFile(volume, '/etc/group', group, 0o644);
+  putFile(volume, '/etc/shadow', passwd.replaceAll(/^([^:]+):.*$/gm, '$1:*:20000:0:99999:7:::'), 0o640);
+  for (const name of commands) if (!commonPrograms().has(name)) putProgram(volume, `/usr/bin/${name}`, standInFor(name) ?? 'absent');
+  return volume.freeze();
+}

@@ -1,0 +1,73 @@
+// Runs the shell of a node for a user who logs in with ssh.
+import type { ApiResponse } from '../../../api/shared/requests/request.ts';
+import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import { toBytes } from '../../../unix/bytes.ts';
+import type { Network } from '../../../unix/network.ts';
+import type { Attempt, OpenFile } from '../../../unix/open-file.ts';
+import { ContainerSystem } from '../../../unix/system/container-system.ts';
+import { startInit } from '../../../unix/system/init.ts';
+import type { RunningProcess } from '../../../unix/system/running-process.ts';
+import { nodeCommands } from '../commands/node-commands.ts';
+import { hostFiles } from '../pod-volumes.ts';
+import { withTerminal } from './container-setup.ts';
+import { commonPrograms, DEFAULT_PATH } from './image-files.ts';
+import { showProfiles } from './isolation/app-armor.ts';
+import { installNodeSystem } from './node-system.ts';
+import { simOfContainer } from './patience.ts';
+import { runtimeOf } from './products/registry.ts';
+import { standardStreams, statusOf } from './session-service.ts';
+import { type SessionExchange, SessionStreams } from './session-streams.ts';
+import { runForClient } from './unix-processes.ts';
+
+export interface LoginCommand {
+  /** A line for the shell. Empty: the shell reads its standard input. */
+  readonly command: string;
+  readonly stdin: boolean;
+  readonly tty: boolean;
+}
+
+const HOME = '/root';
+const ENVIRONMENT = new Map(Object.entries({ PATH: DEFAULT_PATH, USER: 'root', SHELL: '/bin/bash', HOME }));
+
+/** Simplified: every user is root, `ps` shows only the processes of this login, and they all end with it. */
+export function* serveLogin(server: Sim, exchange: SessionExchange, networkOf: (sim: Sim, ctx: Context) => Network): Task<void> {
+  const login = exchange.request as LoginCommand;
+  const span = server.trace.start('runtime', exchange.ctx, { verb: 'exec', object: `nodes/${server.machine.name}` });
+  exchange.reply({ code: 101, body: undefined } satisfies ApiResponse, span);
+  const sim = simOfContainer(server, { background: false, runsToEnd: true });
+  const system = new LoginSystem(sim, networkOf(sim, span), span);
+  startInit(system);
+  exchange.onClose(() => system.signalEntry('KILL'));
+  const session = new SessionStreams(exchange);
+  session.ctx = span;
+  const streams = standardStreams(session, login);
+  session.listen();
+  const command = login.command === '' ? ['bash'] : ['bash', '-c', login.command];
+  const end = yield* runForClient(sim, { system, command, client: span, product: runtimeOf(sim.machine) }, streams);
+  system.signalEntry('KILL');
+  const code = 'exitCode' in end ? end.exitCode : 126;
+  server.trace.end(span, { saw: `${login.command || 'The shell'} ended with exit code ${code}`, code });
+  session.send({ type: 'exit', status: statusOf({ exitCode: code }, command, '') });
+  session.end();
+}
+
+class LoginSystem extends ContainerSystem {
+  constructor(sim: Sim, network: Network, client: Context) {
+    const { machine } = sim;
+    const volume = hostFiles(machine);
+    installNodeSystem(volume, runtimeOf(machine));
+    showProfiles(machine);
+    const programs = new Map([...commonPrograms(), ...nodeCommands(() => ({ sim, client }))]);
+    super(sim, { hostname: machine.name, network, volume, programs, background: false });
+  }
+
+  runFor(
+    _client: Context,
+    argv: readonly string[],
+    descriptors: ReadonlyMap<number, OpenFile>,
+    onEnd: (code: number) => void,
+  ): Attempt<RunningProcess> {
+    const environment = descriptors.get(0)?.isTerminal === true ? withTerminal(ENVIRONMENT) : ENVIRONMENT;
+    return this.launch({ argv: argv.map(toBytes), environment, folder: HOME, descriptors, onEnd });
+  }
+}

@@ -1,0 +1,76 @@
+// The shell and tools of a node, for containers that see its whole file system.
+import { filesOf } from '../../../unix/files/volume-files.ts';
+import { BUILT_AT_S } from '../../../unix/files/base-image.ts';
+import { ROOT, type Volume } from '../../../unix/files/volume.ts';
+import { programFile } from '../../../unix/system/executable.ts';
+import { commandsOf } from '../commands/node-commands.ts';
+import { DiskVolume } from '../disk-volume.ts';
+import type { RuntimeProduct } from './products/product.ts';
+import { baseFiles } from './image-files.ts';
+
+const FOLDERS = ['/bin', '/sbin', '/usr/bin', '/usr/sbin'];
+const FILES = ['/etc/passwd', '/etc/group'];
+const clock = { nowS: BUILT_AT_S };
+
+/** What a node has besides the base system of Debian's images. */
+const ADDED_TOOLS = [
+  'curl',
+  'free',
+  'ip',
+  'iptables',
+  'iptables-save',
+  'ipvsadm',
+  'jq',
+  'nft',
+  'pgrep',
+  'pkill',
+  'ps',
+  'ss',
+  'sysctl',
+  'top',
+  'uptime',
+];
+
+/** Simplified: a user of the node's shell is root already, so sudo only runs the command. */
+const SUDO = `#!/bin/sh
+while :; do
+  case $1 in
+    -u | -g) shift 2 ;;
+    -i | -s) shift; [ $# -gt 0 ] || set -- bash ;;
+    -*) shift ;;
+    [A-Za-z_]*=*) export "$1"; shift ;;
+    *) break ;;
+  esac
+done
+command -v "$1" >/dev/null || { echo "sudo: $1: command not found" >&2; exit 1; }
+exec "$@"
+`;
+
+/** Adds what is missing: the commands of Debian, and those of Kubernetes' components. */
+export function installNodeSystem(volume: Volume, runtime: RuntimeProduct): void {
+  const files = filesOf(volume, clock);
+  if (files.facts('/dev/null').ok) return;
+  const changes = volume instanceof DiskVolume ? volume.changes : 0;
+  const system = filesOf(baseFiles('debian'), clock);
+  for (const folder of [...FOLDERS, '/dev']) files.makeFolder(folder, 0o755);
+  files.makeFolder('/root', 0o700);
+  const programs = FOLDERS.flatMap((folder) => {
+    const names = system.list(folder);
+    return names.ok ? names.value.map((name) => `${folder}/${name}`) : [];
+  });
+  for (const path of [...programs, ...FILES]) {
+    const content = system.readFile(path);
+    if (!content.ok || files.linkFacts(path).ok) continue;
+    files.writeFile(path, content.value);
+    files.changeMode(path, FILES.includes(path) ? 0o644 : 0o755);
+  }
+  const added = [...commandsOf(runtime), ...ADDED_TOOLS].map((name) => [name, programFile(name, 'gnu')] as const);
+  for (const [name, content] of [...added, ['sudo', SUDO] as const]) {
+    files.writeFile(`/usr/bin/${name}`, content);
+    files.changeMode(`/usr/bin/${name}`, 0o755);
+  }
+  const devices = volume.folder(volume.folder(ROOT).entries.get('dev') ?? ROOT);
+  volume.create(devices, 'null', { type: 'device', device: 'null' }, { uid: 0, gid: 0, mode: 0o666, ...clock });
+  // These files are the same on every node, so there is nothing to save yet.
+  if (volume instanceof DiskVolume) volume.changes = changes;
+}

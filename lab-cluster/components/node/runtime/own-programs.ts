@@ -1,0 +1,128 @@
+// The programs of images that are described, not written: as processes they print their log, serve their ports and end as described.
+import type { Task } from '../../../base/sim/sim.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Bytes, Process, Program, System } from '../../../unix/program.ts';
+import type { FileState, ImageDefinition } from '../images/image-definition.ts';
+import { unlistedImage } from '../images/unlisted-image.ts';
+import { fillText } from './container-output.ts';
+import type { ContainerConfig } from './cri.ts';
+import { CLIENT_PROGRAM, COMPUTED_PROGRAM, OWN_PROGRAM, SERVER_ENTRY, UNKNOWN_PROGRAM } from './image-files.ts';
+import { imageProgram } from './image-program.ts';
+import { runImageServer, serveLater } from './image-server.ts';
+import { lifetimeUs, type Program as DescribedProgram } from './program.ts';
+import { scriptOf, serverOf } from './understood.ts';
+
+/** The container in which a program runs. */
+export interface ProgramHost {
+  readonly image: ImageDefinition;
+  readonly config: ContainerConfig;
+  readonly podName: string;
+  /** Whether the image's server runs but does not listen yet. */
+  readonly isStarting: () => boolean;
+  readonly onServe: (program: DescribedProgram) => void;
+  /** The container began with this program, so its log and its end are computed. Its process only shows that it runs. */
+  readonly computed?: DescribedProgram;
+}
+
+export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMap<Bytes, Program> {
+  const programFrom =
+    (imageOf: (host: ProgramHost) => ImageDefinition): Program =>
+    (process) => {
+      const host = hostOf(process.system);
+      const env = [...process.environment].map(([name, value]) => ({ name: toText(name), value: toText(value) }));
+      const program = imageProgram(imageOf(host), { ...host.config, env }, process.argv.slice(1).map(toText));
+      return process.argv[0] === SERVER_ENTRY ? startServer(process, host, program) : run(process, host, program);
+    };
+  const unlisted = programFrom(({ image }) => unlistedImage(image.repository));
+  return new Map([
+    [COMPUTED_PROGRAM, (process) => runComputed(process, hostOf(process.system))],
+    [OWN_PROGRAM, programFrom(({ image }) => image)],
+    [CLIENT_PROGRAM, (process) => askServer(process, hostOf(process.system))],
+    [UNKNOWN_PROGRAM, (process) => (hasItsScript(process) ? (serverOf(process.argv.map(toText))?.run ?? unlisted) : unlisted)(process)],
+  ]);
+}
+
+/** False: the image brings the script, so nothing is known of it. */
+function hasItsScript({ argv, files }: Process): boolean {
+  const script = scriptOf(argv.map(toText));
+  return script === undefined || files.facts(toBytes(script)).ok;
+}
+
+/** Simplified: clients such as `pg_isready` succeed as soon as the image's server has started. */
+function* askServer(process: Process, { isStarting }: ProgramHost): Task<number> {
+  if (!isStarting()) return 0;
+  yield* process.complain(`${process.argv[0]}: the server has not started yet\n`);
+  return 1;
+}
+
+/** The server that clients of the container reach. It costs nothing while it waits for them. */
+function* runComputed(process: Process, { image, computed: program }: ProgramHost): Task<number> {
+  if (program === undefined) return 1;
+  return yield* program.ports.length === 0 ? waitForStop(process, program) : runImageServer(process, image, program);
+}
+
+function* startServer(process: Process, { image, podName }: ProgramHost, program: DescribedProgram): Task<number> {
+  process.fork((child) => printStart(child, podName, program), { isDetached: true });
+  yield* process.sleep(image.startMs);
+  // Now the kernel compares the server's memory with the limit.
+  yield* process.useMemory(0);
+  return yield* runImageServer(process, image, program);
+}
+
+function* printStart(process: Process, name: string, { prints = [] }: DescribedProgram): Task<number> {
+  const { clock } = process.system;
+  let atMs = 0;
+  for (const print of prints) {
+    if (print.when !== undefined && print.when.is !== stateOf(process, print.when.path)) continue;
+    if (print.atMs > atMs) yield* process.sleep(print.atMs - atMs);
+    atMs = Math.max(atMs, print.atMs);
+    yield* process.print(toBytes(`${fillText(print.text, { name, calendar: clock.calendar }, clock.nowUs)}\n`));
+  }
+  return 0;
+}
+
+function stateOf({ files }: Process, path: string): FileState['is'] {
+  if (!files.facts(toBytes(path)).ok) return 'missing';
+  return files.open(toBytes(path), { write: true, append: true }).ok ? 'writable' : 'readOnly';
+}
+
+function* waitForStop(process: Process, { onTerm }: DescribedProgram): Task<number> {
+  if (onTerm === undefined) for (;;) yield* process.pause();
+  let isStopping = false;
+  process.onSignal('TERM', () => (isStopping = true));
+  while (!isStopping) yield* process.pause();
+  yield* process.sleep(onTerm.afterMs);
+  return onTerm.exitCode;
+}
+
+function* run(process: Process, { onServe, podName, image }: ProgramHost, program: DescribedProgram): Task<number> {
+  const { clock } = process.system;
+  const startUs = clock.nowUs;
+  const { prints = [], exitMessage, ...server } = program;
+  const { onTerm, exitCode } = server;
+  let isStopping = false;
+  if (onTerm === undefined) process.onSignal('TERM', 'ignore');
+  else process.onSignal('TERM', () => (isStopping = true));
+  onServe(server);
+  if (server.ports.length > 0) process.fork((child) => serveLater(child, image, server));
+  const endUs = startUs + (lifetimeUs(program) ?? Number.POSITIVE_INFINITY);
+  const due = prints.map((print) => ({ ...print, atUs: startUs + print.atMs * 1000 }));
+  const say = (text: string): Task<unknown> =>
+    process.print(toBytes(`${fillText(text, { name: podName, calendar: clock.calendar }, clock.nowUs)}\n`));
+  while (!isStopping && clock.nowUs < endUs) {
+    for (const print of due) {
+      if (print.atUs > clock.nowUs) continue;
+      yield* say(print.text);
+      print.atUs = print.everyMs === undefined ? Number.POSITIVE_INFINITY : print.atUs + print.everyMs * 1000;
+    }
+    const nextUs = Math.min(endUs, ...due.map(({ atUs }) => atUs));
+    if (nextUs === Number.POSITIVE_INFINITY) yield* process.pause();
+    else yield* process.sleep((nextUs - clock.nowUs) / 1000);
+  }
+  if (isStopping && onTerm !== undefined) {
+    yield* process.sleep(onTerm.afterMs);
+    return onTerm.exitCode;
+  }
+  if (exitMessage !== undefined) yield* say(exitMessage);
+  return exitCode;
+}

@@ -1,0 +1,62 @@
+// Sends the network probes of a kubelet to a container. Programs that answer every path with their page are not asked.
+// Models pkg/kubelet/prober and pkg/probe, including their messages.
+import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import { probeHttp, probeTcp } from '../../../unix/http/probe.ts';
+import { withDeadline } from '../../../unix/sockets/deadline.ts';
+import { isLoopback } from '../../../unix/sockets/loopback.ts';
+import { type ContainerRecord, containersOf, containerTable, isListening } from './container-table.ts';
+import type { ProbeAction, ProbeResult } from './cri.ts';
+import { probeGrpc } from './grpc-probe.ts';
+import { connectFromNode, connectOnNode, isPortOpen } from './pod-ports.ts';
+
+interface ProbeTarget {
+  readonly container: ContainerRecord;
+  readonly ip: string;
+}
+
+type HttpAction = Extract<ProbeAction, { kind: 'http' }>;
+
+export function* probeContainer(sim: Sim, target: ProbeTarget, action: ProbeAction, ctx: Context): Task<ProbeResult> {
+  const { container, ip } = target;
+  const { port } = action;
+  if (action.kind === 'grpc') {
+    return isUnknownServer(sim, container, port) ? { success: true, output: 'service healthy' } : yield* probeGrpc(sim, ip, action, ctx);
+  }
+  // Simplified: every other `host` stands for the pod.
+  const isForNode = action.kind === 'http' && isLoopback(action.host);
+  const connect = (toPort: number): ReturnType<typeof connectFromNode> =>
+    isForNode ? connectOnNode(sim, toPort) : connectFromNode(sim, ip, toPort);
+  if (action.kind === 'tcp') return isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, ip, port);
+  const reachesPod = !isForNode || ip === sim.machine.address;
+  if (reachesPod && !container.isProcess && isListening(container, port, sim.clock.nowUs) && container.definition.server === undefined) {
+    return computedAnswer(container, ip, action);
+  }
+  const { scheme, path, host = ip, headers = [], timeoutSeconds = 1 } = action;
+  const given = headers.map(({ name, value }) => [name, value] as const);
+  const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, ctx.background, act) };
+  const result = yield* withDeadline(timers, timeoutSeconds * 1000, probeHttp(connect, { scheme, host, port, path, headers: given }));
+  if (result !== undefined) return result;
+  const output = `Get "${urlOf(ip, action)}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
+  return { success: false, output };
+}
+
+/** Simplified: a program of which only the pod's ports are known answers each gRPC probe, because its manifest has the probe. */
+function isUnknownServer({ machine, clock }: Sim, { sandboxId }: ContainerRecord, port: number): boolean {
+  return containersOf(containerTable(machine), sandboxId).some(
+    (each) => each.definition.server === undefined && each.definition.ports === undefined && isListening(each, port, clock.nowUs),
+  );
+}
+
+function computedAnswer({ program }: ContainerRecord, ip: string, action: HttpAction): ProbeResult {
+  const { port, scheme } = action;
+  const { page, plainPorts = [], tlsPorts = [] } = program;
+  const fail = (why: string): ProbeResult => ({ success: false, output: `Get "${urlOf(ip, action)}": ${why}` });
+  if (page === undefined) return fail('net/http: HTTP/1.x transport connection broken: malformed HTTP response');
+  if (scheme === 'https' && plainPorts.includes(port)) return fail('http: server gave HTTP response to HTTPS client');
+  if (scheme === 'http' && tlsPorts.includes(port)) return { success: false, output: 'HTTP probe failed with statuscode: 400' };
+  return { success: true, output: 'HTTP 200' };
+}
+
+function urlOf(ip: string, { scheme, host = ip, port, path }: HttpAction): string {
+  return `${scheme}://${host}:${port}${path.startsWith('/') ? '' : '/'}${path}`;
+}

@@ -1,0 +1,194 @@
+// Schedules one pod: decides, assumes the node, and binds. Or evicts other pods for it, or reports why no node fits. The binding and the
+// evictions run in parallel to the next decision. Models pkg/scheduler/schedule_one.go.
+import { pods } from '../../api/core/pod/kind.ts';
+import type { Pod } from '../../api/core/pod/types.ts';
+import type { Context, Task } from '../../base/sim/sim.ts';
+import { bindVolumes, releaseVolumes, reserveVolumes } from './bind-volumes.ts';
+import { type Decision, decide } from './cycle.ts';
+import { evictVictims } from './evict.ts';
+import { choiceMessage, choiceReason, type DecisionDetail } from './explain.ts';
+import { fitMessage } from './fit-message.ts';
+import type { CycleInput } from './framework.ts';
+import { findVictims, type Preemption } from './preemption.ts';
+import type { QueuedPod } from './queue.ts';
+import type { SchedulerState } from './scheduler-state.ts';
+import { nodeNamed } from './snapshot.ts';
+import { planVolumes, type VolumePlan } from './volume-plan.ts';
+
+function fittingNodes(feasible: number, evaluated: number): string {
+  return feasible === evaluated ? `All ${evaluated} nodes` : `${feasible} of ${evaluated} nodes`;
+}
+
+/** Schedules the next pod in the queue. Returns false if there is none. */
+export function scheduleNext(state: SchedulerState): boolean {
+  const queued = state.queue.take();
+  if (queued === undefined) return false;
+  const profile = state.profileOf(queued.pod);
+  if (profile === undefined) return true;
+  const { sim, cache } = state;
+  const { pod } = queued;
+  const span = sim.trace.start('decide', queued.ctx, { verb: 'schedule', object: nameOf(pod) });
+  const input = inputFor(state, pod);
+  const decision = decide(profile, input, undefined, state.memos);
+  const { size } = input.snapshot;
+  state.nextStart = size === 0 ? 0 : (state.nextStart + decision.evaluated) % size;
+  const detail: DecisionDetail = { kind: 'scheduling-decision', input, profile };
+  const { name } = pod.metadata;
+  const saw = `${name} has no node. ${fittingNodes(decision.feasible, decision.evaluated)} can take it`;
+  if (decision.chosen === '') {
+    const preemption = findVictims(input, decision, profile);
+    const message = fitMessage(decision, size, preemption);
+    const { did, decided } = failureTexts(name, message, preemption);
+    sim.trace.end(span, { did, saw, decided, wrote: message, detail });
+    markUnschedulable(state, queued, decision, preemption, message, span);
+    return true;
+  }
+  const volumes = volumePlanOf(input, decision.chosen);
+  cache.putPod(pod, decision.chosen);
+  if (volumes !== undefined) reserveVolumes(state.claims, volumes, decision.chosen);
+  const decided = choiceMessage(decision.chosen, decision.feasible, decision.ties);
+  const did = `put ${name} on ${decision.chosen}, ${choiceReason(decision.feasible, decision.ties)}`;
+  sim.trace.end(span, { did, saw, decided, wrote: `a Binding, which assigns ${name} to ${decision.chosen}`, detail });
+  sim.spawn(bind(state, queued, decision.chosen, volumes, span));
+  return true;
+}
+
+function inputFor({ cache, siblings, claims, nextStart, namespaces, budgets, sim }: SchedulerState, pod: Pod): CycleInput {
+  return {
+    snapshot: cache.snapshot(),
+    pod: cache.podInfo(pod),
+    siblings: siblings.selectorFor(pod),
+    claims: claims.of(pod),
+    startIndex: nextStart,
+    nominatedNode: cache.nominatedNodeOf(pod.metadata.uid),
+    namespaces,
+    budgets,
+    draw: sim.rng.unit(),
+  };
+}
+
+function failureTexts(
+  name: string,
+  message: string,
+  preemption: Preemption | undefined,
+): { readonly did: string; readonly decided: string } {
+  if (preemption?.type !== 'found')
+    return { did: `found no node for ${name}: ${message}`, decided: 'No node can take the pod: it waits until the cluster changes' };
+  const { nodeName, victims } = preemption.candidate;
+  const names = victims.map(({ pod }) => pod.metadata.name).join(', ');
+  return {
+    did: `made room for ${name} on ${nodeName}: ${names} must leave`,
+    decided: `No node has room. On ${nodeName}, the pod can replace pods of lower priority: ${names}`,
+  };
+}
+
+/** How the pod gets its volumes on the chosen node. Undefined if all are bound. */
+function volumePlanOf({ claims, snapshot }: CycleInput, nodeName: string): VolumePlan | undefined {
+  if (claims === undefined || claims.delayed.length === 0) return undefined;
+  const node = nodeNamed(snapshot, nodeName);
+  const plan = node === undefined ? [] : planVolumes(claims, { name: node.name, labels: node.labels });
+  return 'bindings' in plan ? plan : undefined;
+}
+
+function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, volumes: VolumePlan | undefined, ctx: Context): Task<void> {
+  const { client, cache, queue } = state;
+  const { pod } = queued;
+  const { name, namespace = '', uid } = pod.metadata;
+  if (volumes !== undefined) {
+    const problem = yield* bindVolumes(state, ctx, pod, volumes, nodeName);
+    releaseVolumes(state.claims, volumes);
+    if (problem !== undefined) return retryPod(state, queued, `running PreBind plugin "VolumeBinding": binding volumes: ${problem}`, ctx);
+  }
+  const bound = yield* client.post(ctx, pods, namespace, name, 'binding', {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name, namespace, uid },
+    target: { kind: 'Node', name: nodeName },
+  });
+  if (bound.ok) {
+    const note = `Successfully assigned ${namespace}/${name} to ${nodeName}`;
+    state.recorderOf(pod).event(ctx, pod, { type: 'Normal', reason: 'Scheduled', action: 'Binding', note });
+    return;
+  }
+  const present = state.known(podKey(pod));
+  // Either the response got lost, the pod was deleted, or another scheduler was faster. The informer shows which.
+  if (present?.metadata.uid === uid && (present.spec.nodeName ?? '') !== '') return;
+  if (bound.status.reason === 'NotFound') {
+    cache.removePod(uid);
+    return queue.change('pod-removed', ctx);
+  }
+  retryPod(state, queued, `running Bind plugin "DefaultBinder": ${bound.status.message ?? ''}`, ctx);
+}
+
+/** Frees the chosen node, and schedules the pod again later if it still exists. */
+function retryPod(state: SchedulerState, queued: QueuedPod, note: string, ctx: Context): void {
+  const { cache, queue } = state;
+  const { pod } = queued;
+  const { uid } = pod.metadata;
+  const present = state.known(podKey(pod));
+  cache.removePod(uid);
+  queue.change('pod-removed', ctx);
+  state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note });
+  if (present?.metadata.uid !== uid || present.metadata.deletionTimestamp !== undefined) return;
+  state.sim.spawn(reportUnscheduled(state, present, { reason: 'SchedulerError', message: note }, '', ctx));
+  queued.pod = present;
+  queued.ctx = ctx;
+  queue.putFailed(queued);
+}
+
+function markUnschedulable(
+  state: SchedulerState,
+  queued: QueuedPod,
+  { rejectedBy }: Decision,
+  preemption: Preemption | undefined,
+  message: string,
+  ctx: Context,
+): void {
+  const { sim, queue, cache } = state;
+  const { pod } = queued;
+  queue.putUnschedulable(queued, rejectedBy);
+  if (preemption?.type === 'found') {
+    sim.spawn(evictVictims(state, pod, preemption.candidate, ctx));
+    cache.nominate(pod, preemption.candidate.nodeName);
+  } else if (preemption?.type === 'hopeless') cache.nominate(pod, '');
+  state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message });
+  sim.spawn(reportUnscheduled(state, pod, { reason: 'Unschedulable', message }, cache.nominatedNodeOf(pod.metadata.uid), ctx));
+}
+
+/** Sets the condition PodScheduled to False and the nominated node, unless the pod already has both. */
+function* reportUnscheduled(
+  { sim, client }: SchedulerState,
+  pod: Pod,
+  { reason, message }: { readonly reason: string; readonly message: string },
+  nominated: string,
+  ctx: Context,
+): Task<void> {
+  const { name, namespace, generation } = pod.metadata;
+  const old = pod.status.conditions?.find((condition) => condition.type === 'PodScheduled');
+  const isKnown = old?.status === 'False' && old.reason === reason && old.message === message;
+  const isNominated = (pod.status.nominatedNodeName ?? '') === nominated;
+  if (isKnown && isNominated) return;
+  const since = old?.status === 'False' ? old.lastTransitionTime : undefined;
+  const condition = {
+    type: 'PodScheduled',
+    status: 'False',
+    reason,
+    message,
+    lastProbeTime: null,
+    lastTransitionTime: since ?? sim.clock.timestamp,
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+  };
+  // A binding whose answer got lost may have succeeded. The version keeps such a pod from getting this condition.
+  const guard = reason === 'SchedulerError' ? { metadata: { resourceVersion: pod.metadata.resourceVersion } } : {};
+  const status = { conditions: [condition], ...(isNominated ? {} : { nominatedNodeName: nominated === '' ? null : nominated }) };
+  // A failed request has no consequence, because the next attempt writes the condition again.
+  yield* client.patch(ctx, pods, namespace, name, { ...guard, status }, 'strategic', 'status');
+}
+
+function podKey(pod: Pod): string {
+  return `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
+}
+
+function nameOf(pod: Pod): string {
+  return `pods/${podKey(pod)}`;
+}

@@ -1,0 +1,158 @@
+// Parses the arguments of the commands that act on a running cluster.
+import type { FaultRequest } from '../../cluster/faults/requests.ts';
+import type { MachineChange } from '../../cluster/faults/switches.ts';
+import { readCommandLine, type Values, wholeNumber } from './command-line.ts';
+
+/** Which served cluster a command is for. */
+interface ClusterArguments {
+  readonly kubeconfig: string | undefined;
+  readonly context: string | undefined;
+}
+
+export interface WhyArguments extends ClusterArguments {
+  readonly command: 'why';
+  /** `pod/web`, or `pod/shop/web`. */
+  readonly object: string;
+  /** Undefined: that of the context. */
+  readonly namespace: string | undefined;
+}
+
+export interface PacketArguments extends Omit<WhyArguments, 'command'> {
+  readonly command: 'packet';
+  /** `pod/web` or `node/node-1`. Undefined: a client outside the cluster. */
+  readonly from: string | undefined;
+  readonly port: number | undefined;
+}
+
+export interface MachineArguments extends ClusterArguments {
+  readonly command: 'machine';
+  readonly node: string;
+  readonly change: MachineChange;
+}
+
+export interface ComponentArguments extends ClusterArguments {
+  readonly command: 'component';
+  /** `kube-scheduler`, `kubelet/node-1` */
+  readonly process: string;
+  readonly isRunning: boolean;
+}
+
+export interface ControlPlaneArguments extends ClusterArguments {
+  readonly command: 'control-plane';
+  /** The node to remove. Undefined: a node is added. */
+  readonly remove: string | undefined;
+}
+
+export interface FaultArguments extends ClusterArguments {
+  readonly command: 'fault';
+  readonly request: FaultRequest;
+}
+
+export type ClusterCommand =
+  | WhyArguments
+  | PacketArguments
+  | MachineArguments
+  | ComponentArguments
+  | FaultArguments
+  | ControlPlaneArguments;
+
+export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'];
+
+export const MACHINE_ACTIONS: ReadonlyMap<string, MachineChange> = new Map([
+  ['off', 'switchOff'],
+  ['on', 'switchOn'],
+  ['unplug', 'unplug'],
+  ['plug-in', 'plugIn'],
+  ['fill-disk', 'fillDisk'],
+  ['free-disk', 'freeDisk'],
+  ['reset-kubelet', 'resetKubelet'],
+]);
+
+const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
+
+const COMMANDS = {
+  why: { flags: ['--namespace', '-n'], parse: whyArguments },
+  packet: { flags: ['--from', '--port', '--namespace', '-n'], parse: packetArguments },
+  machine: { flags: [], parse: machineArguments },
+  'control-plane': { flags: [], parse: controlPlaneArguments },
+  component: { flags: [], parse: componentArguments },
+  fault: { flags: [], parse: faultArguments },
+} as const;
+
+export function isClusterCommand(word: string): word is ClusterCommand['command'] {
+  return Object.hasOwn(COMMANDS, word);
+}
+
+/** Returns a sentence if the arguments have an error. */
+export function parseClusterCommand(command: ClusterCommand['command'], args: readonly string[]): ClusterCommand | string {
+  const { flags, parse } = COMMANDS[command];
+  // Only the cluster knows the parameters of its faults.
+  const parameters = command === 'fault' ? args.flatMap((word) => /^--[a-z-]+/.exec(word) ?? []) : [];
+  const line = readCommandLine(args, new Set([...flags, ...parameters, ...CLUSTER_FLAGS]));
+  return typeof line === 'string' ? line : parse(line.words, line.values);
+}
+
+function whyArguments([object, ...others]: readonly string[], values: Values): WhyArguments | string {
+  if (object === undefined) return 'name an object as KIND/NAME, for example pod/web';
+  if (!object.includes('/') && !/^etcd(-\d+)?$/.test(object))
+    return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
+  if (others.length > 0) return `name one object, not also "${others[0]}"`;
+  const namespace = values.get('--namespace') ?? values.get('-n');
+  return { command: 'why', object, namespace, ...clusterArguments(values) };
+}
+
+function packetArguments(words: readonly string[], values: Values): PacketArguments | string {
+  const target = whyArguments(words, values);
+  if (typeof target === 'string') return target;
+  const text = values.get('--port');
+  const port = text === undefined ? undefined : (wholeNumber(text) ?? 0);
+  if (port !== undefined && (port < 1 || port > 65_535)) return `--port takes 1 to 65535, not "${text}"`;
+  const from = values.get('--from') ?? 'outside';
+  if (from !== 'outside' && !from.includes('/')) return `--from takes pod/NAME, node/NAME or outside, not "${from}"`;
+  return { ...target, command: 'packet', from: from === 'outside' ? undefined : from, port };
+}
+
+function machineArguments([node, action, other]: readonly string[], values: Values): MachineArguments | string {
+  const actions = [...MACHINE_ACTIONS.keys()].join(', ');
+  if (node === undefined || action === undefined) return `name a node and one of these actions: ${actions}`;
+  if (other !== undefined) return `name one node and one action, not also "${other}"`;
+  const change = MACHINE_ACTIONS.get(action);
+  if (change === undefined) return `the action after the node is one of ${actions}, not "${action}"`;
+  return { command: 'machine', node: node.replace(/^(?:no|nodes?)\//, ''), change, ...clusterArguments(values) };
+}
+
+function componentArguments([process, action, other]: readonly string[], values: Values): ComponentArguments | string {
+  if (process === undefined || action === undefined) return 'name a component and stop or start, for example: kube-scheduler stop';
+  if (other !== undefined) return `name one component and one action, not also "${other}"`;
+  if (action !== 'stop' && action !== 'start') return `the action after the component is stop or start, not "${action}"`;
+  return { command: 'component', process, isRunning: action === 'start', ...clusterArguments(values) };
+}
+
+function faultArguments([word = 'list', fault, target, other]: readonly string[], values: Values): FaultArguments | string {
+  const action = FAULT_WORDS.find((each) => each === word);
+  if (action === undefined) return `the word after "fault" is one of ${FAULT_WORDS.join(', ')}, not "${word}"`;
+  if (other !== undefined) return `name one fault and one target, not also "${other}"`;
+  if (fault === undefined && action === 'repair') return 'name the number or the name of an active fault, or all';
+  const takesFlags = action === 'forecast' || action === 'apply';
+  if (fault === undefined && takesFlags) return `name a fault, for example: ${action} switch-off node-1. "kubelab fault list" has all`;
+  const flags = [...values].filter(([flag]) => !CLUSTER_FLAGS.includes(flag));
+  if (flags.length > 0 && !takesFlags) return `unknown flag: ${flags[0]?.[0]}`;
+  if (action === 'backup' && target !== undefined) return `name one backup, not also "${target}"`;
+  const names = action === 'backup' ? { target: fault } : { fault, target };
+  const parameters = Object.fromEntries(flags.map(([flag, value]) => [flag.slice(2), value]));
+  const request = { action, ...Object.fromEntries(Object.entries(names).filter(([, name]) => name !== undefined)), parameters };
+  return { command: 'fault', request, ...clusterArguments(values) };
+}
+
+function controlPlaneArguments([action, node, other]: readonly string[], values: Values): ControlPlaneArguments | string {
+  if (action === undefined) return 'name an action: add, or remove with the name of a node';
+  if (action !== 'add' && action !== 'remove') return `the action is add or remove, not "${action}"`;
+  if (action === 'add' && node !== undefined) return `add chooses the name of the node itself: leave out "${node}"`;
+  if (action === 'remove' && node === undefined) return 'name the node to remove, for example: remove control-plane-3';
+  if (other !== undefined) return `name one node, not also "${other}"`;
+  return { command: 'control-plane', remove: node?.replace(/^(?:no|nodes?)\//, ''), ...clusterArguments(values) };
+}
+
+function clusterArguments(values: Values): ClusterArguments {
+  return { kubeconfig: values.get('--kubeconfig'), context: values.get('--context') };
+}

@@ -1,0 +1,29 @@
+// How the user's computer reaches a cluster: its API server, its Services, its nodes, and the switches of its machines.
+import type { ClusterLink, SessionLink, SessionReceiver } from '../../clients/kubectl/cluster-link.ts';
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
+import type { OpenCall } from '../../components/etcd-api/call-types.ts';
+import type { Action, Cluster } from '../../cluster/cluster-types.ts';
+import type { FaultInput } from '../../cluster/faults/board.ts';
+import type { ControlPlaneChange } from '../../cluster/wiring/control-plane-changes.ts';
+import { ADMIN } from '../../cluster/inputs/kubectl-process.ts';
+import type { Login } from '../../cluster/inputs/logins.ts';
+import type { AnyVisit, Visit } from '../../cluster/inputs/visits.ts';
+
+export interface ComputerLink extends ClusterLink {
+  /** Only for reading. Throws an error while no cluster runs. */
+  readonly cluster: Cluster;
+  visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink;
+  login(login: Login, receiver: SessionReceiver): SessionLink;
+  readonly etcd: OpenCall;
+  /** `done` gets an error if the cluster is replaced before the action has its result. */
+  act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
+  /** Returns false if nothing changed. */
+  applyFault(fault: FaultInput | ControlPlaneChange): boolean;
+  /** The Service that the real computer reaches at this port of 127.0.0.1. */
+  serviceAt?(port: number): Visit | undefined;
+}
+
+/** A request without credentials is one of the administrator. */
+export function withUser(request: ApiRequest): ApiRequest {
+  return request.user !== undefined || request.headers?.['authorization'] !== undefined ? request : { ...request, user: ADMIN };
+}

@@ -1,0 +1,80 @@
+// The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
+// simulation.
+import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
+import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
+import { type AnyVisit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
+import { INTERNET_CLIENT } from '../../components/network/walk.ts';
+import type { Sim, Task } from '../../base/sim/sim.ts';
+import { sleep } from '../../base/sim/task.ts';
+import type { Connection, DnsReply, Listener, Network, Protocol, SocketFacts } from '../../unix/network.ts';
+import type { Attempt, Bytes } from '../../unix/open-file.ts';
+import { connectEnds } from '../../unix/sockets/connection.ts';
+import { NetworkNamespace } from '../../unix/sockets/network-namespace.ts';
+import type { ComputerLink } from './computer-link.ts';
+
+/** How long Linux tries to connect. */
+const CONNECT_MS = 127_000;
+
+export class ComputerNetwork implements Network {
+  readonly addresses = [INTERNET_CLIENT];
+  readonly #own = new NetworkNamespace(INTERNET_CLIENT);
+  readonly #sim: Sim;
+  readonly #link: ComputerLink;
+  readonly #open: ComputerLink['visit'];
+
+  constructor(sim: Sim, link: ComputerLink, open: ComputerLink['visit']) {
+    this.#open = open;
+    this.#sim = sim;
+    this.#link = link;
+  }
+
+  get sockets(): readonly SocketFacts[] {
+    return this.#own.sockets;
+  }
+
+  listen(...ports: number[]): Attempt<Listener> {
+    return this.#own.listen(ports);
+  }
+
+  listenUdp(port: number): Attempt<Listener> {
+    return this.#own.udp.listen([port]);
+  }
+
+  /** Simplified: only the names in /etc/hosts resolve. */
+  *lookUp(): Task<DnsReply> {
+    return { code: 'NXDOMAIN', records: [] };
+  }
+
+  /** Simplified: only TCP reaches the cluster. */
+  *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
+    const to = `${address}:${port}`;
+    if (!isOwn(address)) return protocol === 'tcp' ? yield* this.#visit({ to: { address, port } }, to) : { ok: false, error: 'ETIMEDOUT' };
+    const own = protocol === 'udp' ? this.#own.udp : this.#own;
+    const service = protocol === 'udp' || own.isListening(port) ? undefined : this.#link.serviceAt?.(port);
+    if (service !== undefined) return yield* this.#visit(service, to);
+    return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+  }
+
+  route(address: Bytes): readonly Bytes[] | 'silent' {
+    const { kernel, machines } = this.#link.cluster.parts;
+    const isUp = machines.nodes.some((node) => node.address === address && kernel.isOn(node) && kernel.isPlugged(node));
+    return isOwn(address) || isUp ? [address] : 'silent';
+  }
+
+  *#visit(visit: AnyVisit, to: Bytes): Task<Attempt<Connection>> {
+    const session = new ClientSession((receiver) => this.#open(visit, receiver), [CONNECTION_STREAM]);
+    const answer = yield* session.answer.wait();
+    if (typeof answer === 'string' || answer.code === VISIT_REFUSED) return { ok: false, error: 'ECONNREFUSED' };
+    if (answer.code !== 101) {
+      yield* sleep(this.#sim, CONNECT_MS);
+      return { ok: false, error: 'ETIMEDOUT' };
+    }
+    const [near, far] = connectEnds(`${INTERNET_CLIENT}:${this.#own.nextPort()}`, to, (end) => end === far && session.close());
+    this.#sim.spawn(joinConnection(session, CONNECTION_STREAM, far));
+    return { ok: true, value: near };
+  }
+}
+
+function isOwn(address: Bytes): boolean {
+  return address.startsWith('127.') || address === '0.0.0.0' || address === INTERNET_CLIENT;
+}

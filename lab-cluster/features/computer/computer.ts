@@ -1,0 +1,144 @@
+// The user's computer: a shell with its tools and files, kubectl, and a network. It has a simulation of its own, so it is no part of the
+// cluster's history: only its requests are inputs. Its owner runs the kernel.
+import { createKubectl } from '../../clients/kubectl/kubectl.ts';
+import { INTERNET_CLIENT } from '../../components/network/walk.ts';
+import { invariant } from '../../base/sim/invariant.ts';
+import { createKernel, type Kernel } from '../../base/sim/kernel.ts';
+import type { Clock, Sim, Timer } from '../../base/sim/sim.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
+import { createBaseImage } from '../../unix/files/base-image.ts';
+import type { Files } from '../../unix/files/files.ts';
+import { ProcessFiles } from '../../unix/files/process-files.ts';
+import { Volume } from '../../unix/files/volume.ts';
+import { loadPrograms } from '../../unix/load-programs.ts';
+import type { Bytes } from '../../unix/program.ts';
+import { ContainerSystem } from '../../unix/system/container-system.ts';
+import { startInit } from '../../unix/system/init.ts';
+import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
+import { reportingAnswers, reportingConnections } from './answers.ts';
+import type { ComputerLink } from './computer-link.ts';
+import { ComputerNetwork } from './computer-network.ts';
+import { createEtcdTools } from './programs/etcd.ts';
+import { createKubelab } from './programs/kubelab.ts';
+import { createCrictl, createSsh } from './programs/ssh.ts';
+
+export interface ComputerOptions {
+  /** Programs that replace the usual ones of the same name. */
+  readonly tools?: readonly Tool[];
+  /** Calls `act` when a process has had its CPU time. Without it, that takes virtual time. */
+  readonly afterCpu?: (act: () => void) => Timer;
+}
+
+export const HOME = '/root';
+const HOSTNAME = 'computer';
+
+export const ENVIRONMENT: ReadonlyMap<Bytes, Bytes> = new Map([
+  ['PATH', '/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin'],
+  ['HOME', HOME],
+  ['USER', 'root'],
+  ['SHELL', '/bin/bash'],
+]);
+
+/** Simplified: the user is root already, so sudo only runs the command. */
+const sudo = defineTool({
+  names: ['sudo'],
+  folder: '/usr/bin',
+  *run(process) {
+    const words = process.argv.slice(1);
+    while (words[0]?.startsWith('-') === true) words.splice(0, words[0] === '-u' ? 2 : 1);
+    yield* process.exec(words.length === 0 ? ['bash'] : /^\w+=/.test(words[0] ?? '') ? ['env', ...words] : words);
+    yield* process.complain(`sudo: ${words[0]}: command not found\n`);
+    return 1;
+  },
+});
+
+export class Computer {
+  readonly kernel: Kernel;
+  readonly system: ContainerSystem;
+  /** With the rights of root. */
+  readonly files: Files;
+  readonly #link: ComputerLink;
+
+  constructor(link: ComputerLink, options: ComputerOptions = {}) {
+    this.#link = link;
+    // A later computer must not generate the same names in the same cluster again.
+    this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
+    const own = [
+      createKubectl(link),
+      createKubelab(link),
+      createSsh(link),
+      createCrictl(link),
+      ...createEtcdTools(link),
+      sudo,
+      ...(options.tools ?? []),
+    ];
+    const ownNames = new Set(own.flatMap(({ names }) => names));
+    const usual = loadPrograms().tools;
+    const others = usual.map((tool) => ({
+      ...tool,
+      program: tool.program ?? tool.names[0] ?? '',
+      names: tool.names.filter((name) => !ownNames.has(name)),
+    }));
+    const volume = new Volume({ base: createBaseImage([...others, ...own], 'gnu') });
+    const sim = startProcess(this.kernel);
+    this.system = new ContainerSystem(sim, {
+      hostname: HOSTNAME,
+      network: new ComputerNetwork(
+        sim,
+        link,
+        reportingConnections(link, () => this.system),
+      ),
+      volume,
+      programs: programsOf([...usual, ...own].map((tool) => reportingAnswers(tool, link))),
+      background: false,
+      ...(options.afterCpu && { cpuClock: clockWith(sim.clock, options.afterCpu) }),
+    });
+    this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
+    this.files.writeFile('/etc/hosts', `127.0.0.1\tlocalhost ${HOSTNAME}\n`);
+    startInit(this.system);
+  }
+
+  /** Sets the computer's date to that of the cluster, in whole seconds. */
+  followDate(): void {
+    const { calendar, nowUs } = this.kernel;
+    const seconds = Math.trunc((this.#link.dateMs * 1000 - calendar.dateUs(nowUs)) / 1_000_000);
+    if (seconds !== 0) calendar.setForward(nowUs, seconds);
+  }
+
+  /** `path` is absolute. */
+  makeFolders(path: string): void {
+    const whole = toBytes(`${path}/`);
+    for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) this.files.makeFolder(whole.slice(0, at));
+  }
+
+  /** Also creates the folders above the file. */
+  writeText(path: string, text: string): void {
+    this.makeFolders(path.slice(0, path.lastIndexOf('/')));
+    this.files.writeFile(toBytes(path), toBytes(text));
+  }
+
+  readText(path: string): string | undefined {
+    const read = this.files.readFile(toBytes(path));
+    return read.ok ? toText(read.value) : undefined;
+  }
+}
+
+function startProcess(kernel: Kernel): Sim {
+  let started: Sim | undefined;
+  kernel.start(kernel.machine(HOSTNAME, INTERNET_CLIENT), { name: 'shell', run: (sim) => void (started = sim) });
+  invariant(started !== undefined, () => 'the computer did not start');
+  return started;
+}
+
+function clockWith(clock: Clock, after: (act: () => void) => Timer): Clock {
+  return {
+    get nowUs() {
+      return clock.nowUs;
+    },
+    get timestamp() {
+      return clock.timestamp;
+    },
+    calendar: clock.calendar,
+    after: (_us, _background, act) => after(act),
+  };
+}

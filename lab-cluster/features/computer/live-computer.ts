@@ -1,0 +1,190 @@
+// Runs the user's computer for the terminals of the editor. Its programs compute at once, also while the cluster is paused. Only waiting,
+// as in `sleep`, follows the cluster's time.
+import { initialKubeconfig } from '../../clients/kubectl/config/kubeconfig.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { Micros, Task, Timer } from '../../base/sim/sim.ts';
+import { toBytes } from '../../unix/bytes.ts';
+import { Computer, ENVIRONMENT, HOME } from './computer.ts';
+import type { ComputerLink } from './computer-link.ts';
+import { LiveTerminal } from './live-terminal.ts';
+import { createEditor } from './programs/editor.ts';
+import { type RealModes, SharedFolder } from './shared-folder.ts';
+import type { FolderName, TerminalAnswer, TerminalChange, TerminalOptions } from './terminal-messages.ts';
+
+export interface LiveHost {
+  readonly link: ComputerLink;
+  readonly post: (terminal: number, change: TerminalChange) => void;
+  readonly onPrinted: (text: string) => void;
+  /** Returns a number that no other question or command of any computer has. */
+  readonly nextNumber: () => number;
+}
+
+/** What the computer needs before it can continue. */
+export interface Needs {
+  /** `flood`: programs wait until the editor has shown their output. */
+  readonly work: 'none' | 'now' | 'flood';
+  /** The cluster's time until the next timer. */
+  readonly waitUs: Micros | undefined;
+}
+
+const BASHRC = `alias k=kubectl
+alias ll='ls -l'
+PS1='\\[\\e[1m\\]\\W\\[\\e[0m\\] $ '
+`;
+const WELCOME = 'A simulated computer with kubectl (or k), curl and ssh.';
+
+export class LiveComputer {
+  readonly #host: LiveHost;
+  readonly #computer: Computer;
+  readonly #terminals = new Map<number, LiveTerminal>();
+  readonly #folders = new Map<string, SharedFolder>();
+  /** The folder in which each terminal was opened. */
+  readonly #startFolders = new Map<number, SharedFolder | undefined>();
+  /** Processes that have used up their turn. */
+  readonly #computing = new Set<() => void>();
+  readonly #questions = new Map<number, (answer: TerminalAnswer) => void>();
+  readonly #realModes: RealModes = new Map();
+  #followed: { readonly cluster: Cluster; readonly nowUs: Micros } | undefined;
+
+  constructor(host: LiveHost) {
+    this.#host = host;
+    const afterCpu = (act: () => void): Timer => {
+      this.#computing.add(act);
+      return { cancel: () => void this.#computing.delete(act) };
+    };
+    this.#computer = new Computer(host.link, { tools: [createEditor(() => this.#folders.values())], afterCpu });
+  }
+
+  /** False when all terminals are closed, and the editor has all changes of files. */
+  get isInUse(): boolean {
+    return this.#terminals.size > 0 || this.#questions.size > 0;
+  }
+
+  terminal(number: number): LiveTerminal | undefined {
+    return this.#terminals.get(number);
+  }
+
+  open(number: number, options: TerminalOptions): void {
+    const { system } = this.#computer;
+    if (this.#computer.readText(`${HOME}/.bashrc`) === undefined) this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
+    const post = (change: TerminalChange): void => this.#host.post(number, change);
+    const terminal = new LiveTerminal(
+      {
+        system,
+        post,
+        folders: () => this.#folders.values(),
+        onPrinted: this.#host.onPrinted,
+        nextCommandNumber: this.#host.nextNumber,
+        ask: (question, done) => {
+          const asked = this.#host.nextNumber();
+          this.#questions.set(asked, done);
+          post({ type: 'question', number: asked, question });
+        },
+      },
+      options,
+    );
+    terminal.show(`${WELCOME}\n`);
+    const folder = options.folder && this.#share(options.folder);
+    const shell = system.launch({
+      argv: ['bash'],
+      environment: new Map([...ENVIRONMENT, ['TERM', 'xterm']]),
+      folder: folder?.path ?? HOME,
+      descriptors: new Map([0, 1, 2].map((descriptor) => [descriptor, terminal])),
+      onEnd: () => this.close(number),
+    });
+    if (!shell.ok) throw new Error('The simulated computer has lost its shell. Close all of its terminals to get a new computer.');
+    terminal.foreground = shell.value.pid;
+    this.#terminals.set(number, terminal);
+    this.#startFolders.set(number, folder);
+  }
+
+  /** Ends all processes that use the terminal. */
+  close(number: number): void {
+    const terminal = this.#terminals.get(number);
+    if (terminal === undefined) return;
+    this.#terminals.delete(number);
+    const { system } = this.#computer;
+    for (const process of [...system.processes]) if ([...process.descriptors.values()].includes(terminal)) process.signal('KILL');
+    terminal.flush();
+    this.#startFolders.delete(number);
+    system.sim.spawn(this.#leaveFolders(terminal));
+    this.#host.post(number, { type: 'exit' });
+  }
+
+  answer(question: number, answer: TerminalAnswer): void {
+    const done = this.#questions.get(question);
+    this.#questions.delete(question);
+    done?.(answer);
+  }
+
+  /** A new cluster comes with a new kubeconfig, so the namespace of an earlier lesson does not stay. */
+  resetKubeconfig(): void {
+    this.#computer.writeText(`${HOME}/.kube/config`, initialKubeconfig);
+  }
+
+  /** Lets as much time pass as has passed in the cluster. After a rewind, the computer's clock goes on from where it is. */
+  follow(cluster: Cluster): void {
+    const { kernel } = this.#computer;
+    const passedUs = this.#followed?.cluster === cluster ? cluster.nowUs - this.#followed.nowUs : 0;
+    this.#followed = { cluster, nowUs: cluster.nowUs };
+    kernel.runUntil(kernel.nowUs + passedUs);
+    this.#computer.followDate();
+  }
+
+  /** Runs the processes that can continue, until `isTimeUp`, and sends their output. */
+  run(isTimeUp: () => boolean): Needs {
+    const { kernel } = this.#computer;
+    kernel.settle();
+    for (const act of this.#computing) {
+      this.#computing.delete(act);
+      act();
+      kernel.settle();
+      if (isTimeUp()) break;
+    }
+    const terminals = [...this.#terminals.values()];
+    const isFlooded = terminals.some(({ isFull }) => isFull);
+    for (const terminal of terminals) terminal.flush();
+    const nextUs = kernel.nextUs();
+    return {
+      work: isFlooded ? 'flood' : this.#computing.size > 0 ? 'now' : 'none',
+      waitUs: nextUs === undefined ? undefined : nextUs - kernel.nowUs,
+    };
+  }
+
+  /** Call this while the cluster is paused and a request waits. */
+  notePause(): void {
+    for (const terminal of this.#terminals.values()) {
+      terminal.notePause();
+      terminal.flush();
+    }
+  }
+
+  /** Ends the remaining processes, which closes their connections. */
+  switchOff(): void {
+    this.#computer.system.signalEntry('KILL');
+  }
+
+  /** Sends the last changes of a closed terminal, and drops the folders that nothing uses any more. */
+  *#leaveFolders(terminal: LiveTerminal): Task<void> {
+    yield* terminal.syncFiles('ifChanged');
+    const { processes } = this.#computer.system;
+    for (const folder of this.#folders.values()) {
+      const isWorkedIn = processes.some((process) => !process.end.settled && `${process.folder}/`.startsWith(`${folder.path}/`));
+      if (isWorkedIn || [...this.#startFolders.values()].includes(folder)) continue;
+      this.#folders.delete(folder.key);
+      folder.discard();
+    }
+  }
+
+  #share({ key, name }: FolderName): SharedFolder {
+    const known = this.#folders.get(key);
+    if (known !== undefined) return known;
+    const { files } = this.#computer;
+    const wanted = `${HOME}/${toBytes(name.replace(/[/\0]/g, '').replace(/^\.+/, '')) || 'workspace'}`;
+    let path = wanted;
+    for (let number = 2; files.linkFacts(path).ok; number++) path = `${wanted}-${number}`;
+    const folder = new SharedFolder(files, key, path, this.#realModes);
+    this.#folders.set(key, folder);
+    return folder;
+  }
+}

@@ -1,0 +1,188 @@
+// One terminal of the user's computer, as the editor shows it. It collects the output, and keeps the shared folders up to date around
+// each command.
+import type { Task } from '../../base/sim/sim.ts';
+import { Promised, Signal } from '../../base/sim/task.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Attempt, Bytes, ShellHelper } from '../../unix/open-file.ts';
+import type { Process } from '../../unix/program.ts';
+import type { ContainerSystem } from '../../unix/system/container-system.ts';
+import { Terminal } from '../../unix/system/terminal.ts';
+import type { Ask, SharedFolder } from './shared-folder.ts';
+import type { ShellCommand, TerminalAnswer, TerminalChange, TerminalOptions, TerminalQuestion } from './terminal-messages.ts';
+
+export interface TerminalOwner {
+  readonly system: ContainerSystem;
+  readonly folders: () => Iterable<SharedFolder>;
+  readonly post: (change: TerminalChange) => void;
+  readonly ask: Ask;
+  readonly nextCommandNumber: () => number;
+  /** Gets what commands print, without prompts and typed text. */
+  readonly onPrinted: (text: string) => void;
+}
+
+/** A program that has printed this much waits until it is sent. */
+const MOST_UNSENT_BYTES = 16_384;
+const ROOT_USER = { uid: 0, gid: 0, groups: [] } as const;
+const CTRL_C = '\x03';
+/** Ctrl-E and Ctrl-U: they erase what the user has begun to type. */
+const ERASE_LINE = '\x05\x15';
+
+export class LiveTerminal extends Terminal implements ShellHelper {
+  readonly helper: ShellHelper = this;
+  readonly history: readonly Bytes[];
+  readonly completing = ['kubectl', 'kubelab', 'ssh'];
+  readonly #owner: TerminalOwner;
+  /** `last`: the end of what the terminal has shown. */
+  readonly #screen: { unsent: Bytes; last: Bytes };
+  readonly #sent = new Signal();
+  /** The shell that prints its prompt and reads a command. Undefined while a command runs. */
+  #promptPid: number | undefined;
+  #isReading = false;
+  /** Problems with files that a completion found. A note would break the line that the user edits. */
+  readonly #problems: string[] = [];
+  /** Lines that wait for a prompt. */
+  #script: Bytes[] = [];
+  #hasScriptBegun = false;
+  #hasSaidPaused = false;
+  /** Undefined between two commands. */
+  #command: ShellCommand | undefined;
+
+  constructor(owner: TerminalOwner, { columns, rows, history }: TerminalOptions) {
+    const screen = { unsent: '', last: '\n' };
+    super({
+      columns,
+      rows,
+      output: (bytes) => {
+        screen.unsent += bytes;
+        screen.last = (screen.last + bytes.slice(-8)).slice(-8);
+      },
+      signal: (group, signal) => void (group > 0 && owner.system.kill(-group, signal, ROOT_USER)),
+    });
+    this.#screen = screen;
+    this.#owner = owner;
+    this.history = history.map(toBytes);
+  }
+
+  get isFull(): boolean {
+    return this.#screen.unsent.length > MOST_UNSENT_BYTES;
+  }
+
+  override *write(bytes: Bytes): Task<Attempt<number>> {
+    const isPrompt = this.#owner.system.current?.pid === this.#promptPid;
+    while (this.isFull) yield* this.#sent.wait();
+    if (!isPrompt) this.#owner.onPrinted(toText(bytes));
+    return yield* super.write(bytes);
+  }
+
+  override type(bytes: Bytes): void {
+    if (this.#hasScriptBegun && bytes.includes(CTRL_C)) this.#script = [];
+    super.type(bytes);
+  }
+
+  /** Types each line at its own prompt, so that no command reads the lines after it. A remote shell gets all lines at once. */
+  typeScript(script: string): void {
+    // Ctrl-V makes a tab a character of the line.
+    const lines = toBytes(script.trimEnd()).replaceAll('\t', '\x16\t').split(/\r?\n/);
+    if (this.isRaw && this.#promptPid === undefined) return super.type(lines.map((line) => `${line}\r`).join(''));
+    if (this.#script.length === 0) this.#hasScriptBegun = false;
+    this.#script.push(...lines);
+    if (this.#isReading) this.#typeNextLine();
+    else if (this.#owner.system.process(this.foreground)?.parent !== undefined)
+      this.note('The new command waits for the one that still runs. Ctrl+C ends that one.');
+  }
+
+  /** Shows a sentence of the lab between the output of programs. */
+  note(text: string): void {
+    this.#beginLine();
+    this.show(`\x1b[0;7m * \x1b[0m ${toBytes(text.replace(/[\0-\x1f\x7f-\x9f]/g, '?'))}\n`);
+  }
+
+  /** Call this while the cluster is paused and a request waits. */
+  notePause(): void {
+    if (this.#promptPid !== undefined || this.#hasSaidPaused || this.isRaw) return;
+    this.#hasSaidPaused = true;
+    this.note('The cluster is paused. This command continues when you resume or step.');
+  }
+
+  /** Sends the output to the editor, except the first bytes of a character whose rest is missing. */
+  flush(): void {
+    const { unsent } = this.#screen;
+    const [rest = ''] = /(?:[\xc2-\xdf]|[\xe0-\xef][\x80-\xbf]?|[\xf0-\xf4][\x80-\xbf]{0,2})$/.exec(unsent.slice(-3)) ?? [];
+    if (unsent.length === rest.length) return;
+    this.#screen.unsent = rest;
+    this.#owner.post({ type: 'output', text: toText(unsent.slice(0, unsent.length - rest.length)) });
+    this.#sent.wake();
+  }
+
+  readonly ask: Ask = (question, done) => this.#owner.ask(question, done);
+
+  beforePrompt(pid: number): void {
+    this.#promptPid = pid;
+    this.#beginLine();
+  }
+
+  whileReading(): void {
+    this.#isReading = true;
+    this.#typeNextLine();
+  }
+
+  afterReading(): void {
+    this.#isReading = false;
+  }
+
+  *beforeCompletion(): Task<void> {
+    yield* this.#exchange('always');
+  }
+
+  *beforeCommand(text: Bytes): Task<void> {
+    this.#promptPid = undefined;
+    this.#hasSaidPaused = false;
+    this.#command = undefined;
+    yield* this.syncFiles('always');
+    this.#command = { number: this.#owner.nextCommandNumber(), line: toText(text).trim() };
+  }
+
+  *afterCommand(text: Bytes, exitCode: number): Task<void> {
+    yield* this.syncFiles('ifChanged');
+    this.#command = undefined;
+    for (const path of [...this.#owner.folders()].flatMap((folder) => folder.scriptsWithCrlf(toText(text))))
+      this.note(`${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`);
+    this.flush();
+    this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode });
+  }
+
+  *syncFiles(when: 'always' | 'ifChanged'): Task<void> {
+    yield* this.#exchange(when);
+    for (const problem of this.#problems.splice(0)) this.note(problem);
+  }
+
+  *#exchange(when: 'always' | 'ifChanged'): Task<void> {
+    const command = this.#command ?? { number: this.#owner.nextCommandNumber(), line: '' };
+    for (const folder of this.#owner.folders()) this.#problems.push(...(yield* folder.sync(this.ask, when, command)));
+  }
+
+  /** Asks the editor, and waits for its answer. */
+  *askEditor(question: TerminalQuestion): Task<TerminalAnswer> {
+    const answered = new Promised<TerminalAnswer>();
+    this.ask(question, (answer) => answered.settle(answer));
+    return yield* answered.wait();
+  }
+
+  /** Output without a final line break, such as that of `-o jsonpath`, keeps a line of its own. `clear` leaves an empty line. */
+  #beginLine(): void {
+    if (!/(?:\n|\x1b\[\d?[HJ])$/.test(this.#screen.last)) this.show('\n');
+  }
+
+  #typeNextLine(): void {
+    const line = this.#script.shift();
+    if (line === undefined) return;
+    this.#isReading = false;
+    super.type(`${this.#hasScriptBegun ? '' : ERASE_LINE}${line}\r`);
+    this.#hasScriptBegun = true;
+  }
+}
+
+/** Undefined for a process without a terminal of the editor. */
+export function terminalOf({ descriptors }: Process): LiveTerminal | undefined {
+  return [2, 1, 0].map((number) => descriptors.get(number)).find((file) => file instanceof LiveTerminal);
+}

@@ -1,0 +1,145 @@
+// The program `kubelab` of the simulated shell: the commands that act on a running cluster.
+import {
+  type ClusterCommand,
+  FAULT_WORDS,
+  isClusterCommand,
+  MACHINE_ACTIONS,
+  parseClusterCommand,
+} from '../../cluster-commands/arguments.ts';
+import { beginCommand } from '../../cluster-commands/commands.ts';
+import { printable } from '../../cluster-commands/printable.ts';
+import type { Page, Question } from '../../cluster-commands/questions.ts';
+import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
+import { withFault } from '../../../cluster/faults/short-form.ts';
+import { answerFaults } from '../../../cluster/faults/requests.ts';
+import { faultKinds } from '../../../cluster/faults/registry.ts';
+import { loadKubeconfig } from '../../../clients/kubectl/config/kubeconfig.ts';
+import { stringAt } from '../../../clients/kubectl/values.ts';
+import { changeableMachines, checkMachineName, setComponent } from '../../../cluster/faults/components.ts';
+import { componentsOf } from '../../../cluster/faults/switches.ts';
+import { changeControlPlane } from '../../../cluster/wiring/control-plane-changes.ts';
+import { packetAction } from '../../../cluster/inputs/packet-action.ts';
+import { whyAnything } from '../../../cluster/observe/why-anything.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Process } from '../../../unix/program.ts';
+import { defineTool, type Tool } from '../../../unix/tool.ts';
+import type { PacketWalk } from '../../../components/network/packet-walk-types.ts';
+import type { ComputerLink } from '../computer-link.ts';
+import { printChoices } from './choices.ts';
+import { UNDO_FILES, undoFiles } from './undo-files.ts';
+
+const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
+
+  kubelab why KIND/NAME              says why an object is not as you want it
+  kubelab packet KIND/NAME           sends a packet to a Service or pod, and prints its path
+  kubelab machine NODE ACTION        switches a machine off, unplugs it or fills its disk, and brings it back
+  kubelab component NAME stop|start  stops a component, such as kube-scheduler, or starts it again
+  kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
+  kubelab control-plane add|remove   adds or removes a control-plane node, with the preset stacked or external
+  kubelab undo-files                 undoes what the last shell command did to your real files
+
+"kubelab COMMAND --help" has the details.`;
+
+export function createKubelab(link: ComputerLink): Tool {
+  return defineTool({
+    names: ['kubelab'],
+    folder: '/usr/local/bin',
+    *run(process) {
+      const args = process.argv.slice(1).map(toText);
+      const [name = 'help', ...rest] = args;
+      if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
+      if (name === UNDO_FILES) return yield* undoFiles(process, rest);
+      if (name === 'help' && rest[0] === UNDO_FILES) return yield* undoFiles(process, ['--help']);
+      if (name === 'help' || args.includes('--help') || args.includes('-h')) {
+        const topic = name === 'help' ? (rest[0] ?? '') : name;
+        yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OVERVIEW}\n`));
+        return 0;
+      }
+      if (!isClusterCommand(name))
+        return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
+      const parsed = parseClusterCommand(name, rest);
+      if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
+      try {
+        const command = beginCommand(parsed, contextNamespace(process, parsed));
+        let step = command.next();
+        while (step.done !== true) step = command.next(yield* answer(link, step.value));
+        yield* process.print(toBytes(step.value.lines.map((line) => `${printable(line)}\n`).join('')));
+        return step.value.exitCode;
+      } catch (error) {
+        return yield* fail(process, error instanceof Error ? error.message : String(error));
+      }
+    },
+  });
+}
+
+/** Only `why` and `packet` read the kubeconfig, so the other commands also work while it is damaged. */
+function contextNamespace(process: Process, args: ClusterCommand): string {
+  if (!('namespace' in args) || args.namespace !== undefined) return 'default';
+  const { contexts, currentContext } = loadKubeconfig(process, args.kubeconfig ?? '');
+  return stringAt(contexts.get(args.context ?? currentContext), 'namespace') || 'default';
+}
+
+/** What can follow these words. */
+function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
+  const { kernel, machines, store } = cluster.parts;
+  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), UNDO_FILES];
+  if (command === UNDO_FILES) return [];
+  if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
+  if (more.length > 0) return [];
+  if (command === 'machine') return first === undefined ? changeableMachines(machines) : [...MACHINE_ACTIONS.keys()];
+  if (command === 'control-plane')
+    return first === undefined ? ['add', 'remove'] : first === 'remove' ? machines.controlPlanes.map(({ name }) => name) : [];
+  if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
+  const kinds = command === 'why' ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node'] : ['pod', 'service'];
+  return kinds.flatMap((kind) =>
+    store
+      .listAt(`${kind}s`)
+      .filter(({ metadata }) => first === undefined && (metadata.namespace ?? 'default') === 'default')
+      .map(({ metadata }) => `${kind}/${metadata.name}`),
+  );
+}
+
+function faultChoices({ faults }: ComputerLink['cluster'], action: string, [name, ...more]: readonly string[]): readonly string[] {
+  if (action === 'backup') return [];
+  if (name !== undefined) return more.length > 0 ? [] : (faultKinds.find((kind) => kind.name === name)?.targets(faults.world) ?? []);
+  if (action !== 'repair' && action !== 'report') return faultKinds.map((kind) => kind.name);
+  return [...(action === 'repair' ? faults.active : faults.records).map(({ id }) => String(id)), 'all'];
+}
+
+/** No question passes the API server. So the commands work while it is down, and can start it again. */
+function* answer(link: ComputerLink, question: Question): Task<unknown> {
+  const { cluster } = link;
+  if ('path' in question) {
+    const { code, body } = cluster.read({ method: 'GET', path: question.path });
+    return { code, text: JSON.stringify(body) } satisfies Page;
+  }
+  switch (question.method) {
+    case 'why':
+      return whyAnything(cluster, question.params.object);
+    case 'setComponent':
+      return withFault(cluster.faults, () => setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault)));
+    case 'setFault':
+      return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
+    case 'changeControlPlane':
+      return changeControlPlane(cluster.parts, question.params.remove, (input) => link.applyFault(input));
+    case 'setMachine':
+      checkMachineName(cluster.parts, question.params.machine);
+      return withFault(cluster.faults, () => ({ isChanged: link.applyFault({ type: 'machine', ...question.params }) }));
+    case 'packet': {
+      const done = new Promised<PacketWalk | Error>();
+      link.act(packetAction(question.params), (walk) => done.settle(walk));
+      const walk = yield* done.wait();
+      if (walk instanceof Error) throw walk;
+      // The cluster view draws the path, as it does for curl.
+      cluster.parts.packets.listener?.(walk);
+      return walk;
+    }
+  }
+}
+
+function* fail(process: Process, problem: string): Task<number> {
+  yield* process.complain(toBytes(`error: ${printable(problem)}\n`));
+  return 1;
+}

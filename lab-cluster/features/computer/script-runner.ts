@@ -1,0 +1,166 @@
+// Runs shell scripts of the user's computer against a cluster, as fast as both can run.
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import { invariant } from '../../base/sim/invariant.ts';
+import type { Kernel } from '../../base/sim/kernel.ts';
+import type { Task } from '../../base/sim/sim.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Attempt } from '../../unix/files/files.ts';
+import { contentFile } from '../../unix/files/open-regular-file.ts';
+import type { Bytes, OpenFile } from '../../unix/program.ts';
+import type { Computer } from './computer.ts';
+import type { ComputerLink } from './computer-link.ts';
+import { createDirectLink } from './direct-link.ts';
+import { loadComputer } from './load-computer.ts';
+
+export interface ScriptResult {
+  readonly stdout: string;
+  readonly stderr: string;
+  /** Both streams, as a terminal shows them. */
+  readonly output: string;
+  /** 124 if the script did not end in time, or printed too much. The last line of `stderr` then says which. */
+  readonly exitCode: number;
+}
+
+export interface ScriptRunnerOptions {
+  /** The files of the working folder, by relative path. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** Called after each event of the cluster. */
+  readonly afterStep?: () => void;
+  /** Called with what a script prints, as it appears. */
+  readonly onOutput?: (text: string) => void;
+  /** Called before each event of the computer or the cluster. A result stops the script, and continues "because it". */
+  readonly reasonToStop?: () => string | undefined;
+  /** How the programs reach the cluster. Default: directly, as its administrator. */
+  readonly link?: ComputerLink;
+}
+
+const WORKSPACE = '/workspace';
+const TIMED_OUT = 124;
+const LIMIT_MS = 1_800_000;
+const MOST_OUTPUT_BYTES = 8_000_000;
+
+export class ScriptRunner {
+  readonly #cluster: Cluster;
+  readonly #kernel: Kernel;
+  readonly #computer: Computer;
+  readonly #afterStep: (() => void) | undefined;
+  readonly #onOutput: ((text: string) => void) | undefined;
+  readonly #reasonToStop: (() => string | undefined) | undefined;
+
+  constructor(
+    cluster: Cluster,
+    { files = {}, afterStep, onOutput, reasonToStop, link = createDirectLink(cluster) }: ScriptRunnerOptions = {},
+  ) {
+    this.#cluster = cluster;
+    this.#afterStep = afterStep;
+    this.#onOutput = onOutput;
+    this.#reasonToStop = reasonToStop;
+    this.#computer = new (loadComputer().Computer)(link);
+    this.#kernel = this.#computer.kernel;
+    this.#catchUp();
+    this.#computer.makeFolders(WORKSPACE);
+    for (const [path, text] of Object.entries(files)) this.writeFile(path, text);
+  }
+
+  writeFile(path: string, text: string): void {
+    this.#computer.writeText(`${WORKSPACE}/${path}`, text);
+  }
+
+  readFile(path: string): string | undefined {
+    return this.#computer.readText(`${WORKSPACE}/${path}`);
+  }
+
+  /** All files of the working folder, by relative path. */
+  files(inside = ''): Readonly<Record<string, string>> {
+    const listed = this.#computer.files.list(toBytes(`${WORKSPACE}/${inside}`));
+    const entries = (listed.ok ? listed.value : []).flatMap((name) => {
+      const path = inside + toText(name);
+      const facts = this.#computer.files.linkFacts(toBytes(`${WORKSPACE}/${path}`));
+      if (facts.ok && facts.value.type === 'folder') return Object.entries(this.files(`${path}/`));
+      return facts.ok && facts.value.type === 'file' ? [[path, this.readFile(path) ?? ''] as const] : [];
+    });
+    return Object.fromEntries(entries);
+  }
+
+  /** Runs a script with bash in the working folder, for at most `limitMs` of virtual time. Files stay for the next script. */
+  run(script: string, limitMs = LIMIT_MS): ScriptResult {
+    const written = { stdout: '', stderr: '', output: '' };
+    const to = (stream: 'stdout' | 'stderr'): OpenFile =>
+      outputTo((bytes) => {
+        written[stream] += bytes;
+        written.output += bytes;
+        this.#onOutput?.(toText(bytes));
+      });
+    let exitCode: number | undefined;
+    this.#catchUp();
+    const { system } = this.#computer;
+    const started = system.launch({
+      argv: ['/bin/bash', '-c', toBytes(script)],
+      environment: loadComputer().ENVIRONMENT,
+      folder: WORKSPACE,
+      descriptors: new Map([
+        [0, contentFile('')],
+        [1, to('stdout')],
+        [2, to('stderr')],
+      ]),
+      onEnd: (code) => (exitCode = code),
+    });
+    invariant(started.ok, () => 'the shell did not start');
+    this.#kernel.settle();
+    const endUs = this.#cluster.nowUs + limitMs * 1000;
+    let reason: string | undefined;
+    while (exitCode === undefined && reason === undefined) {
+      reason = written.output.length > MOST_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
+      if (reason === undefined && !this.#step(endUs)) reason = `ran for ${limitMs / 1000} simulated seconds`;
+    }
+    if (exitCode === undefined) {
+      const note = `${/(?:^|\n)$/.test(written.output.slice(-1)) ? '' : '\n'}The script was stopped, because it ${reason}.\n`;
+      written.stderr += note;
+      written.output += note;
+    }
+    const result = {
+      stdout: toText(written.stdout),
+      stderr: toText(written.stderr),
+      output: toText(written.output),
+      exitCode: exitCode ?? TIMED_OUT,
+    };
+    if (exitCode === undefined) system.kill(-started.value.pid, 'KILL', started.value);
+    this.#kernel.settle();
+    return result;
+  }
+
+  /** The cluster may have run on its own since the last script. */
+  #catchUp(): void {
+    this.#kernel.runUntil(this.#cluster.nowUs);
+    this.#computer.followDate();
+  }
+
+  /** Runs the next event of the computer or the cluster. Both clocks show the same time. */
+  #step(endUs: number): boolean {
+    const ownUs = this.#kernel.nextUs() ?? Number.POSITIVE_INFINITY;
+    const clusterUs = this.#cluster.nextUs() ?? Number.POSITIVE_INFINITY;
+    if (Math.min(ownUs, clusterUs) > endUs) return false;
+    if (ownUs < clusterUs) {
+      if (ownUs > this.#cluster.nowUs) this.#cluster.runUntil(ownUs);
+      return this.#kernel.step();
+    }
+    if (clusterUs > this.#kernel.nowUs) this.#kernel.advanceTo(clusterUs);
+    this.#cluster.step();
+    this.#afterStep?.();
+    this.#kernel.settle();
+    return true;
+  }
+}
+
+function outputTo(act: (bytes: Bytes) => void): OpenFile {
+  return {
+    isTerminal: false,
+    *read() {
+      return '';
+    },
+    *write(bytes): Task<Attempt<number>> {
+      act(bytes);
+      return { ok: true, value: bytes.length };
+    },
+  };
+}

@@ -1,0 +1,77 @@
+// What the terminals of the user's computer and the editor that shows them say to each other.
+import type { Bytes } from '../../unix/open-file.ts';
+
+/** What a path holds: the bytes of a file, `true` for a folder, or `false` for nothing. */
+export type Entry = Bytes | boolean;
+
+export interface FileUpdate {
+  /** Relative to the shared folder, with slashes. */
+  readonly path: string;
+  readonly entry: Entry;
+  /** The permission bits on the real computer, if it has such bits. In a change: those of the real file that the shell has moved here. */
+  readonly mode?: number;
+}
+
+export interface FileChange extends FileUpdate {
+  /** What the shell saw there before. The editor keeps its own version if that is another one. */
+  readonly before: Entry;
+}
+
+/** A folder of the real computer whose files the shell has, too. */
+export interface FolderName {
+  /** Terminals with the same key share the files. */
+  readonly key: string;
+  readonly name: string;
+  /** The folder of a lesson. Its terminals get a computer of their own, so that its scripts reach no other real folder. */
+  readonly isLesson?: boolean;
+}
+
+/** What has made a change. */
+export interface ShellCommand {
+  /** Unique in its worker. */
+  readonly number: number;
+  /** Empty for a change that a background job has made between two commands. */
+  readonly line: string;
+}
+
+export interface TerminalOptions {
+  readonly folder?: FolderName;
+  readonly columns: number;
+  readonly rows: number;
+  /** Earlier command lines, the latest last. */
+  readonly history: readonly string[];
+}
+
+/** The editor answers each question once. */
+export type TerminalQuestion =
+  /** Make these changes, and answer with those of the editor. `wantsAll`: with every file. */
+  | {
+      readonly type: 'sync';
+      readonly folder: string;
+      readonly changes: readonly FileChange[];
+      readonly wantsAll: boolean;
+      readonly command: ShellCommand;
+    }
+  /** Undo the last command that has changed real files of this computer's folders. */
+  | { readonly type: 'undo' }
+  /** Open a file of a shared folder, and answer when its tab is closed. If only the terminal has the file, edit a copy of `content`. */
+  | { readonly type: 'editFile'; readonly folder: string; readonly path: string; readonly content: Bytes }
+  /** The same for any other file. The answer has its new content. */
+  | { readonly type: 'editCopy'; readonly name: string; readonly content: Bytes };
+
+export interface TerminalAnswer {
+  readonly updates?: readonly FileUpdate[];
+  readonly content?: Bytes;
+  /** What an undo has done. */
+  readonly report?: readonly string[];
+  /** Sentences for the user. After a question to edit or to undo, they say what failed. */
+  readonly problems?: readonly string[];
+}
+
+export type TerminalChange =
+  | { readonly type: 'output'; readonly text: string }
+  /** A typed command has ended. It may have several lines. */
+  | { readonly type: 'line'; readonly line: string; readonly exitCode: number }
+  | { readonly type: 'question'; readonly number: number; readonly question: TerminalQuestion }
+  /** The shell has ended. */
+  | { readonly type: 'exit' };

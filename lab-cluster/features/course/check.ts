@@ -1,0 +1,69 @@
+// Defines a kind of check: a condition on a cluster that a lesson's file can name. Its file in `checks/` stands in `checks/registry.ts`.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
+import type { Deed } from './deeds.ts';
+
+/** Plain data, because lessons travel between threads. */
+export interface Check {
+  readonly key: string;
+  readonly fields: unknown;
+}
+
+export interface Verdict {
+  readonly holds: boolean;
+  /** What the cluster is like, in one sentence, whether the check holds or not. */
+  readonly text: string;
+  /** The check cannot hold again. */
+  readonly isLost?: boolean;
+}
+
+/** The place in history at which something happened. */
+export interface Mark {
+  readonly eventCount: number;
+  readonly timeUs: number;
+  readonly text: string;
+}
+
+export interface World {
+  readonly cluster: Cluster;
+  /** What the learner did during the task. */
+  readonly deeds: readonly Deed[];
+  /** What checks remember, by their fields. */
+  readonly marks: Map<object, Mark>;
+  /** Why the stored objects cannot be believed now: the learner has written a status. */
+  readonly doubt: string | undefined;
+  /** Whether a text that the terminal has shown counts. Undefined for a hint, where every text does. */
+  readonly isEarned: ((pattern: string) => boolean) | undefined;
+  test(check: Check): Verdict;
+}
+
+/** The check and all checks inside it. */
+export function checksIn(value: unknown): readonly Check[] {
+  if (Array.isArray(value)) return value.flatMap(checksIn);
+  if (!isPlainObject(value)) return [];
+  if (!('fields' in value)) return checksIn(value['inner']);
+  const check = value as unknown as Check;
+  return [check, ...checksIn(check.fields)];
+}
+
+/** Whether the result of a check follows from what components report in objects. */
+export function readsObjects(check: Check): boolean {
+  return checksIn(check).some(({ key }) => ['object', 'reach', 'logs'].includes(key));
+}
+
+export interface CheckKind {
+  /** The field that selects this kind of check. */
+  readonly key: string;
+  /** Adds its problems to `reader`. */
+  readonly read: (reader: FieldReader, readInner: (reader: FieldReader) => Check) => unknown;
+  readonly test: (fields: never, world: World) => Verdict;
+}
+
+export function defineCheck<Fields>(kind: {
+  readonly key: string;
+  readonly read: (reader: FieldReader, readInner: (reader: FieldReader) => Check) => Fields;
+  readonly test: (fields: Fields, world: World) => Verdict;
+}): CheckKind {
+  return kind;
+}

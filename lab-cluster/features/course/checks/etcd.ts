@@ -1,0 +1,49 @@
+// `etcd`: the members of etcd, its alarms or one of its keys are in a certain state.
+import { stateOf } from '../../../components/etcd/data.ts';
+import { viewEtcd } from '../../../cluster/observe/observe-etcd.ts';
+import { counted } from '../../../cluster/view/why/words.ts';
+import { defineCheck } from '../check.ts';
+
+const MOST_MEMBERS = 7;
+
+export const etcd = defineCheck({
+  key: 'etcd',
+  read(reader) {
+    const fields = reader.group('etcd', (inner) => ({
+      quorum: inner.flag('quorum'),
+      members: inner.number('members', 1, MOST_MEMBERS),
+      available: inner.number('available', 0, MOST_MEMBERS),
+      leader: inner.text('leader'),
+      alarm: inner.choice('alarm', ['NOSPACE', 'none']),
+      key: inner.text('key'),
+      value: inner.text('value'),
+    }));
+    if (Object.values(fields ?? {}).every((field) => field === undefined))
+      reader.addProblem('etcd', 'must name quorum, members, available, leader, alarm or key');
+    else if (fields?.value !== undefined && fields.key === undefined) reader.addProblem('etcd', 'has a `value`, so it needs a `key`');
+    return fields;
+  },
+  test(wanted, { cluster: { parts } }) {
+    const { quorum, members, available, leader, alarm, key, value } = wanted ?? {};
+    const view = viewEtcd(parts);
+    const range = key === undefined ? undefined : stateOf(parts.machines.etcd)?.store.range(key, `${key}\0`);
+    const stored = range?.ok === true ? range.value.items[0] : undefined;
+    const state = `etcd has ${counted(view.members.length, 'member')}, and ${view.reachable} can vote together.`;
+    const problems = [
+      ((quorum ?? view.hasQuorum) !== view.hasQuorum ||
+        (members ?? view.members.length) !== view.members.length ||
+        (available ?? view.reachable) !== view.reachable) &&
+        state,
+      leader !== undefined &&
+        (leader === 'any' ? view.leader === undefined : leader !== view.leader) &&
+        `${view.leader ?? 'No member'} leads etcd.`,
+      alarm !== undefined &&
+        (alarm === 'none' ? view.alarms.length > 0 : !view.alarms.includes(alarm)) &&
+        `etcd has ${view.alarms.length === 0 ? 'no alarm' : `the alarm ${view.alarms.join(' and ')}`}.`,
+      key !== undefined && stored === undefined && `etcd has no key ${key}.`,
+      value !== undefined && stored?.value !== value && `The key ${key} has another value.`,
+    ];
+    const problem = problems.find((each) => each !== false);
+    return { holds: problem === undefined, text: problem ?? state };
+  },
+});

@@ -1,0 +1,51 @@
+// Lists the kinds of checks, and reads and tests a check of any kind.
+import type { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
+import type { Check, CheckKind, Verdict, World } from '../check.ts';
+import { can, mayOnly } from './can.ts';
+import { etcd } from './etcd.ts';
+import { fault } from './fault.ts';
+import { printed, requested, sent } from './learner.ts';
+import { all, any, not } from './logic.ts';
+import { logs } from './logs.ts';
+import { object } from './object.ts';
+import { reach } from './reach.ts';
+import { running } from './running.ts';
+import { always, holds, once } from './time.ts';
+
+const checkKinds: readonly CheckKind[] = [
+  object,
+  logs,
+  reach,
+  can,
+  mayOnly,
+  running,
+  etcd,
+  fault,
+  requested,
+  printed,
+  sent,
+  not,
+  any,
+  all,
+  once,
+  always,
+  holds,
+];
+
+export function readCheck(reader: FieldReader): Check {
+  const [kind, second] = checkKinds.filter(({ key }) => reader.has(key));
+  if (kind === undefined)
+    reader.addProblem(
+      'object',
+      `is required, or another check: ${checkKinds
+        .slice(1)
+        .map(({ key }) => key)
+        .join(', ')}`,
+    );
+  if (second !== undefined) reader.addProblem(second.key, `cannot stand beside \`${kind?.key}\`; put both into a list below \`all\``);
+  return { key: kind?.key ?? '', fields: kind?.read(reader, readCheck) };
+}
+
+export function testCheck({ key, fields }: Check, world: World): Verdict {
+  return checkKinds.find((kind) => kind.key === key)?.test(fields as never, world) ?? { holds: false, text: '' };
+}

@@ -1,0 +1,73 @@
+// Records what a learner does that leaves no object behind: requests, packets, their answers and the output of commands.
+import type { Answer, Cluster } from '../../cluster/cluster-types.ts';
+import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
+
+type Done =
+  /** `resource`: a plural, or `pods/log`. `body`: the sent object, as JSON. */
+  | {
+      readonly type: 'request';
+      readonly verb: string;
+      readonly resource: string;
+      readonly name: string;
+      readonly code: number;
+      readonly body?: string;
+    }
+  | { readonly type: 'packet'; readonly outcome: PacketWalk['outcome']; readonly verdict: string }
+  | ({ readonly type: 'answer' } & Answer)
+  | { readonly type: 'output'; readonly text: string };
+
+/** `eventCount`: its place in the cluster's history. */
+export type Deed = Done & { readonly eventCount: number };
+
+/** Older deeds of a task are forgotten. */
+const MOST_DEEDS = 2_000;
+/** Of output, of answers and of sent objects, each. */
+const MOST_TEXT = 64 * 1024;
+const LONGEST_BODY = 4096;
+
+/** The deeds after one more. Text that continues the last deed joins it, so that a long output displaces no requests. */
+export function withDeed(deeds: readonly Deed[], deed: Deed): readonly Deed[] {
+  const last = deeds.at(-1);
+  const isJoined = 'text' in deed && last !== undefined && 'text' in last && headOf(last) === headOf(deed);
+  const text = 'text' in deed ? (isJoined ? last.text : '') + deed.text.replaceAll('\r\n', '\n') : '';
+  const kept = deeds.slice(-MOST_DEEDS, isJoined ? -1 : undefined);
+  let length = 0;
+  const tooOld = kept.findLastIndex((each) => each.type === deed.type && lengthOf(each) > 0 && (length += lengthOf(each)) > MOST_TEXT);
+  const isOld = (each: Deed, index: number): boolean => index <= tooOld && each.type === deed.type && lengthOf(each) > 0;
+  const withoutText = (each: Deed): Deed | undefined => (each.type === 'request' ? { ...each, body: '' } : undefined);
+  const newer =
+    tooOld < 0 ? kept : kept.map((each, index) => (isOld(each, index) ? withoutText(each) : each)).filter((each) => each !== undefined);
+  if (deed.type === 'request') return [...newer, { ...deed, body: deed.body?.slice(0, LONGEST_BODY) ?? '' }];
+  return [...newer, 'text' in deed ? { ...deed, text: text.slice(-MOST_TEXT) } : deed];
+}
+
+function headOf(deed: Deed): string {
+  return JSON.stringify({ ...deed, text: '' });
+}
+
+/** In characters. */
+export function lengthOf(deed: Deed): number {
+  if (deed.type === 'request') return deed.body?.length ?? 0;
+  return deed.type === 'packet' ? 0 : deed.text.length + (deed.type === 'answer' ? deed.command.length : 0);
+}
+
+/** Calls `record` with each request, packet and answer of the user's computer. The returned function ends that. */
+export function recordDeeds(cluster: Cluster, record: (deed: Deed) => void): () => void {
+  const { machines, packets, answers } = cluster.parts;
+  packets.recorder = ({ outcome, verdict }) => record({ type: 'packet', outcome, verdict, eventCount: cluster.eventCount });
+  answers.recorder = (answer) => record({ type: 'answer', ...answer, eventCount: cluster.eventCount });
+  const endAudit = cluster.onAudit(({ sourceIPs: [source], user, verb, objectRef, responseStatus, requestObject }) => {
+    // A load balancer hides the source. The components behind it have names that begin with `system:`.
+    const isBalanced = source === machines.loadBalancer?.address && user?.username?.startsWith('system:') === false;
+    if (objectRef === undefined || responseStatus === undefined || (source !== machines.laptop.address && !isBalanced)) return;
+    const resource = objectRef.subresource === undefined ? objectRef.resource : `${objectRef.resource}/${objectRef.subresource}`;
+    const request = { verb, resource, name: objectRef.name ?? '', code: responseStatus.code ?? 0 };
+    const body = JSON.stringify(requestObject) ?? '';
+    record({ type: 'request', ...request, body, eventCount: cluster.eventCount });
+  });
+  return () => {
+    delete packets.recorder;
+    delete answers.recorder;
+    endAudit();
+  };
+}

@@ -1,0 +1,18 @@
+// Finds the learner's last change in the inputs of a cluster, for an undo.
+import type { Input, LoggedInput } from '../../cluster/cluster-types.ts';
+
+/** The requests of one command follow each other within this time. */
+const ONE_COMMAND_US = 300_000;
+
+/** Returns the first input of the last command that changed something, from the event `since` on. */
+export function lastChange(inputs: readonly LoggedInput[], since: number): LoggedInput | undefined {
+  const changes = inputs.filter(({ eventCount, input }) => eventCount >= since && isChange(input));
+  return changes.findLast(({ atUs }, index) => atUs - (changes[index - 1]?.atUs ?? Number.NEGATIVE_INFINITY) > ONE_COMMAND_US);
+}
+
+function isChange(input: Input): boolean {
+  if (input.type === 'connect') return !input.request.path.endsWith('/portforward');
+  if (input.type !== 'api') return ['fault', 'repair', 'kill', 'restart', 'machine', 'controlPlane'].includes(input.type);
+  const { method, path, query } = input.request;
+  return method !== 'GET' && query?.['dryRun'] === undefined && !/reviews$|\/token$/.test(path);
+}

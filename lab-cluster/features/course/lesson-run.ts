@@ -1,0 +1,168 @@
+// Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers questions, runs solutions.
+import { createCluster } from '../../cluster/create-cluster.ts';
+import { type ScriptResult, ScriptRunner } from '../computer/script-runner.ts';
+import { historyLimits } from '../../cluster/time/history-limits.ts';
+import { createBootCheck } from '../../cluster/observe/boot-check.ts';
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
+import { readImageText } from '../../components/node/images/image-file.ts';
+import { isRuntimeName } from '../../components/node/runtime/products/registry.ts';
+import type { Lesson } from './lesson.ts';
+import { type Conduct, Progress, type ProgressOptions } from './progress.ts';
+import { givenCommands } from './submission.ts';
+import { WorkBudget } from './work-budget.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+/** What the lesson's own solutions do. `steps`: the work that they need. */
+type SolvedRun = Conduct & { readonly steps: number };
+
+const solvedRuns = new WeakMap<Lesson, SolvedRun>();
+const TOO_MUCH_WORK = 'needed more work than a submission may take';
+const BOOT_LIMIT_US = 120_000_000;
+/** The metrics server is the last add-on that gets ready. */
+const ADD_ONS_READY_US = 35_000_000;
+/** Longer than the eviction of a failed node's pods takes. */
+const WAIT_LIMIT_US = 600_000_000;
+
+/** Every learner gets the same cluster, so that the texts can name its nodes and addresses. */
+export function optionsOf({
+  cluster: { runtime, ...cluster },
+  images,
+}: Lesson): Pick<ClusterOptions, keyof Lesson['cluster'] | 'seed' | 'images'> {
+  const read = Object.values(images).map(readImageText);
+  return { seed: 1, ...cluster, ...(isRuntimeName(runtime) && { runtime }), images: read.flatMap((each) => (each.ok ? [each.image] : [])) };
+}
+
+/** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
+export function startHeadless(lesson: Lesson, files: Files = lesson.files, options?: ProgressOptions): LessonRun {
+  const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
+  const isUp = createBootCheck(cluster);
+  while (!isUp()) if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) throw new Error('the cluster did not start');
+  return new LessonRun(prepare(lesson, cluster, options), files);
+}
+
+/** Runs the solutions in a cluster of their own, once for each lesson. A task without a solution runs the commands of its text. */
+export function solvedRun(lesson: Lesson): SolvedRun {
+  const known = solvedRuns.get(lesson);
+  if (known !== undefined) return known;
+  const { progress } = startHeadless(lesson, lesson.files, {});
+  const budget = new WorkBudget(progress, () => Number.POSITIVE_INFINITY);
+  const run = new LessonRun(progress, lesson.files, budget);
+  for (const [index, task] of lesson.tasks.entries()) {
+    if (progress.current === index) run.answerRightly();
+    if (progress.current === index && task.solution === '') for (const script of givenCommands(task)) run.type(script);
+    if (progress.current === index && run.solve() !== undefined && progress.current === index) progress.skip(index);
+  }
+  const solved = { ...progress.conduct, steps: budget.spent };
+  solvedRuns.set(lesson, solved);
+  return solved;
+}
+
+/** Brings a cluster that has just started into the lesson's starting state. */
+export function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { solved: () => solvedRun(lesson) }): Progress {
+  cluster.runUntil(ADD_ONS_READY_US);
+  if (lesson.start !== '') {
+    const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
+    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) } });
+    const problem = failureOf(runner.run(strict(lesson.start)));
+    if (problem !== undefined) throw new Error(`start: ${problem}`);
+  }
+  cluster.runToIdle(WAIT_LIMIT_US);
+  cluster.forgetEpisodes();
+  return new Progress(lesson, cluster, options);
+}
+
+export class LessonRun {
+  readonly progress: Progress;
+  readonly #runner: ScriptRunner;
+  readonly #files: Files;
+  readonly #budget: WorkBudget | undefined;
+  #afterStep: (() => void) | undefined;
+
+  /** `files`: those of the learner. Without `budget`, only simulated time limits a script. */
+  constructor(progress: Progress, files: Files, budget?: WorkBudget) {
+    this.#budget = budget;
+    this.progress = progress;
+    this.#files = files;
+    this.#runner = new ScriptRunner(progress.cluster, {
+      files,
+      afterStep: () => {
+        progress.observe();
+        this.#afterStep?.();
+      },
+      onOutput: (text) => progress.print(text),
+      reasonToStop: () => (budget?.step() === false ? TOO_MUCH_WORK : undefined),
+    });
+  }
+
+  /** The learner's files that scripts have changed or created. */
+  get changedFiles(): Files {
+    return Object.fromEntries(Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text));
+  }
+
+  /** Runs a script as if the learner typed it. `afterStep` is called after each event of the cluster meanwhile. */
+  type(script: string, afterStep?: () => void): ScriptResult {
+    this.#afterStep = afterStep;
+    this.#budget?.begin();
+    const result = this.#runner.run(script);
+    this.progress.observe();
+    return result;
+  }
+
+  /** Answers the question of the current task, and runs the script that shows its outcome. */
+  answer(choice: number): void {
+    const outcome = this.progress.task?.question?.outcome ?? '';
+    this.progress.answer(choice, outcome === '' ? '' : this.type(outcome).output);
+  }
+
+  /** Gives the right answer, if the current task has an open question. */
+  answerRightly(): void {
+    if (this.progress.hasOpenQuestion) this.answer(this.progress.task?.question?.choices.findIndex(({ isRight }) => isRight) ?? 0);
+  }
+
+  /** Solves the current task. Returns a problem if its solution fails, or does not meet the goals. */
+  solve(): string | undefined {
+    const { progress } = this;
+    const { current, task } = progress;
+    this.answerRightly();
+    const failure = task === undefined || task.solution === '' ? undefined : failureOf(this.type(strict(task.solution)));
+    if (failure !== undefined) return failure;
+    this.finish(current);
+    if (progress.current > current) return undefined;
+    const open = progress
+      .state()
+      .tasks[current]?.goals.flatMap(({ isMet, found }, index) => (isMet ? [] : [`"${task?.goals[index]?.title}" (${found})`]));
+    return `does not meet ${open?.join(', ')}`;
+  }
+
+  /** Runs until the task is done and the cluster is idle or waits for an answer, for at most ten minutes. */
+  finish(index: number): void {
+    const { progress } = this;
+    this.#run(WAIT_LIMIT_US, () => progress.current > index && (progress.waitsForAnswer || progress.cluster.idle));
+  }
+
+  /** Runs until the cluster is idle, and then for `ms`. */
+  wait(ms: number): void {
+    this.#run(WAIT_LIMIT_US, () => this.progress.cluster.idle);
+    this.#run(ms * 1000, () => false);
+  }
+
+  #run(limitUs: number, isOver: () => boolean): void {
+    const { cluster } = this.progress;
+    const endUs = cluster.nowUs + limitUs;
+    this.#budget?.begin();
+    while (!isOver() && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs && this.#budget?.step() !== false) {
+      cluster.step();
+      this.progress.observe();
+    }
+  }
+}
+
+function strict(script: string): string {
+  return `set -e; ${script}`;
+}
+
+function failureOf({ exitCode, stderr }: ScriptResult): string | undefined {
+  if (exitCode === 0) return undefined;
+  return `ends with exit code ${exitCode}${stderr === '' ? '' : `: ${stderr.trim().split('\n').slice(-3).join(' ')}`}`;
+}

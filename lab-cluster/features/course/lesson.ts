@@ -1,0 +1,93 @@
+// A lesson or drill, as `read-lesson.ts` returns it. docs/teachers.md describes the fields for authors.
+import type { Check } from './check.ts';
+import type { Selection } from './selection.ts';
+
+/** The text of each file in a lesson's folder, by its path with `/`: `lesson.yaml`, `files/web.yaml`. */
+export type LessonFolder = Readonly<Record<string, string>>;
+
+export interface Lesson {
+  readonly kind: 'lesson' | 'drill';
+  readonly title: string;
+  /** The heading in the Lessons view. For a drill, its domain of the exam. */
+  readonly chapter: string;
+  readonly exams: readonly string[];
+  /** One sentence. */
+  readonly summary: string;
+  /** How long it takes. For a drill, the time on its clock. */
+  readonly minutes: number;
+  readonly cluster: LessonCluster;
+  /** The script that makes the starting state. */
+  readonly start: string;
+  /** A drill has one task. */
+  readonly tasks: readonly LessonTask[];
+  /** What the learner saw, for the page after the pass. For a drill: what was wrong, as a chain from cause to symptom. Markdown. */
+  readonly review: readonly string[];
+  /** The files that the learner gets, from the folder `files/`. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The files that only `start` can read, as `setup/NAME`. */
+  readonly setup: Readonly<Record<string, string>>;
+  /** The texts of image files, from the folder `images/`. */
+  readonly images: Readonly<Record<string, string>>;
+}
+
+export interface LessonCluster {
+  readonly preset?: string;
+  readonly workers?: number;
+  readonly maxWorkers?: number;
+  readonly runtime?: string;
+  readonly etcdMembers?: number;
+  readonly etcdQuotaBytes?: number;
+  readonly standby?: boolean;
+  /** False: the API server does not compact etcd, so old revisions stay however long the learner takes. */
+  readonly compaction?: boolean;
+}
+
+export interface LessonTask {
+  readonly title: string;
+  /** Markdown. The learner can run each `sh` block in the terminal. */
+  readonly text: string;
+  /** A file of the learner that opens beside the text. */
+  readonly open: string | undefined;
+  /** A component or kind whose analogy the page shows, as in `cluster/view/roles.ts`. */
+  readonly analogy: string | undefined;
+  /** It is asked first. The goals count only after the answer. */
+  readonly question: Question | undefined;
+  readonly goals: readonly Goal[];
+  readonly hints: readonly Hint[];
+  /** A script. */
+  readonly solution: string;
+  /** Markdown, shown after the task is done. */
+  readonly explanation: string;
+  /** The objects whose newest change the explanation follows back to its causes. */
+  readonly trace: Selection | undefined;
+}
+
+export interface Question {
+  readonly ask: string;
+  readonly choices: readonly { readonly text: string; readonly isRight: boolean; readonly why: string }[];
+  /** The cluster pauses as soon as the task before is done, and continues after the answer. */
+  readonly pauses: boolean;
+  /** A script that runs after the answer, and shows the outcome. */
+  readonly outcome: string;
+}
+
+export interface Goal {
+  readonly title: string;
+  readonly points: number;
+  readonly check: Check;
+}
+
+export interface Hint {
+  /** Markdown. */
+  readonly say: string;
+  /** The state that this hint answers. Without it, the hint always fits. */
+  readonly when: Check | undefined;
+  /** A script that makes the mistake. `kubelab lesson check` runs it, and expects this hint. */
+  readonly mistake: string | undefined;
+}
+
+/** The points for each goal of a task. A goal with 0 points is a rule, and a task earns nothing while it fails. */
+export function earnedPoints(goals: LessonTask['goals'], states: readonly { readonly isMet: boolean }[]): readonly number[] {
+  const keepsRules = goals.every(({ points }, index) => points > 0 || states[index]?.isMet === true);
+  return goals.map(({ points }, index) => (keepsRules && states[index]?.isMet === true ? points : 0));
+}

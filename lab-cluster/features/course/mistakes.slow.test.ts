@@ -1,0 +1,10 @@
+// Makes each mistake that a hint of the course answers.
+import { expect, test } from 'vitest';
+import { courseLesson, courseNames, problemsIn } from '../../testing/course.ts';
+import { mistakeTrials } from './check-lesson.ts';
+
+test.each(courseNames())('%s gives each mistake its hint', (name) => {
+  const trials = [...mistakeTrials(courseLesson(name))];
+  expect(problemsIn(trials)).toEqual([]);
+  expect(trials.length).toBeGreaterThanOrEqual(5);
+});

@@ -1,0 +1,31 @@
+// Solves every lesson and drill of the course with other commands than its own, and then resets it.
+import { describe, expect, test } from 'vitest';
+import { courseLesson, courseNames } from '../../testing/course.ts';
+import { otherAnswers } from '../../testing/other-answers.ts';
+import { respell } from '../../testing/respell.ts';
+import { type LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
+
+const stateOf = ({ progress }: LessonRun) => ({ hash: progress.cluster.traceHash, state: progress.state() });
+
+test('each written answer belongs to a lesson of the course', () => {
+  expect(courseNames()).toEqual(expect.arrayContaining(Object.keys(otherAnswers)));
+});
+
+describe.each(courseNames())('%s', (name) => {
+  test('accepts other right answers, and has the same starting state after a reset, with no hint about a mistake', () => {
+    const lesson = courseLesson(name);
+    const tasks = lesson.tasks.map((task, index) => ({ ...task, solution: otherAnswers[name]?.[index + 1] ?? respell(task.solution) }));
+    expect(tasks.map(({ solution }) => solution)).not.toEqual(lesson.tasks.map(({ solution }) => solution));
+    // The checks compare with the lesson's own solutions.
+    const run = startHeadless({ ...lesson, tasks }, lesson.files, { solved: () => solvedRun(lesson) });
+    const start = stateOf(run);
+    for (const [index, { solution }] of tasks.entries())
+      expect([solution, run.progress.current === index ? run.solve() : undefined]).toEqual([solution, undefined]);
+    expect(run.progress.current).toBe(tasks.length);
+    // Only one lesson asks the learner for a status, so the writes of components are never taken for the learner's.
+    expect([...run.progress.conduct.statuses]).toEqual(name === 'lessons/35-controller' ? ['websites.lab.example'] : []);
+
+    expect(stateOf(startHeadless(lesson))).toEqual(start);
+    expect(start.state.tasks[0]?.hints.filter((hint) => lesson.tasks[0]?.hints[hint]?.mistake !== undefined)).toEqual([]);
+  });
+});

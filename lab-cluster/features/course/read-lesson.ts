@@ -1,0 +1,158 @@
+// Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/teachers.md describes the format.
+import { parseDocument } from 'yaml';
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
+import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
+import { readImageText } from '../../components/node/images/image-file.ts';
+import { runtimeNames } from '../../components/node/runtime/products/registry.ts';
+import { roleOf } from '../../cluster/view/roles.ts';
+import { readCheck } from './checks/registry.ts';
+import type { Hint, Lesson, LessonCluster, LessonFolder, LessonTask, Question } from './lesson.ts';
+import { readSelection } from './selection.ts';
+
+/** A problem names its file and field: `lesson.yaml: tasks[0].title: is required`. */
+export type ReadLesson = { readonly lesson: Lesson } | { readonly problems: readonly string[] };
+
+export const LESSON_FILE = 'lesson.yaml';
+export const FOLDER_LIMITS = { files: 200, characters: 2_000_000 } as const;
+const MOST_TASKS = 50;
+const MOST_WORKERS = 20;
+
+export function readLesson(given: LessonFolder): ReadLesson {
+  const folder = withPlainLines(given);
+  const texts = Object.values(folder);
+  if (texts.length > FOLDER_LIMITS.files || texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters)
+    return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`] };
+  const outside = Object.keys(folder).find((path) => path.split(/[/\\]/).some((name) => name === '' || name === '..'));
+  if (outside !== undefined) return { problems: [`${outside}: the path must be inside the lesson's folder`] };
+  const parsed = parse(folder[LESSON_FILE]);
+  if (typeof parsed === 'string') return { problems: [`${LESSON_FILE}: ${parsed}`] };
+  const found: string[] = [];
+  const lesson = lessonOf(FieldReader.of(parsed, found), folder);
+  const problems = [...found.map((problem) => `${LESSON_FILE}: ${problem}`), ...imageProblems(lesson)];
+  return problems.length === 0 ? { lesson } : { problems };
+}
+
+/** Editors and git on Windows add a byte order mark and carriage returns. A shell takes both for parts of a command. */
+export function withPlainLines(files: LessonFolder): LessonFolder {
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')]));
+}
+
+function parse(text: string | undefined): object | string {
+  if (text === undefined) return 'the file does not exist';
+  const document = parseDocument(text, { stringKeys: true });
+  const [error] = document.errors;
+  if (error !== undefined) return `not valid YAML: ${error.message.split('\n')[0]?.replace(/:$/, '')}`;
+  try {
+    // The copy gives each use of an alias its own value, and fails for an alias that contains itself.
+    const value: unknown = JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: 200 })) ?? 'null');
+    return isPlainObject(value) ? value : 'the file must be one map of fields, beginning with `title:`';
+  } catch {
+    return 'not valid YAML: its aliases are unknown, contain themselves or are too many';
+  }
+}
+
+function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
+  const files = below(folder, 'files');
+  const lesson: Lesson = {
+    kind: file.choice('kind', ['lesson', 'drill']) ?? 'lesson',
+    title: file.requiredText('title') ?? '',
+    chapter: file.text('chapter') ?? '',
+    exams: file.texts('exams'),
+    summary: file.text('summary') ?? '',
+    minutes: file.number('minutes', 1, 240) ?? 10,
+    cluster: file.group('cluster', clusterOf) ?? {},
+    start: file.text('start') ?? '',
+    tasks: file.items('tasks', (task) => taskOf(task, files)),
+    review: file.texts('review'),
+    files,
+    setup: below(folder, 'setup'),
+    images: below(folder, 'images'),
+  };
+  if (lesson.tasks.length === 0 || lesson.tasks.length > MOST_TASKS) file.addProblem('tasks', `must have 1 to ${MOST_TASKS} tasks`);
+  if (lesson.kind === 'drill' && lesson.tasks.length > 1) file.addProblem('tasks', 'a drill must have one task; give it several goals');
+  file.rejectUnknownFields();
+  return lesson;
+}
+
+function clusterOf(cluster: FieldReader): LessonCluster {
+  const preset = cluster.choice(
+    'preset',
+    presets.map(({ name }) => name),
+  );
+  const workers = wholeNumber(cluster, 'workers', 1, MOST_WORKERS);
+  const maxWorkers = wholeNumber(cluster, 'maxWorkers', workers ?? 3, MOST_WORKERS);
+  if (maxWorkers !== undefined && !(presetNamed(preset) ?? DEFAULT_PRESET).hasCloud)
+    cluster.addProblem('maxWorkers', `needs a cloud provider, which the preset ${preset} does not have`);
+  const [runtime, standby] = [cluster.choice('runtime', runtimeNames), cluster.flag('standby')];
+  const etcdMembers = wholeNumber(cluster, 'etcdMembers', 1, 5);
+  if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
+  const etcdQuotaBytes = wholeNumber(cluster, 'etcdQuotaBytes', 1_000_000, 8_000_000_000);
+  const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby, compaction: cluster.flag('compaction') };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+}
+
+function taskOf(reader: FieldReader, files: Lesson['files']): LessonTask {
+  const task: LessonTask = {
+    title: reader.requiredText('title') ?? '',
+    text: reader.text('text') ?? '',
+    open: reader.text('open'),
+    analogy: reader.text('analogy'),
+    question: reader.group('question', questionOf),
+    goals: reader.items('goals', (goal) => ({
+      title: goal.requiredText('title') ?? '',
+      points: wholeNumber(goal, 'points', 0, 100) ?? 1,
+      check: readCheck(goal),
+    })),
+    hints: reader.items('hints', hintOf),
+    solution: reader.text('solution') ?? '',
+    explanation: reader.text('explanation') ?? '',
+    trace: reader.group('trace', (trace) => readSelection(trace, 'object')),
+  };
+  if (task.goals.length === 0 && task.question === undefined) reader.addProblem('goals', 'a task needs at least one goal, or a question');
+  if (task.open !== undefined && !Object.hasOwn(files, task.open)) reader.addProblem('open', `the folder files/ has no ${task.open}`);
+  if (task.analogy !== undefined && roleOf(task.analogy) === undefined)
+    reader.addProblem('analogy', 'must name a component or kind, such as kube-scheduler or Deployment');
+  return task;
+}
+
+function hintOf(hint: FieldReader): Hint {
+  const [say, when, mistake] = [hint.requiredText('say') ?? '', hint.group('when', readCheck), hint.text('mistake')];
+  if (mistake !== undefined && when === undefined)
+    hint.addProblem('mistake', 'needs `when` beside it: the state that the mistake leads to');
+  return { say, when, mistake };
+}
+
+function questionOf(question: FieldReader): Question {
+  const choices = question.items('choices', (choice) => ({
+    text: choice.requiredText('text') ?? '',
+    isRight: choice.flag('right') ?? false,
+    why: choice.requiredText('why') ?? '',
+  }));
+  if (choices.length < 2 || choices.filter(({ isRight }) => isRight).length !== 1)
+    question.addProblem('choices', 'must have at least two choices, and exactly one with `right: true`');
+  return {
+    ask: question.requiredText('ask') ?? '',
+    choices,
+    pauses: question.flag('pause') ?? false,
+    outcome: question.text('outcome') ?? '',
+  };
+}
+
+function wholeNumber(reader: FieldReader, field: string, least: number, most: number): number | undefined {
+  const value = reader.number(field, least, most);
+  if (value !== undefined && !Number.isInteger(value)) reader.addProblem(field, `must be a whole number, not ${value}`);
+  return value;
+}
+
+function below(folder: LessonFolder, name: string): Readonly<Record<string, string>> {
+  const inside = Object.entries(folder).filter(([path]) => path.startsWith(`${name}/`));
+  return Object.fromEntries(inside.map(([path, text]) => [path.slice(name.length + 1), text]));
+}
+
+function imageProblems({ images }: Lesson): readonly string[] {
+  return Object.entries(images).flatMap(([name, text]) => {
+    const read = readImageText(text);
+    return read.ok ? [] : read.problems.map((problem) => `images/${name}: ${problem}`);
+  });
+}

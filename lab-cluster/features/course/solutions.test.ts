@@ -1,0 +1,34 @@
+// Runs the solutions of every lesson and drill of the course.
+import { describe, expect, test } from 'vitest';
+import { courseLesson, courseNames, problemsIn } from '../../testing/course.ts';
+import { solutionTrials } from './check-lesson.ts';
+
+const USUAL_MISTAKES = 5;
+
+test.each([
+  [36, 'lessons'],
+  [40, 'drills'],
+])('the course has at least %d %s, each with a name of its own', (least, list) => {
+  const names = courseNames([list]).map((name) => name.slice(list.length + 1));
+  expect(names.filter((name) => !/^\d\d-[a-z0-9-]+$/.test(name))).toEqual([]);
+  expect(new Set(names.map((name) => name.slice(3))).size).toBe(names.length);
+  expect(names.length).toBeGreaterThanOrEqual(least);
+});
+
+describe.each(courseNames())('%s', (name) => {
+  test('has its texts, and answers five usual mistakes', () => {
+    const { kind, chapter, summary, review, tasks } = courseLesson(name);
+    expect(`${kind}s`).toBe(name.split('/')[0]);
+    expect([chapter, summary, review[0] ?? '', ...tasks.flatMap(({ text, explanation }) => [text, explanation])]).not.toContain('');
+    const mistakes = tasks.flatMap(({ hints }) => hints).filter(({ mistake }) => mistake !== undefined);
+    expect(mistakes.length).toBeGreaterThanOrEqual(USUAL_MISTAKES);
+    expect(tasks.some(({ question }) => question !== undefined)).toBe(kind === 'lesson');
+  });
+
+  test('passes with its solutions and not before', () => {
+    const lesson = courseLesson(name);
+    const trials = [...solutionTrials(lesson)];
+    expect(problemsIn(trials)).toEqual([]);
+    expect(trials.length).toBeGreaterThanOrEqual(lesson.tasks.length);
+  });
+});

@@ -1,0 +1,44 @@
+// Runs a script on a copy of a cluster, and says what it would change.
+import { createCluster } from '../../cluster/create-cluster.ts';
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
+import { replay } from '../../cluster/time/replay.ts';
+import { objectTexts } from '../../cluster/view/object-texts.ts';
+import { LessonRun } from './lesson-run.ts';
+import type { WhatIf } from './lesson-state.ts';
+import type { Progress } from './progress.ts';
+
+/** These change all the time, or only repeat other changes. */
+const NOISE = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'controllerrevisions']);
+const AFTERWARDS_MS = 15_000;
+const MOST_CHANGES = 200;
+
+/** `options`: those with which the cluster was created. */
+export function whatIf(progress: Progress, options: ClusterOptions, script: string, files: Readonly<Record<string, string>>): WhatIf {
+  const { cluster, current } = progress;
+  if (cluster.inputsEndUs !== undefined) throw new Error('the history of this cluster is too long to be copied: reset the lesson');
+  const copy = replay(createCluster, options, cluster.inputs, { timeUs: cluster.nowUs });
+  copy.computerCalls.endReplayed();
+  const run = new LessonRun(progress.copyFor(copy), files);
+  const { revision } = copy;
+  const { output } = run.type(script);
+  run.wait(AFTERWARDS_MS);
+  return { output, changes: changesOf(cluster, copy, revision), goals: run.progress.state().tasks[current]?.goals ?? [] };
+}
+
+function changesOf(original: Cluster, copy: Cluster, revision: number): WhatIf['changes'] {
+  const written = new Set(copy.changesSince(revision).flatMap(({ object, plural }) => (NOISE.has(plural) ? [] : [object])));
+  const changes = [...written].flatMap((object): WhatIf['changes'] => {
+    const [before, after] = [original.objectAt(object), copy.objectAt(object)];
+    if (after === undefined) return before === undefined ? [] : [{ object, change: 'deleted', state: '' }];
+    const why = copy.why(object);
+    const state = why?.isProblem === true ? why.text : objectTexts(after).state.replace(/^.* is stored at revision \d+\.$/, '');
+    // A kubelet renews the status of its node from time to time.
+    const isRenewal = after.kind === 'Node' && before !== undefined && objectTexts(before).state === state && isSameSpec(before, after);
+    return isRenewal ? [] : [{ object, change: before === undefined ? 'created' : 'changed', state }];
+  });
+  return changes.slice(0, MOST_CHANGES);
+}
+
+function isSameSpec(...nodes: readonly { readonly spec?: unknown; readonly metadata: { readonly labels?: unknown } }[]): boolean {
+  return new Set(nodes.map(({ spec, metadata }) => JSON.stringify([spec, metadata.labels]))).size === 1;
+}

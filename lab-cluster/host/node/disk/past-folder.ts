@@ -1,0 +1,333 @@
+// Keeps the bookmarks and timelines of the editor's cluster in a folder, within a budget. At a start it reads only the list of bookmarks.
+import { linkSync, rmSync } from 'node:fs';
+import { appendFile, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import path from 'node:path';
+import type { Bookmark, Bookmarks } from '../../bookmarks.ts';
+import { type KeptCluster, withOptions } from '../../saved-notes.ts';
+import type { KeptPast, KeptPoint, KeptRecording } from '../../saved-past.ts';
+import { type Cluster, type ClusterOptions, RELEASE, type SavedState, stateAtRevision } from '../../../index.ts';
+import { makeFolder } from './make-folder.ts';
+import {
+  type BookmarkEntry,
+  type BookmarkFacts,
+  FORMAT,
+  INDEX_FILE,
+  OWN_FILE,
+  type PastIndex,
+  readStoredState,
+  readTimeline,
+  type TimelineEntry,
+} from './past-files.ts';
+import { encodeLine } from './state-format.ts';
+import { StateLog } from './state-log.ts';
+import { TimelineLog } from './timeline-log.ts';
+
+export interface PastFolderOptions {
+  readonly index: PastIndex | undefined;
+  /** The cluster that the next start continues. `file` has exactly its state, and is replaced rather than changed. */
+  readonly continued: { readonly kept: KeptCluster; readonly file?: string } | undefined;
+  readonly isHeld: () => boolean;
+  readonly report: (message: string) => void;
+}
+
+/** Also with the smallest memory for the past, a few bookmarks are kept. */
+const LEAST_BUDGET_BYTES = 4 * 1024 * 1024;
+
+export class PastFolder implements KeptPast {
+  readonly #dir: string;
+  readonly #options: PastFolderOptions;
+  readonly #entries = new Map<number, BookmarkEntry>();
+  readonly #timelines: Map<string, TimelineEntry>;
+  /** The files of the states from which timelines began. */
+  readonly #startFiles = new WeakMap<SavedState, string>();
+  /** What is not on disk yet, by the name of its file. */
+  readonly #unwritten = new Map<string, SavedState | Buffer[]>();
+  /** The sizes of the files. Undefined before the first save. */
+  #bytes: Map<string, number> | undefined;
+  #files: number;
+  /** The bookmarks of earlier starts, until the first cluster gets them. */
+  #earlier: readonly BookmarkFacts[];
+  #bookmarks: Bookmarks | undefined;
+  #present: TimelineLog | undefined;
+  #indexText = '';
+  #saving: Promise<void> = Promise.resolve();
+  #hasFailed = false;
+  #isClosed = false;
+
+  constructor(dir: string, options: PastFolderOptions) {
+    const { index, continued } = options;
+    this.#dir = dir;
+    this.#options = options;
+    this.#files = index?.files ?? 0;
+    this.#timelines = new Map(Object.entries(index?.timelines ?? {}));
+    this.#earlier = (index?.bookmarks ?? []).map(({ state, timelines, point, ...facts }) => {
+      this.#entries.set(facts.id, { state, timelines, ...(point && { point }) });
+      return facts;
+    });
+    if (continued !== undefined) this.#markRestart(continued.kept, continued.file, index?.present);
+  }
+
+  get isFull(): boolean {
+    const own = (this.#bookmarks?.all ?? []).flatMap(({ id, isFork }) => (isFork ? [] : (this.#entries.get(id)?.state ?? [])));
+    return this.#sizeOf(own) > this.#budgetBytes;
+  }
+
+  get restarts(): readonly number[] {
+    const found: number[] = [];
+    const all = (this.#bookmarks?.all ?? []).filter(({ isRestart }) => isRestart === true);
+    for (let start = this.#present?.entry.start; start !== undefined; ) {
+      const restart = all.find(({ id }) => this.#entries.get(id)?.state === start);
+      if (restart === undefined || found.includes(restart.id)) break;
+      found.push(restart.id);
+      start = this.#timelines.get(this.#entries.get(restart.id)?.timelines.at(-1) ?? '')?.start;
+    }
+    return found;
+  }
+
+  follow(cluster: Cluster, options: ClusterOptions, bookmarks: Bookmarks): void {
+    if (this.#isClosed) return;
+    this.#takeInputs();
+    const { resume } = options;
+    if (resume !== undefined && !this.#startFiles.has(resume)) this.#startFiles.set(resume, this.#addState(resume));
+    const log = new TimelineLog(this.#newName('timeline'), resume && this.#startFiles.get(resume), cluster, options);
+    this.#present = log;
+    this.#timelines.set(log.name, log.entry);
+    if (this.#bookmarks === undefined) {
+      this.#bookmarks = bookmarks;
+      // Another lesson has replaced the saved cluster.
+      if (this.#options.continued !== undefined && this.#options.continued.kept.state !== resume) this.#earlier = [];
+      bookmarks.adopt(
+        this.#earlier.map((facts) => ({ ...facts, isExact: this.#isExact(facts.id) })),
+        resume?.timeUs ?? 0,
+      );
+      bookmarks.onAdd = (bookmark) => this.#add(bookmark);
+    }
+    for (const { id, isHere } of bookmarks.all) {
+      const entry = this.#entries.get(id);
+      if (isHere && entry !== undefined) entry.timelines = [...entry.timelines, log.name];
+    }
+  }
+
+  get saved(): Promise<void> {
+    return this.#saving;
+  }
+
+  save(): void {
+    if (this.#isClosed || this.#present === undefined) return;
+    this.#takeInputs();
+    this.#saving = this.#saving.then(() => this.#write().catch((error: unknown) => this.#fail(error)));
+  }
+
+  close(): Promise<void> {
+    this.save();
+    this.#isClosed = true;
+    return this.#saving;
+  }
+
+  readRecording(bookmark: number): KeptRecording {
+    const name = this.#entries.get(bookmark)?.timelines.at(-1) ?? '';
+    const timeline = this.#timelines.get(name);
+    if (timeline === undefined) throw new Error('its inputs are not kept');
+    const { release, start, isComplete } = timeline;
+    if (release !== RELEASE) throw new Error(`kubelab ${release} wrote it, and this is ${RELEASE}`);
+    const { options, inputs, last } = readTimeline(this.#pathOf(name));
+    const resume = start === undefined ? undefined : readStoredState(this.#pathOf(start)).state;
+    if (resume !== undefined && start !== undefined) this.#startFiles.set(resume, start);
+    const points = new Map<number, KeptPoint>();
+    for (const { id } of this.#bookmarks?.all ?? []) {
+      const entry = this.#entries.get(id);
+      if (entry?.timelines.includes(name) !== true) continue;
+      if (isComplete) entry.point ??= { inputs: inputs.length, end: { eventCount: last.eventCount, atUs: last.atUs }, hash: last.hash };
+      if (entry.point !== undefined && entry.point.inputs <= inputs.length) points.set(id, entry.point);
+    }
+    return { options: { ...options, ...(resume && { resume }) }, inputs, last, points };
+  }
+
+  readState(bookmark: number): KeptCluster {
+    return readStoredState(this.#pathOf(this.#entries.get(bookmark)?.state ?? ''));
+  }
+
+  get #budgetBytes(): number {
+    // The archive has half of the setting.
+    return Math.max(LEAST_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0));
+  }
+
+  #markRestart({ state, options, calendarMs }: KeptCluster, file: string | undefined, timeline: string | undefined): void {
+    const name = (file === undefined ? undefined : this.#link(file)) ?? this.#addState(withOptions(state, options));
+    this.#startFiles.set(state, name);
+    const id = Math.max(0, ...this.#entries.keys()) + 1;
+    const number = Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
+    const { timeUs, etcd } = state;
+    const facts = { id, name: `Before restart ${number}`, timeUs, revision: etcd.revision, dateMs: calendarMs + timeUs / 1000 };
+    this.#entries.set(id, { state: name, timelines: timeline === undefined ? [] : [timeline] });
+    this.#earlier = [...this.#earlier, { ...facts, isFork: true, isRestart: true }];
+  }
+
+  /** A second name for the file costs the start no time. Undefined if the file system has no such links. */
+  #link(file: string): string | undefined {
+    const name = this.#newName('state');
+    try {
+      makeFolder(this.#dir, 0o700);
+      // A start that ended early may have left this name.
+      rmSync(this.#pathOf(name), { force: true });
+      linkSync(file, this.#pathOf(name));
+      return name;
+    } catch {
+      return undefined;
+    }
+  }
+
+  #add({ id, revision, timeUs, recording, state }: Bookmark): void {
+    if (this.#present === undefined || this.#isClosed) return;
+    const { cluster, options, name } = this.#present;
+    const nearest = (): number => cluster.parts.store.revisionAt(timeUs);
+    const stored = state ?? stateAtRevision(cluster, revision) ?? stateAtRevision(cluster, nearest());
+    if (stored === undefined) return;
+    const isNow = recording?.inputs.length === cluster.inputs.length && 'eventCount' in recording.end;
+    const hash = isNow && recording.end.eventCount === cluster.eventCount ? { hash: cluster.traceHash } : {};
+    this.#entries.set(id, {
+      state: this.#addState(withOptions(stored, options)),
+      timelines: recording === undefined ? [] : [name],
+      ...(recording && { point: { inputs: recording.inputs.length, end: recording.end, ...hash } }),
+    });
+  }
+
+  #isExact(id: number): boolean {
+    const entry = this.#entries.get(id);
+    const timeline = this.#timelines.get(entry?.timelines.at(-1) ?? '');
+    return timeline?.release === RELEASE && (timeline.isComplete || entry?.point !== undefined);
+  }
+
+  #addState(state: SavedState): string {
+    const name = this.#newName('state');
+    this.#unwritten.set(name, state);
+    return name;
+  }
+
+  #takeInputs(): void {
+    const log = this.#present;
+    const lines = log?.takeLines() ?? [];
+    if (log === undefined || lines.length === 0) return;
+    this.#unwritten.set(log.name, [...((this.#unwritten.get(log.name) as Buffer[] | undefined) ?? []), ...lines]);
+  }
+
+  async #write(): Promise<void> {
+    const bytes = (this.#bytes ??= await this.#readSizes());
+    do {
+      for (const [name, content] of this.#unwritten) {
+        this.#unwritten.delete(name);
+        await this.#writeFile(name, content, bytes);
+      }
+      this.#keepBudget();
+      // The list names only files that are on disk, and a bookmark may have come meanwhile.
+    } while (this.#unwritten.size > 0);
+    const needed = this.#neededFiles();
+    const text = JSON.stringify(this.#index(needed));
+    if (text === this.#indexText) return;
+    if (!this.#options.isHeld()) throw new Error('another process has taken over the directory');
+    await replaceFile(this.#pathOf(INDEX_FILE), encodeLine(text));
+    this.#indexText = text;
+    this.#hasFailed = false;
+    for (const name of [...bytes.keys()].filter((each) => !needed.has(each))) {
+      bytes.delete(name);
+      await rm(this.#pathOf(name), { force: true });
+    }
+  }
+
+  /** A file that is new replaces one that an unfinished start has left. Inputs are not flushed: the state file has their results. */
+  async #writeFile(name: string, content: SavedState | Buffer[], bytes: Map<string, number>): Promise<void> {
+    const file = this.#pathOf(name);
+    if (Array.isArray(content)) {
+      const lines = Buffer.concat(content);
+      const timeline = this.#timelines.get(name);
+      await appendFile(file, lines, { mode: 0o600, flag: bytes.has(name) ? 'a' : 'w' }).catch((error: unknown) => {
+        // Later lines would follow a gap.
+        if (timeline !== undefined) timeline.isComplete = false;
+        this.#unwritten.delete(name);
+        throw error;
+      });
+      bytes.set(name, (bytes.get(name) ?? 0) + lines.length);
+      return;
+    }
+    try {
+      (await StateLog.create(file, { seed: 1, nodes: 3 }, content)).close();
+    } catch (error) {
+      this.#unwritten.set(name, content);
+      throw error;
+    }
+    bytes.set(name, (await stat(file)).size);
+  }
+
+  /** Files with numbers that the list does not know are left from a start that ended early. */
+  async #readSizes(): Promise<Map<string, number>> {
+    makeFolder(this.#dir, 0o700);
+    const names = (await readdir(this.#dir)).filter((name) => OWN_FILE.test(name) && !this.#unwritten.has(name));
+    return new Map(await Promise.all(names.map(async (name) => [name, (await stat(this.#pathOf(name))).size] as const)));
+  }
+
+  /** Drops the oldest automatic bookmarks, then the inputs of the user's own, and then ends the log of the running cluster. */
+  #keepBudget(): void {
+    const isOver = (): boolean => this.#sizeOf(this.#neededFiles()) > this.#budgetBytes;
+    const [bookmarks, present] = [this.#bookmarks, this.#present];
+    if (bookmarks === undefined || present === undefined || !isOver()) return;
+    // A bookmark that the memory holds stays usable until the restart.
+    for (const { id, isFork, options } of bookmarks.all) {
+      if (!isFork || !isOver()) continue;
+      this.#entries.delete(id);
+      if (options === undefined) bookmarks.remove(id);
+    }
+    for (const entry of this.#entries.values()) if (entry.timelines.at(-1) !== present.name && isOver()) entry.timelines = [];
+    if (isOver()) present.entry.isComplete = false;
+  }
+
+  #neededFiles(): ReadonlySet<string> {
+    const entries = (this.#bookmarks?.all ?? []).flatMap(({ id }) => this.#entries.get(id) ?? []);
+    const timelines = [this.#present?.name ?? '', ...entries.flatMap((entry) => entry.timelines.slice(-1))];
+    const starts = timelines.flatMap((name) => this.#timelines.get(name)?.start ?? []);
+    return new Set([...timelines, ...starts, ...entries.map(({ state }) => state)]);
+  }
+
+  /** Also forgets the bookmarks and timelines that are gone. */
+  #index(needed: ReadonlySet<string>): PastIndex {
+    const all = this.#bookmarks?.all ?? [];
+    for (const id of this.#entries.keys()) if (!all.some((bookmark) => bookmark.id === id)) this.#entries.delete(id);
+    for (const name of this.#timelines.keys()) if (!needed.has(name)) this.#timelines.delete(name);
+    const bookmarks = all.flatMap(({ id, name, timeUs, revision, dateMs, isFork, isRestart }) => {
+      const entry = this.#entries.get(id);
+      if (entry === undefined) return [];
+      entry.timelines = entry.timelines.filter((timeline) => needed.has(timeline));
+      return [{ id, name, timeUs, revision, dateMs, isFork, ...(isRestart && { isRestart }), ...entry }];
+    });
+    const present = this.#present && { present: this.#present.name };
+    return { format: FORMAT, files: this.#files, ...present, timelines: Object.fromEntries(this.#timelines), bookmarks };
+  }
+
+  #fail(error: unknown): void {
+    const reason = error instanceof Error ? error.message : String(error);
+    if (!this.#hasFailed) this.#options.report(`new bookmarks and the past cannot be saved in ${this.#dir}: ${reason}`);
+    this.#hasFailed = true;
+  }
+
+  #sizeOf(names: Iterable<string>): number {
+    return [...names].reduce((sum, name) => sum + (this.#bytes?.get(name) ?? 0), 0);
+  }
+
+  #newName(kind: 'state' | 'timeline'): string {
+    return `${kind}-${++this.#files}.jsonl`;
+  }
+
+  #pathOf(name: string): string {
+    return path.join(this.#dir, path.basename(name));
+  }
+}
+
+async function replaceFile(file: string, content: Buffer): Promise<void> {
+  const draft = await open(`${file}.tmp`, 'w', 0o600);
+  try {
+    await draft.writeFile(content);
+    await draft.datasync();
+  } finally {
+    await draft.close();
+  }
+  await rename(`${file}.tmp`, file);
+}

@@ -1,0 +1,93 @@
+// Opens the folder in which the editor keeps a cluster. It sets a damaged file aside, and leaves that of a newer release as it is.
+import { existsSync, readFileSync, renameSync } from 'node:fs';
+import path from 'node:path';
+import type { KeepRequest, KeptFile, OpenKept } from '../../keeper.ts';
+import type { KeptCluster } from '../../saved-notes.ts';
+import { STATE_FILE, writePrivate } from './data-directory.ts';
+import { DirectoryHeld, holdDirectory, isHeld } from './directory-lock.ts';
+import { keptIn, readIndex, removeOwnFiles } from './past-files.ts';
+import { PastFolder, type PastFolderOptions } from './past-folder.ts';
+import { NewerFile, readIntactPart } from './read-state-file.ts';
+import { damagedName } from './saved-warnings.ts';
+import { StateFile } from './state-file.ts';
+
+/** The cluster before the last reset. */
+const EARLIER_FILE = 'state.before-reset.jsonl';
+const PAST_FOLDER = 'past';
+/** Interval for changes that no answer waits for, such as heartbeats. */
+const SAVE_EVERY_MS = 10_000;
+
+type Opened = Awaited<ReturnType<OpenKept>>;
+
+export function openKeptFolder(request: KeepRequest, report: (message: string) => void): Opened {
+  let release = (): void => {};
+  try {
+    release = holdDirectory(request.dir, request.holder);
+    const file = path.join(request.dir, STATE_FILE);
+    const { kept, damagedFile } = existsSync(file) ? readKept(file, request) : {};
+    const continued = kept && { kept, ...(damagedFile === undefined && { file }) };
+    const { past, ...problem } = openPast(request, { continued, report, isHeld: () => isHeld(request.dir, request.holder) });
+    return {
+      result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }), ...problem },
+      ...(past && { past }),
+      file: createKeptFile(file, request, report, release),
+      ...(kept && { kept }),
+    };
+  } catch (error) {
+    release();
+    const outcome = error instanceof DirectoryHeld ? 'held' : error instanceof NewerFile ? 'newer' : 'failed';
+    return { result: { outcome, problem: error instanceof Error ? error.message : String(error) } };
+  }
+}
+
+function readKept(file: string, { afresh = false }: KeepRequest): { readonly kept?: KeptCluster; readonly damagedFile?: string } {
+  const content = readFileSync(file);
+  const { saved, isWhole } = readIntactPart(file, content);
+  const kept = saved && keptIn(file, saved);
+  const continued = kept !== undefined && !afresh;
+  if (isWhole) {
+    if (afresh) renameSync(file, path.join(path.dirname(file), EARLIER_FILE));
+    return continued ? { kept } : {};
+  }
+  const damagedFile = damagedName(file);
+  // The file stays until the first save replaces it, so that a crash before that loses nothing.
+  if (continued) writePrivate(damagedFile, content);
+  else renameSync(file, damagedFile);
+  return { damagedFile, ...(continued && { kept }) };
+}
+
+/** The cluster starts also if its past cannot be read. */
+function openPast(
+  { dir: parent, afresh = false }: KeepRequest,
+  options: Omit<PastFolderOptions, 'index'>,
+): { readonly past?: PastFolder; readonly pastProblem?: string } {
+  const dir = path.join(parent, PAST_FOLDER);
+  try {
+    const index = readIndex(dir);
+    if (index === 'damaged') {
+      const aside = damagedName(dir);
+      renameSync(dir, aside);
+      const pastProblem = `The list of bookmarks is damaged. It is kept in ${aside}, with their stored states.`;
+      return { past: new PastFolder(dir, { ...options, index: undefined }), pastProblem };
+    }
+    if (afresh && index !== undefined) removeOwnFiles(dir);
+    return { past: new PastFolder(dir, { ...options, index: afresh ? undefined : index }) };
+  } catch (error) {
+    return { pastProblem: `Bookmarks and the past end with this window: ${error instanceof Error ? error.message : String(error)}.` };
+  }
+}
+
+function createKeptFile(file: string, { dir, holder }: KeepRequest, report: (message: string) => void, release: () => void): KeptFile {
+  const head = { seed: 1, nodes: 3 };
+  const state = new StateFile(file, { ...head, isHeld: () => isHeld(dir, holder), report, saveEveryMs: SAVE_EVERY_MS });
+  let closing: Promise<void> | undefined;
+  return {
+    get problem() {
+      return state.problem;
+    },
+    afterSave: (act) => state.afterSave(act),
+    follow: (source, { seed = head.seed, workers = head.nodes, ...options }) => state.follow(source, { ...options, seed, nodes: workers }),
+    touch: () => state.touch(),
+    close: () => (closing ??= state.close().finally(release)),
+  };
+}

@@ -1,0 +1,99 @@
+// Tests that a learner can finish the lessons and drills about etcd, faults and time although the window reloads.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { LessonRun } from '../../../features/course/lesson-run.ts';
+import type { OpenKept } from '../../keeper.ts';
+import { Lab } from '../../lab.ts';
+import { startLesson } from '../../methods/start-lesson.ts';
+import { nodePlatform } from '../platform.ts';
+import { openKeptFolder } from './saved-folder.ts';
+import { readFolder } from '../../../command/lesson-folder.ts';
+
+const root = mkdtempSync(path.join(tmpdir(), 'kubelab-lessons-'));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+const openKept: OpenKept = (request, report) => Promise.resolve(openKeptFolder(request, report));
+const ignore = (): void => {};
+
+/** Starts a lesson. `reload` closes its window, and continues it in a new one. */
+async function start(name: string) {
+  const dir = mkdtempSync(path.join(root, 'window-'));
+  const folder = readFolder(fileURLToPath(new URL(`../../../../walkthroughs/${name}`, import.meta.url))).files;
+  const open = async (): Promise<Lab> => {
+    const lab = new Lab(ignore, nodePlatform, ignore, { openKept });
+    await lab.keeper.open({ dir, holder: 'test' });
+    await startLesson.run(lab, { folder });
+    lab.pace.set({ paused: true });
+    return lab;
+  };
+  const window = {
+    lab: await open(),
+    get run() {
+      return new LessonRun(window.lab.lesson.progress, {});
+    },
+    async reload() {
+      await window.lab.keeper.close();
+      window.lab = await open();
+    },
+  };
+  return window;
+}
+
+test.each([
+  'lessons/27-etcd',
+  'lessons/28-raft',
+  'lessons/29-quorum',
+  'lessons/30-backup-and-restore',
+  'lessons/31-high-availability',
+  'lessons/32-faults',
+  'drills/03-node-is-not-ready',
+  'drills/35-every-request-times-out',
+  'drills/36-member-keeps-exiting',
+  'drills/37-nothing-can-be-created',
+  'drills/38-namespace-was-deleted',
+  'drills/39-everyone-is-unauthorized',
+  'drills/40-one-of-three-is-missing',
+])('%s is solved, and not by itself, with a reload before each task', async (name) => {
+  const window = await start(name);
+  const goalsOf = (task: number): unknown => window.lab.lesson.progress.state().tasks[task]?.goals.map(({ isMet }) => isMet);
+  for (const [index, { title }] of window.lab.lesson.progress.lesson.tasks.entries()) {
+    const before = goalsOf(index);
+    await window.reload();
+    const { run } = window;
+    run.type('sleep 11');
+    expect([title, run.progress.current, goalsOf(index), run.solve()]).toEqual([title, index, before, undefined]);
+  }
+  await window.lab.keeper.close();
+});
+
+test('the lesson about time rewinds to before a reload, and has the versions of an object after another one', async () => {
+  const window = await start('lessons/33-time');
+  await window.reload();
+  await window.lab.time.rewind({ timeUs: 70_000_000 });
+  expect(window.lab.lesson.progress.current).toBe(1);
+  const versions = (): unknown =>
+    window.lab.cluster.parts.store.versionsOf('configmaps/default/menu').map(({ timeUs, value }) => ({ timeUs, value }));
+  const before = versions();
+  await window.reload();
+  expect(before).toHaveLength(3);
+  expect(versions()).toEqual(before);
+  const { oldest, rewindFromUs } = window.lab.time.reach;
+  expect(oldest.timeUs).toBe(rewindFromUs);
+  await window.lab.keeper.close();
+});
+
+test('a fault counts as repaired after a reload, and pulled images start while the registry is down', async () => {
+  const window = await start('lessons/32-faults');
+  for (let task = 0; task < 4; task++) window.run.solve();
+  await window.reload();
+  expect(window.run.type('sleep 20; kubectl exec old -- echo runs').output).toBe('runs\n');
+  window.run.type('kubelab fault repair stop-registry');
+  expect(window.lab.lesson.progress.current).toBe(4);
+  await window.reload();
+  window.run.finish(4);
+  expect(window.lab.lesson.progress.current).toBe(5);
+  await window.lab.keeper.close();
+});

@@ -1,0 +1,89 @@
+// Reads and writes session files on this computer, for the command and the editor. A file is its JSON text, compressed with gzip.
+import { open, rename, rm, writeFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
+import { gunzip, gzip } from 'node:zlib';
+import { MOST_IMPORT_BYTES, MOST_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
+import { errorCode } from './error-code.ts';
+
+const GZIP_START = 0x1f8b;
+const MIB = 1024 * 1024;
+
+/** Returns the size of the file. Only its owner can read it, because it holds Secrets. An older file stays if the write fails. */
+export async function writeSessionFile(path: string, text: string): Promise<number> {
+  const bytes = await promisify(gzip)(text, { level: 9 });
+  const draft = `${path}.${process.pid}.tmp`;
+  try {
+    await writeFile(draft, bytes, { mode: 0o600, flag: 'wx', flush: true });
+    await rename(draft, path);
+  } catch (error) {
+    await rm(draft, { force: true }).catch(() => undefined);
+    throw new Error(`cannot write ${path}: ${reasonOf(error)}`);
+  }
+  return bytes.length;
+}
+
+/** The message of an error continues "cannot open FILE: ". */
+export async function readSessionFile(path: string): Promise<string> {
+  const bytes = await readLimited(path, MOST_SESSION_BYTES);
+  if (bytes.length < 2 || bytes.readUInt16BE() !== GZIP_START) throw new Error('it is no session file of kubelab');
+  try {
+    return (await promisify(gunzip)(bytes, { maxOutputLength: MOST_SESSION_BYTES })).toString();
+  } catch (error) {
+    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE') throw new Error(`it holds more than ${MOST_SESSION_BYTES / MIB} MiB`);
+    throw new Error(
+      errorCode(error) === 'Z_BUF_ERROR' ? 'it is damaged: its end is missing' : 'it is damaged: its checksum or compression is wrong',
+    );
+  }
+}
+
+/** Reads the YAML or JSON of objects to import. Windows PowerShell redirects output as UTF-16. */
+export async function readImportFile(path: string): Promise<string> {
+  const bytes = await readLimited(path, MOST_IMPORT_BYTES);
+  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+}
+
+/** It also reads pipes, whose size is unknown. */
+async function readLimited(path: string, mostBytes: number): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  try {
+    const file = await open(path);
+    try {
+      length = (await file.stat()).size > mostBytes ? Number.POSITIVE_INFINITY : 0;
+      while (length <= mostBytes) {
+        const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(MIB), 0, MIB, null);
+        if (bytesRead === 0) break;
+        chunks.push(Buffer.from(buffer.subarray(0, bytesRead)));
+        length += bytesRead;
+      }
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    throw new Error(reasonOf(error));
+  }
+  if (length > mostBytes) throw new Error(`it is larger than ${mostBytes / MIB} MiB`);
+  return Buffer.concat(chunks);
+}
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: 'no such file or folder',
+  EISDIR: 'it is a folder',
+  EACCES: 'permission denied',
+  ENOSPC: 'the disk is full',
+};
+
+function reasonOf(error: unknown): string {
+  return REASONS[errorCode(error) ?? ''] ?? (error instanceof Error ? error.message : String(error));
+}
+
+/** Writes the file, and returns what the user is told about it: its content, and a warning. */
+export async function saveSession(path: string, { text, hash, inputs, secrets, whyNoInputs }: WrittenSession): Promise<readonly string[]> {
+  const bytes = await writeSessionFile(path, text);
+  const content = whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
+  return [
+    `Saved ${path} (${Math.ceil(bytes / 1024)} KiB): ${content}.`,
+    `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care: ` +
+      'with these keys, another user of this computer can become the administrator of this cluster, until you replace them.',
+  ];
+}

@@ -1,0 +1,26 @@
+// Entry point of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
+import { parentPort } from 'node:worker_threads';
+import { LabHost } from '../lab-host.ts';
+import { createSecret, nodePlatform } from './platform.ts';
+import type { LabRequest } from '../protocol.ts';
+
+if (parentPort === null) throw new Error('host/node/worker.ts runs as a worker thread');
+const port = parentPort;
+const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
+  createSecret,
+  serve: async (gateway, options) => {
+    const { serveDirectory } = await import('./https/serve-directory.ts');
+    return serveDirectory(gateway, options);
+  },
+  openKept: async (request, report) => {
+    const { openKeptFolder } = await import('./disk/saved-folder.ts');
+    return openKeptFolder(request, report);
+  },
+  callLoopback: async (request, signal) => (await import('./ports/loopback-call.ts')).callLoopback(request, signal),
+  userFiles: () => import('./disk/session-file.ts'),
+  listen: async (options) => {
+    const { listenLocally } = await import('./ports/local-port.ts');
+    return listenLocally(options);
+  },
+});
+port.on('message', (request: LabRequest) => void host.receive(request));

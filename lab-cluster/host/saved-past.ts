@@ -1,0 +1,42 @@
+// The interface that keeps the bookmarks and timelines of a cluster on disk. Their content is read only when a user goes there.
+import type { Cluster, ClusterOptions, LoggedInput, ReplayEnd } from '../index.ts';
+import type { Bookmarks } from './bookmarks.ts';
+import type { KeptCluster } from './saved-notes.ts';
+
+/** What a replay needs to reach a kept bookmark. */
+export interface KeptRecording {
+  /** Without the options of the program that runs the cluster. */
+  readonly options: ClusterOptions;
+  readonly inputs: readonly LoggedInput[];
+  /** Where the log of the timeline ends. */
+  readonly last: { readonly eventCount: number; readonly atUs: number; readonly hash: string };
+  /** The kept bookmarks of this timeline, by their number. */
+  readonly points: ReadonlyMap<number, KeptPoint>;
+}
+
+export interface KeptPoint {
+  /** How many of the inputs came before it. */
+  readonly inputs: number;
+  readonly end: ReplayEnd;
+  /** The hash of the history there, if it is known. */
+  readonly hash?: string;
+}
+
+export interface KeptPast {
+  /** Whether the user's own bookmarks fill the budget of the disk. */
+  readonly isFull: boolean;
+  /** The bookmarks of the restarts that have led to the running cluster, newest first. */
+  readonly restarts: readonly number[];
+  /** Call this with each new cluster, before it runs. The first call adds the kept bookmarks. */
+  follow(cluster: Cluster, options: ClusterOptions, bookmarks: Bookmarks): void;
+  /** Writes the new inputs and the changed bookmarks. */
+  save(): void;
+  /** Resolves when these writes have ended. A failure is reported, and does not reject. */
+  readonly saved: Promise<void>;
+  /** Saves a last time. The past can still be read. */
+  close(): Promise<void>;
+  /** Throws an error that says why the bookmark has no recording that this release can run. */
+  readRecording(bookmark: number): KeptRecording;
+  /** Throws an error if the file is missing or damaged. */
+  readState(bookmark: number): KeptCluster;
+}

@@ -1,6 +1,0 @@
-// Loads kustomize. The build replaces this file for Node, where kubectl stands in a file of its own (`.ci/lib/lazy-bundles.mjs`).
-import { kustomizeFiles } from './from-texts.ts';
-
-export function loadKustomize(): typeof kustomizeFiles {
-  return kustomizeFiles;
-}

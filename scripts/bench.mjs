@@ -1,0 +1,97 @@
+// npm run bench: runs all benchmarks and prints one table with the figures, their targets and the values for comparison.
+import { mkdir, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
+import { measureCustom } from './bench/custom.mjs';
+import { measureEtcd } from './bench/etcd.mjs';
+import { measureHttps } from './bench/https.mjs';
+import { measurePortForward } from './bench/port-forward.mjs';
+import { measureSavedWrites } from './bench/saved-writes.mjs';
+import { measureSizes } from './bench/sizes.mjs';
+import { measureTime } from './bench/time.mjs';
+import { mustRun } from './lib/exec.mjs';
+import { out } from './lib/paths.mjs';
+import { printTable } from './lib/table.mjs';
+
+const usage = `npm run bench -- [--only PART,…] [--quick] [--before FILE]
+
+Measures this version of kubelab, and prints a table.
+
+  --only PART,…   measure only these parts:
+                  scale       clusters with 1,000 to 30,000 pods: CPU time and memory until all run
+                  scheduling  5,000 pods on 1,000 nodes: decisions per second of CPU time
+                  containers  1,000 running pods: CPU time of a virtual minute
+                  webernetes  the same pods in webernetes, another simulator
+                  idle        a cluster without work
+                  etcd        three members beside one: CPU time, and writes per second
+                  custom      custom resources beside built-in ones, and a cluster with 200 definitions
+                  growth      memory over many hours and writes
+                  time        old revisions, replays, and the start with 10,000 saved objects
+                  https       kubelab serve: start, memory, lists, writes, watches
+                  forward     HTTP requests through kubectl port-forward, beside a bare Node server
+                  data        writes with --data
+                  sizes       bundles and packages
+                  editor      the editor's checks of manifests
+                  vscode      the extension in a real VS Code
+  --quick         smaller sizes and shorter times
+  --before FILE   also measure another version, in the parts scale, containers, idle, data and sizes.
+                  FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
+
+if (process.argv.includes('--help') || process.argv.includes('-h')) {
+  console.log(usage);
+  process.exit(0);
+}
+
+const quick = process.argv.includes('--quick');
+const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1].split(',') : [];
+const before = process.argv.includes('--before') ? process.argv[process.argv.indexOf('--before') + 1] : undefined;
+const other = before === undefined ? undefined : path.resolve(before, '../../..');
+const say = (line) => console.error(line);
+
+const parts = {
+  scale: () => measureScale({ quick, say, other }),
+  scheduling: () => measureScheduling({ quick, say }),
+  containers: () => measureContainers({ quick, say, other }),
+  webernetes: () => measureWebernetes({ quick, say }),
+  idle: () => measureIdle({ quick, say, other }),
+  etcd: () => measureEtcd({ quick, say }),
+  custom: () => measureCustom({ quick, say }),
+  growth: () => measureGrowth({ say }),
+  time: () => measureTime({ quick, say }),
+  https: () => measureHttps({ quick, say }),
+  forward: () => measurePortForward({ quick, say }),
+  data: () => measureSavedWrites({ quick, say, before }),
+  sizes: () => measureSizes({ other }),
+  // These need a browser and VS Code, so they are loaded only when they run.
+  editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
+  vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
+};
+
+const unknown = only.filter((name) => !(name in parts));
+if (unknown.length > 0) {
+  console.error(`unknown part ${unknown.join(', ')}: the parts are ${Object.keys(parts).join(', ')}`);
+  process.exit(2);
+}
+
+await mustRun(process.execPath, ['scripts/build.mjs']);
+const rows = [];
+for (const [name, measure] of Object.entries(parts)) {
+  if (only.length > 0 && !only.includes(name)) continue;
+  say(`measuring ${name} …`);
+  const measured = await measure();
+  for (const { what, measured: figure } of measured) say(`  ${what}: ${figure}`);
+  rows.push(...measured);
+}
+printTable(
+  ['what', 'measured', 'compared with', 'ratio', 'target', ''],
+  rows.map(({ what, measured, against = '', ratio = '', aim = '', met }) => [
+    what,
+    measured,
+    against,
+    ratio,
+    aim,
+    met === undefined ? '' : met ? 'met' : 'MISSED',
+  ]),
+);
+await mkdir(out, { recursive: true });
+await writeFile(path.join(out, 'bench.json'), JSON.stringify(rows, null, 2));

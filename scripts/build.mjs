@@ -1,0 +1,141 @@
+// Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
+// It also renews THIRD-PARTY-NOTICES.md.
+// --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
+// --partly continues when one part does not build.
+import { readFileSync } from 'node:fs';
+import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { courseIndex } from './lib/course-index.mjs';
+import { duration, mustRun, run } from './lib/exec.mjs';
+import { lazyBundles } from './lib/lazy-bundles.mjs';
+import { bundledPackages, writeNotices } from './lib/notices.mjs';
+import { dist, out, root } from './lib/paths.mjs';
+import { printTable } from './lib/table.mjs';
+
+const flags = new Set(process.argv.slice(2));
+
+const node = { platform: 'node', target: 'node20' };
+const browser = { platform: 'browser', target: 'es2022' };
+
+/** The bundles with their source files. `shipped` bundles are in the extension's package. */
+const bundles = [
+  // First, because the others provide the modules that they share.
+  ...lazyBundles.map(({ entry, file, options, shipped }) => ({ entry, file, shipped, options: { ...node, format: 'cjs', ...options } })),
+  { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
+  {
+    entry: 'extension/lessons/course.ts',
+    file: 'extension/course.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
+  {
+    entry: 'extension/editor/manifest-worker.ts',
+    file: 'extension/manifest-worker.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs' },
+  },
+  { entry: 'lab-cluster/host/node/worker.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
+  { entry: 'lab-cluster/host/web.ts', file: 'host/web.js', shipped: false, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'lab-cluster/command/kubelab.ts',
+    file: 'serve/kubelab.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs', banner: { js: '#!/usr/bin/env node' } },
+  },
+  { entry: 'lab-cluster/command/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'extension/test/suite/index.ts',
+    file: 'test/suite.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
+];
+
+/** Upstream's description of each field. It would be a quarter of each bundle, and most runs do not need it. */
+const descriptions = { data: 'lab-cluster/api/generated/descriptions.json', file: 'api/descriptions.json' };
+
+/** Bundles for Node share the descriptions in a separate file, which is read on first use. Browser bundles contain them. */
+const sharedDescriptions = {
+  name: 'shared-descriptions',
+  setup(build) {
+    const fromBundle = `../${descriptions.file}`;
+    build.onLoad({ filter: /[\\/]api[\\/]generated[\\/]descriptions\.ts$/ }, () => ({
+      contents: `export const descriptions = () => require('${fromBundle}');`,
+    }));
+    build.onResolve({ filter: /descriptions\.json$/ }, () => ({ path: fromBundle, external: true }));
+  },
+};
+
+await generate();
+const esbuild = await import('esbuild');
+await mkdir(path.join(dist, 'api'), { recursive: true });
+await copyFile(path.join(root, descriptions.data), path.join(dist, descriptions.file));
+const built = [];
+const broken = [];
+for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || /^(serve|unix|computer|etcd|gateway)\//.test(file))) {
+  try {
+    built.push(await build(bundle));
+  } catch (error) {
+    broken.push(bundle.entry);
+    console.error(`${bundle.entry} does not build:\n${error.message}`);
+  }
+}
+if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
+if (!flags.has('--command') && broken.length === 0) {
+  writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
+}
+await saveCompiledCode('serve/program');
+if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
+if (broken.length > 0 && !flags.has('--partly')) process.exit(1);
+await mkdir(out, { recursive: true });
+await writeFile(path.join(out, 'sizes.json'), JSON.stringify(built.map(({ file, bytes, gzipped }) => ({ file, bytes, gzipped }))));
+
+/** Generates the code that is not committed, such as the descriptions of fields. */
+async function generate() {
+  await mustRun(process.execPath, ['scripts/generate.mjs']);
+}
+
+async function build({ entry, file, shipped, options }) {
+  const started = performance.now();
+  const outfile = path.join(dist, file);
+  const result = await esbuild.build({
+    absWorkingDir: root,
+    entryPoints: [entry],
+    outfile,
+    bundle: true,
+    minify: !file.startsWith('test/') && !flags.has('--dev'),
+    sourcemap: flags.has('--dev') ? 'linked' : false,
+    // THIRD-PARTY-NOTICES.md has the licences.
+    legalComments: 'none',
+    metafile: true,
+    logLevel: 'silent',
+    plugins: options.platform === 'node' ? [sharedDescriptions, ...lazyBundles.map(({ loader }) => loader)] : [],
+    ...options,
+  });
+  for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);
+  if (options.banner) await chmod(outfile, 0o755);
+  const code = readFileSync(outfile);
+  return {
+    file,
+    shipped,
+    packages: bundledPackages(result.metafile),
+    bytes: code.length,
+    gzipped: gzipSync(code).length,
+    ms: performance.now() - started,
+  };
+}
+
+/** Starts the program once and saves V8's compiled code. Without it the command works but starts more slowly. */
+async function saveCompiledCode(name) {
+  const file = path.join(dist, `${name}.v8`);
+  await rm(file, { force: true });
+  const { code, output } = await run(process.execPath, ['scripts/keep-compiled.mjs', path.join(dist, `${name}.cjs`), file]);
+  if (code !== 0) console.warn(`could not save the compiled code of ${name}:\n${output}`);
+}
+
+function sizeRow({ file, bytes, gzipped, ms }) {
+  return [`dist/${file}`, (bytes / 1024).toFixed(1), (gzipped / 1024).toFixed(1), duration(ms)];
+}

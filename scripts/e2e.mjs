@@ -1,0 +1,148 @@
+// Tests the extension in a real VS Code, installed from the .vsix. It runs the tests in the extension host (host), a user's session in
+// the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
+// and breakpoints (keep), and an untrusted folder (restricted). --only with one of these names runs that part.
+// --packaged tests the .vsix that exists, without a new build.
+// --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
+// --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
+import { mkdir, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { bundleForNode } from './lib/bundle.mjs';
+import { ensureChromium } from './lib/chromium.mjs';
+import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
+import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
+import { mustRun } from './lib/exec.mjs';
+import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
+import { out } from './lib/paths.mjs';
+import { createReport } from './lib/report.mjs';
+import { withVscode } from './lib/session.mjs';
+import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
+
+const flag = (name) => (process.argv.includes(name) ? process.argv[process.argv.indexOf(name) + 1] : '');
+const only = flag('--only');
+const screenshots = path.join(out, 'screenshots');
+const report = createReport();
+const say = (line) => console.log(line);
+
+// On Windows and macOS, only the tests in the extension host can run, in the user's VS Code.
+if (codeServerObstacle() !== '') {
+  if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/build.mjs']);
+  if (!(await runOnDesktop())) report.fail('the suite in desktop VS Code', 'The command `code` was not found. Install VS Code.');
+  report.skip('the steps with clicks', `the steps with clicks in VS Code. ${codeServerObstacle()}`);
+  report.end();
+}
+const chromium = await installCodeServer(say)
+  .then(() => ensureChromium(say))
+  .catch((error) => {
+    console.error(`VS Code cannot be driven here: ${error.message}`);
+    process.exit(1);
+  });
+if (!process.argv.includes('--packaged')) {
+  await mustRun(process.execPath, ['scripts/build.mjs']);
+  await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
+}
+const browser = await launchBrowser(chromium);
+try {
+  if (!only || only === 'host') await runInExtensionHost();
+  if (!only || only === 'drive') {
+    await rm(screenshots, { recursive: true, force: true });
+    await runInNewWindow('extension/test/drive/user-session.ts', 'userSession');
+  }
+  if (!only || only === 'screens') await runInNewWindow('extension/test/drive/screens.ts', 'screenSizes');
+  if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
+  if (only === 'course') await solveLessons();
+  if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
+  if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');
+  if (!only || only === 'restricted') await runInUntrustedFolder();
+} finally {
+  await browser.close();
+}
+report.end();
+
+/** Returns false if there is no desktop VS Code. */
+async function runOnDesktop() {
+  const command = desktopCommand();
+  const executable = command ? desktopExecutable(command) : '';
+  if (!executable) return false;
+  const { code } = await runInDesktop(executable).catch((error) => ({ code: error.message }));
+  if (code === 0) report.pass('the suite in desktop VS Code');
+  else report.fail('the suite in desktop VS Code', `it ended with ${code}`);
+  return true;
+}
+
+async function runInExtensionHost() {
+  await runOnDesktop();
+  const { code, lines } = await runInCodeServer(browser);
+  for (const line of lines) {
+    const result = /^(ok|FAIL) +(.*)$/s.exec(line);
+    if (result?.[1] === 'ok') report.pass(result[2]);
+    else if (result) report.fail(...splitOnce(result[2]));
+  }
+  if (code !== 0 && !lines.some((line) => line.startsWith('FAIL'))) {
+    report.fail('the suite in the extension host succeeds', `it ended with ${code}\n${lines.slice(-30).join('\n')}`);
+  }
+}
+
+function splitOnce(text) {
+  const end = text.indexOf('\n');
+  return end < 0 ? [text, ''] : [text.slice(0, end), text.slice(end + 1)];
+}
+
+/** Runs the steps that `file` exports as `name`. If a step fails, the remaining steps count as failed. */
+async function runInNewWindow(file, name) {
+  const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)));
+  await mkdir(screenshots, { recursive: true });
+  await withVscode({}, async ({ folder, server }) => {
+    const { page, problems } = await openWorkbench(browser, server, { folder });
+    await runSteps(steps, { page, folder, screenshots, problems });
+  });
+}
+
+/** A failed lesson does not stop the next one. */
+async function solveLessons() {
+  const { solving } = await import(pathToFileURL(await bundleForNode('extension/test/drive/solving.ts')));
+  await mkdir(screenshots, { recursive: true });
+  await withVscode({}, async ({ folder, server }) => {
+    const { page, problems } = await openWorkbench(browser, server, { folder });
+    for (const part of ['lessons', 'drills']) {
+      for (const number of flag(`--${part}`).match(/\d+/g) ?? [])
+        await runSteps([solving(part, Number(number))], { page, folder, screenshots, problems });
+    }
+  });
+}
+
+/** Runs VS Code in Restricted Mode, without its dialog at the start. */
+async function runInUntrustedFolder() {
+  const { untrustedFolder } = await import(pathToFileURL(await bundleForNode('extension/test/drive/restricted.ts')));
+  await mkdir(screenshots, { recursive: true });
+  const settings = {
+    'security.workspace.trust.enabled': true,
+    'security.workspace.trust.startupPrompt': 'never',
+    // Otherwise VS Code asks for trust before it opens any terminal.
+    'terminal.integrated.allowInUntrustedWorkspace': true,
+  };
+  await withVscode({ settings, startsUntrusted: true }, async ({ folder, server }) => {
+    const { page, problems } = await openWorkbench(browser, server, { folder });
+    await runSteps(untrustedFolder, { page, folder, screenshots, problems });
+  });
+}
+
+async function runSteps(steps, context) {
+  let broken = '';
+  for (const { name, act } of steps) {
+    if (broken) {
+      report.fail(name, `not reached: “${broken}” failed`);
+      continue;
+    }
+    const started = performance.now();
+    try {
+      await act(context);
+      report.pass(`${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`);
+    } catch (error) {
+      broken = name;
+      await context.page.screenshot({ path: path.join(screenshots, 'failed.png') });
+      const consoleErrors = context.problems.slice(-5).join('\n');
+      report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${consoleErrors}`);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+// Bundles test files before vitest runs them. Vitest alone loads each of their thousand modules one by one, which takes three times
+// as long as most tests.
+import { readdirSync, readFileSync } from 'node:fs';
+import { rename, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
+import { root } from './paths.mjs';
+
+const folders = ['lab-cluster', 'extension', 'webview', 'walkthroughs', 'scripts'];
+
+/** Returns the test files whose path contains one of `words`, or all. */
+export function testFiles(words) {
+  const files = folders.flatMap((folder) =>
+    readdirSync(path.join(root, folder), { recursive: true })
+      .filter((file) => file.endsWith('.test.ts') && !file.includes('node_modules'))
+      .map((file) => path.posix.join(folder, file.replaceAll(path.sep, '/'))),
+  );
+  const wanted = words.map((word) => path.posix.normalize(word.replaceAll(path.sep, '/')));
+  return files.filter((file) => wanted.length === 0 || wanted.some((word) => file.includes(word))).sort();
+}
+
+/** Writes a file of the same name into `folder` for each test file, which loads the bundled code. */
+export async function bundleTests(files, folder) {
+  await rm(folder, { recursive: true, force: true });
+  await build({
+    absWorkingDir: root,
+    entryPoints: files,
+    outdir: folder,
+    outbase: '.',
+    outExtension: { '.js': '.mjs' },
+    chunkNames: 'chunks/[hash]',
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    packages: 'external',
+    sourcemap: 'linked',
+    sourcesContent: false,
+    logLevel: 'warning',
+    plugins: [keepPlaces],
+  });
+  await Promise.all(
+    files.map(async (file) => {
+      const bundled = path.join(folder, file.replace(/\.ts$/, '.mjs'));
+      const code = bundled.replace(/\.test\.mjs$/, '.bundle.mjs');
+      await rename(bundled, code);
+      await writeFile(path.join(folder, file), `import './${path.basename(code)}';\n`);
+    }),
+  );
+}
+
+/** Files that tests read stand beside their source, so `import.meta` names the place of the source. */
+const keepPlaces = {
+  name: 'keep-places',
+  setup({ onLoad }) {
+    onLoad({ filter: /\.ts$/ }, ({ path: file }) => {
+      const text = readFileSync(file, 'utf8');
+      if (!text.includes('import.meta')) return undefined;
+      const contents = text
+        .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href))
+        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)));
+      return { contents, loader: 'ts' };
+    });
+  },
+};

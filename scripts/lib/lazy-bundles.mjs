@@ -1,0 +1,135 @@
+// Builds large parts of the lab into files of their own, which Node loads when they are first needed. Such a file takes all other modules
+// from the program that loads it, so that their state exists only once.
+import { accessSync } from 'node:fs';
+import path from 'node:path';
+import { root } from './paths.mjs';
+
+const UNIX_PROGRAMS = 'unix/(archive|compress|digest|servers|shell|text|tools)';
+
+export const lazyBundles = [
+  lazyBundle({
+    what: 'The shell and tools of containers',
+    entry: 'lab-cluster/unix/programs.ts',
+    file: 'unix/programs.cjs',
+    loaders: [{ source: 'lab-cluster/unix/load-programs.ts', load: 'loadPrograms', exported: 'programs' }],
+    ownModules: new RegExp(`^lab-cluster/${UNIX_PROGRAMS}/|^unbash$`),
+  }),
+  lazyBundle({
+    what: 'The simulated computer and its kubectl',
+    entry: 'lab-cluster/features/computer/computers.ts',
+    file: 'computer/computers.cjs',
+    loaders: [
+      { source: 'lab-cluster/features/computer/load-computer.ts', load: 'loadComputer', exported: 'computers' },
+      { source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'computers.kustomizeFiles' },
+    ],
+    // Some of these are in another file, too. None of them has state.
+    ownModules: new RegExp(`^lab-cluster/(features/computer|clients/kubectl|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`),
+  }),
+  lazyBundle({
+    what: 'The API of etcd',
+    entry: 'lab-cluster/components/etcd-api/etcd-api.ts',
+    file: 'etcd/api.cjs',
+    loaders: [{ source: 'lab-cluster/components/etcd-api/load-etcd-api.ts', load: 'loadEtcdApi', exported: 'etcdApi' }],
+    ownModules: new RegExp(`^lab-cluster/(components/etcd-api|${UNIX_PROGRAMS})/`),
+  }),
+  lazyBundle({
+    what: 'The controller of Gateways',
+    entry: 'lab-cluster/components/network/gateway/program.ts',
+    file: 'gateway/controller.cjs',
+    loaders: [
+      {
+        source: 'lab-cluster/components/network/gateway/load-controller.ts',
+        load: 'loadGatewayController',
+        exported: 'runGatewayController',
+      },
+    ],
+    ownModules: /^lab-cluster\/(components\/network|unix\/servers)\/gateway\//,
+  }),
+  lazyBundle({
+    what: 'gRPC',
+    entry: 'lab-cluster/host/node/grpc/ports.ts',
+    file: 'serve/grpc.cjs',
+    loaders: [{ source: 'lab-cluster/host/node/grpc/load-ports.ts', load: 'loadEtcdPorts', exported: 'EtcdPorts' }],
+    ownModules: /./,
+    // gRPC loads it only for its own statistics, which are switched off.
+    external: ['@grpc/proto-loader'],
+    isOnlyForCommand: true,
+  }),
+  lazyBundle({
+    what: 'The reader of image files',
+    entry: 'lab-cluster/components/node/images/image-file.ts',
+    file: 'extension/image-reader.cjs',
+    loaders: [{ source: 'extension/lab/load-image-reader.ts', load: 'loadImageReader', exported: 'readImageText' }],
+    ownModules: /./,
+  }),
+  lazyBundle({
+    what: 'The describer of objects',
+    entry: 'lab-cluster/clients/kubectl/describe/describe.ts',
+    file: 'extension/describer.cjs',
+    loaders: [{ source: 'extension/kube/load-describer.ts', load: 'loadDescriber', exported: 'describeObject' }],
+    ownModules: /./,
+  }),
+];
+
+/** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */
+function lazyBundle(part) {
+  const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false } = part;
+  // Without its loader, a part would silently be built into every program.
+  for (const { source } of loaders) accessSync(path.join(root, source));
+  /** Known when the file is built: paths, and names of packages. */
+  const shared = new Set();
+  const sharedModules = {
+    name: 'shared-modules',
+    setup(build) {
+      build.onResolve({ filter: /./ }, ({ path: name, resolveDir, kind }) => {
+        const module = name.startsWith('.') ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/') : name;
+        if (kind === 'entry-point' || ownModules.test(module) || module.includes('node_modules/')) return undefined;
+        shared.add(module);
+        return { path: module, namespace: 'shared' };
+      });
+      build.onLoad({ filter: /./, namespace: 'shared' }, (module) => ({
+        contents: `module.exports = shared[${JSON.stringify(module.path)}];`,
+      }));
+    },
+  };
+  const loader = {
+    name: `loads ${file}`,
+    setup(build) {
+      build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
+      build.onLoad({ filter: /[\\/]load-[\w-]+\.ts$/ }, ({ path: name }) => {
+        const names = loaders.find(({ source }) => path.join(root, source) === name);
+        return names && { contents: loaderCode(part, names, [...shared]), resolveDir: path.dirname(name) };
+      });
+    },
+  };
+  const options = {
+    banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
+    footer: { js: 'return module.exports; };' },
+    plugins: [sharedModules],
+    external,
+  };
+  return { entry, file, options, loader, shipped: !isOnlyForCommand };
+}
+
+function fromRoot(module) {
+  return module.includes('/') ? path.join(root, module) : module;
+}
+
+function loaderCode({ what, file }, names, modules) {
+  const imports = modules.map((module, i) => `import * as module${i} from ${JSON.stringify(fromRoot(module))};`);
+  const entries = modules.map((module, i) => `${JSON.stringify(module)}: module${i}`);
+  return `${imports.join('\n')}
+let loaded;
+export function ${names.load}() {
+  if (loaded === undefined) {
+    let load;
+    try {
+      load = require('../${file}');
+    } catch (error) {
+      throw new Error('${what} cannot be loaded. Install kubelab again. ' + error.message);
+    }
+    loaded = load({ ${entries.join(', ')} }).${names.exported};
+  }
+  return loaded;
+}`;
+}

@@ -1,0 +1,73 @@
+// npm run pictures: renews the screenshots and the moving picture in media/, from the extension in a real VS Code. It needs ffmpeg.
+// --packaged uses the .vsix that exists. The pictures have the fonts Inter and JetBrains Mono if those are installed.
+import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { bundleForNode } from './lib/bundle.mjs';
+import { ensureChromium } from './lib/chromium.mjs';
+import { installCodeServer } from './lib/code-server-install.mjs';
+import { mustRun } from './lib/exec.mjs';
+import { out, root } from './lib/paths.mjs';
+import { findProgram } from './lib/programs.mjs';
+import { withVscode } from './lib/session.mjs';
+import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
+
+const say = (line) => console.log(line);
+const screenshots = path.join(out, 'pictures');
+const settings = {
+  'breadcrumbs.enabled': false,
+  'editor.minimap.enabled': false,
+  'editor.fontFamily': 'JetBrains Mono, monospace',
+  'editor.fontSize': 13,
+  'terminal.integrated.fontSize': 12,
+  'window.commandCenter': false,
+  'window.title': 'Learning Lab for Kubernetes',
+  'workbench.layoutControl.enabled': false,
+};
+
+if (findProgram('ffmpeg') === undefined) {
+  console.error('ffmpeg was not found. Install it, for example with `apt-get install ffmpeg`.');
+  process.exit(1);
+}
+await installCodeServer(say);
+if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/package.mjs']);
+rmSync(screenshots, { recursive: true, force: true });
+mkdirSync(screenshots, { recursive: true });
+preferFonts();
+await takeScreenshots();
+await encode(['-f', 'concat', '-i', 'first-lesson.txt'], 'first-lesson.gif', ['-fps_mode', 'vfr']);
+for (const name of ['lesson.png', 'drill.png', 'cluster-view.png']) await encode(['-i', name], name, ['-compression_level', '9']);
+
+/** Chromium on Linux reads this file. Other systems have good default fonts. */
+function preferFonts() {
+  const rule = (from, to) =>
+    `<match><test name="family"><string>${from}</string></test><edit name="family" mode="prepend" binding="strong"><string>${to}</string></edit></match>`;
+  const rules = [...['system-ui', 'sans', 'sans-serif'].map((name) => rule(name, 'Inter')), rule('monospace', 'JetBrains Mono')];
+  process.env.FONTCONFIG_FILE = path.join(screenshots, 'fonts.conf');
+  writeFileSync(process.env.FONTCONFIG_FILE, `<fontconfig><include>/etc/fonts/fonts.conf</include>${rules.join('')}</fontconfig>`);
+}
+
+async function takeScreenshots() {
+  const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')));
+  // Coloured edges of letters would use up the palette.
+  const browser = await launchBrowser(await ensureChromium(say), ['--disable-lcd-text', '--font-render-hinting=none']);
+  await withVscode({ settings }, async ({ folder, server }) => {
+    const { page, problems } = await openWorkbench(browser, server, { folder });
+    for (const { name, act } of pictures) {
+      say(name);
+      await act({ page, folder, screenshots, problems }).catch(async (error) => {
+        await page.screenshot({ path: path.join(screenshots, 'failed.png') });
+        throw error;
+      });
+    }
+  }).finally(() => browser.close());
+}
+
+/** A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file small. */
+async function encode(input, name, options) {
+  const file = path.join(root, 'media', name);
+  const filters =
+    'pad=iw+4:ih+4:2:2:0x6e7681,split[a][b];[a]palettegen=stats_mode=diff[p];[b][p]paletteuse=dither=none:diff_mode=rectangle';
+  await mustRun('ffmpeg', ['-y', ...input, '-filter_complex', filters, ...options, file], { cwd: screenshots });
+  say(`media/${name}: ${Math.round(statSync(file).size / 1024)} KB`);
+}

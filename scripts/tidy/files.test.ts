@@ -1,0 +1,149 @@
+// Checks rules for all files: the first line, the name, the length and forbidden content.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { codeOnly, listFiles, readSource, root, typescriptSources } from './sources.ts';
+
+const sources = typescriptSources();
+const product = sources.filter(({ isTest }) => !isTest);
+const files = listFiles();
+const lines = (text: string): number => text.split('\n').length - 1;
+
+const topLevel = ['container-images', 'extension', 'webview', 'lab-cluster', 'walkthroughs', 'media', 'docs', 'scripts', '.ci'];
+
+/** Hosts that files may mention: Kubernetes names and links, licences, standards, localhost, examples, sites that the lab simulates. */
+const allowedHosts = [
+  /(^|\.)kubernetes\.io$/,
+  /(^|\.)k8s\.io$/,
+  /(^|\.)(w3|apache|json-schema|biomejs)\.(org|dev)$/,
+  /(^|\.)github\.com$/,
+  /^www\.iana\.org$/,
+  // The default of `kubectl create secret docker-registry`. It is a key in the Secret, and nothing connects to it.
+  /^index\.docker\.io$/,
+  /^(127\.0\.0\.1|0\.0\.0\.0|localhost)$/,
+  /(^|\.)example\.(com|org|net)$/,
+  /(^|\.)(cluster\.local|invalid|test)$/,
+  // The API server inside a cluster, as Argo CD names it.
+  /^kubernetes\.default\.svc$/,
+  /^(?:(?:www\.)?google\.com|info\.cern\.ch|192\.0\.2\.\d+)$/,
+];
+
+describe('files', () => {
+  test('the top level contains only planned folders and settings', () => {
+    const folders = new Set(files.filter((file) => file.includes('/')).map((file) => file.slice(0, file.indexOf('/'))));
+    expect([...folders].filter((folder) => !topLevel.includes(folder))).toEqual([]);
+    expect(files.length).toBeGreaterThan(50);
+  });
+
+  test('every code file begins with a comment that describes it', () => {
+    const scripts = files.filter((file) => file.endsWith('.mjs')).map(readSource);
+    const silent = [...sources, ...scripts].filter(({ text }) => openingWords(text) < 3);
+    expect(silent.map(({ file }) => file)).toEqual([]);
+    expect(scripts.length).toBeGreaterThan(5);
+  });
+
+  test('every npm script installs the packages that it needs', () => {
+    const { scripts } = JSON.parse(readSource('package.json').text) as { readonly scripts: Readonly<Record<string, string>> };
+    const installs = (command: string): boolean => readSource(command.split(' ')[1] ?? '').text.includes('ensurePackages(');
+    // npm itself runs `prepare`, after an installation.
+    const others = Object.entries(scripts).filter(([name, command]) => name !== 'prepare' && !installs(command));
+    expect(others).toEqual([]);
+  });
+
+  test('names are kebab-case', () => {
+    const odd = sources.filter(
+      ({ file }) =>
+        !/^[a-z0-9]+(-[a-z0-9]+)*(\.((slow\.)?test|node|worker))?\.ts$/.test(path.posix.basename(file)) && file !== 'vitest.config.ts',
+    );
+    expect(odd.map(({ file }) => file)).toEqual([]);
+  });
+
+  test('no file is longer than 600 lines, and 90 % are shorter than 400', () => {
+    const long = sources.filter(({ text }) => lines(text) > 600);
+    expect(long.map(({ file, text }) => `${file}: ${lines(text)}`)).toEqual([]);
+    const over400 = product.filter(({ text }) => lines(text) >= 400);
+    expect(over400.length / product.length).toBeLessThanOrEqual(0.1);
+  });
+
+  test('no check is disabled and no test is skipped', () => {
+    const soft: string[] = [];
+    for (const { file, text } of sources) {
+      if (/@ts-(ignore|expect-error|nocheck)|(oxlint|eslint)-disable|biome-ignore/.test(text)) soft.push(`${file}: a disabled check`);
+      if (/\b(test|it|describe)\.(skip|only|todo)\(/.test(codeOnly(text))) soft.push(`${file}: a skipped test`);
+    }
+    expect(soft.filter((found) => !found.startsWith('scripts/tidy/'))).toEqual([]);
+  });
+
+  test('simulated code uses only the clock, random numbers and timers of the simulation', () => {
+    const forbidden =
+      /\bDate\.now\b|\bnew Date\(\s*\)|\bMath\.random\b|\bset(Timeout|Interval|Immediate)\b|\bperformance\.now\b|\bqueueMicrotask\b|\bconsole\./;
+    const lab = product.filter(({ file }) => /^lab-cluster\/(?!command\/|host\/(?:node\/|(?:web|pace)\.ts))/.test(file));
+    const leaks = lab.flatMap(({ file, text }) =>
+      codeOnly(text)
+        .split('\n')
+        .flatMap((line, index) => (forbidden.test(line) ? [`${file}:${index + 1}: ${line.trim()}`] : [])),
+    );
+    expect(leaks).toEqual([]);
+    expect(lab.length).toBeGreaterThan(20);
+  });
+
+  test('the lab does not use the time zone or the locale of the computer', () => {
+    const forbidden = [
+      /\bDate\.parse\(/, // Use parseDateMs.
+      /\bnew Date\((?:[^(),]|\([^()]*\))+,|\bnew Date\((?:''|`)/, // Use Date.UTC or parseDateMs.
+      /\.[gs]et(?:FullYear|Month|Date|Day|Hours|Minutes|Seconds|TimezoneOffset)\(|\.to(?:Date|Time)String\(/, // Use the UTC methods.
+      /\blocaleCompare\b|\btoLocale\w*\b|\bIntl\./,
+    ];
+    // The dates of real certificates always name their zone.
+    const exempt = /^lab-cluster\/(?:base\/sim\/parse-date|host\/node\/(?:https\/client-identity|disk\/data-directory))\.ts$/;
+    const lab = product.filter(({ file }) => file.startsWith('lab-cluster/') && !exempt.test(file));
+    const leaks = lab.flatMap(({ file, text }) =>
+      codeOnly(text)
+        .split('\n')
+        .flatMap((line, index) => (forbidden.some((rule) => rule.test(line)) ? [`${file}:${index + 1}: ${line.trim()}`] : [])),
+    );
+    expect(leaks).toEqual([]);
+  });
+
+  test('steps in VS Code wait for a state, never for a time', () => {
+    const steps = sources.filter(({ file }) => file.startsWith('extension/test/drive/'));
+    expect(steps.filter(({ text }) => text.includes('waitForTimeout(')).map(({ file }) => file)).toEqual([]);
+    expect(steps.length).toBeGreaterThan(10);
+  });
+
+  test('one file shows all notifications, so that no text becomes a link', () => {
+    const showing = product.filter(({ text }) => /\bshow(Information|Warning|Error)Message\b/.test(text));
+    expect(showing.map(({ file }) => file)).toEqual(['extension/notifications.ts']);
+  });
+
+  test('one file writes to the terminal of the command, so that no control sequence reaches it', () => {
+    const writing = product.filter(
+      ({ file, text }) =>
+        /^lab-cluster\/(command|host)\//.test(file) && /\bprocess\.std(out|err)\.write\b|\bconsole\./.test(codeOnly(text)),
+    );
+    expect(writing.map(({ file }) => file)).toEqual(['lab-cluster/host/node/terminal-output.ts']);
+  });
+
+  test('no file mentions a local path or a host that is not allowed', () => {
+    // Common folders such as /tmp and /home may appear in files. In such a folder, only the path of the checkout itself is forbidden.
+    const parent = path.dirname(root);
+    const isCommonFolder = path.dirname(parent) === '/' || /^\/(?:etc|opt|run|srv|usr|var)\//.test(parent);
+    const here = `${isCommonFolder ? root : parent}/`;
+    const named: string[] = [];
+    for (const file of files) {
+      if (['package-lock.json', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].includes(file) || /\.(png|svg|gif|ico|woff2?)$/.test(file)) continue;
+      const text = readFileSync(path.join(root, file), 'utf8');
+      if (here.length > 2 && text.includes(here)) named.push(`${file}: ${here}`);
+      for (const [, host] of text.matchAll(/https?:\/\/([a-z0-9.-]*[a-z0-9])/gi)) {
+        if (host !== undefined && host.includes('.') && !allowedHosts.some((allowed) => allowed.test(host))) named.push(`${file}: ${host}`);
+      }
+    }
+    expect(named).toEqual([]);
+  });
+});
+
+/** The number of words in the comment on the first line, after a shebang line. */
+function openingWords(text: string): number {
+  const opening = /^(?:#!.*\n)?(?:\/\/ (.*)|\/\*\*?\s*(?:\n \* )?(.*))/.exec(text);
+  return (opening?.[1] ?? opening?.[2] ?? '').split(/\s+/).length;
+}

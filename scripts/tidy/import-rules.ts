@@ -1,0 +1,98 @@
+// The layers of the lab, and what each folder may import. Tests and their helpers may import everything.
+
+/** The folders of `lab-cluster/`, from the lowest to the highest. */
+export const LAYERS: readonly string[] = ['base', 'unix', 'api', 'components', 'clients', 'cluster', 'features', 'host', 'command'];
+
+export interface ImportRule {
+  /** Folders or files of this repository that may be imported, besides the folder itself. */
+  readonly ours: readonly string[];
+  /** Parts of those that may not be imported. */
+  readonly except?: readonly string[];
+  /** Folders or files of which only types may be imported. */
+  readonly types?: readonly string[];
+  readonly packages: readonly string[];
+}
+
+const lab = (...paths: readonly string[]): readonly string[] => paths.map((path) => `lab-cluster/${path}`);
+
+/** Packages that need nothing of Node or a browser. */
+const pure = ['yaml', 'sorted-btree', 'pure-rand', 'rfc6902', 'ipaddr.js', 're2js'];
+
+/** A component reaches the others through the API server, with the client. */
+const component = (...more: readonly string[]): ImportRule => ({ ours: lab('base', 'api', 'components/client', ...more), packages: pure });
+
+const belowCluster = ['base', 'unix', 'api', 'components', 'clients'];
+const feature = (...more: readonly string[]): ImportRule => ({ ours: lab(...belowCluster, 'cluster', ...more), packages: pure });
+
+const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
+
+/** The most specific entry applies. */
+export const importRules: Readonly<Record<string, ImportRule>> = {
+  'lab-cluster/base': { ours: [], packages: pure },
+
+  // What runs in containers knows nothing of Kubernetes. Only the shell uses the parser.
+  'lab-cluster/unix': { ours: lab('base'), packages: pure },
+  'lab-cluster/unix/shell': { ours: lab('base', 'unix'), packages: [...pure, 'unbash'] },
+
+  'lab-cluster/api': { ours: lab('base'), packages: pure },
+  // Shared code may use the definition of a kind, but no particular kind.
+  'lab-cluster/api/shared': { ours: lab('base', 'api/kind.ts', 'api/generated'), packages: pure },
+  'lab-cluster/api/cel': { ours: lab('base', 'api/shared'), packages: pure },
+
+  'lab-cluster/components/addons': { ours: lab('base', 'api'), packages: pure },
+  'lab-cluster/components/apiserver': { ours: lab('base', 'api', 'components/etcd'), packages: pure },
+  // It tries out where the scheduler would put pods, and orders machines from the provider.
+  'lab-cluster/components/autoscaler': component('components/scheduler', 'components/cloud'),
+  'lab-cluster/components/client': component(),
+  'lab-cluster/components/cloud': component(),
+  'lab-cluster/components/controllers': component(),
+  'lab-cluster/components/etcd': { ours: lab('base'), packages: pure },
+  'lab-cluster/components/etcd/raft': { ours: lab('base/sim/invariant.ts'), packages: pure },
+  // Translates etcd's public API for the members. It decodes Kubernetes' objects as the API server does.
+  'lab-cluster/components/etcd-api': { ours: lab('base', 'unix', 'api', 'components/etcd', 'components/apiserver'), packages: [] },
+  'lab-cluster/components/network': component('unix'),
+  'lab-cluster/components/node': component('unix', 'components/operators', 'components/etcd-api/load-etcd-api.ts'),
+  'lab-cluster/components/operators': component(),
+  'lab-cluster/components/scheduler': component(),
+
+  // For dry runs, kubectl applies patches as the server does.
+  'lab-cluster/clients/kubectl': component('unix', 'components/apiserver/patch'),
+  'lab-cluster/clients/manifests': { ours: lab('base', 'api', 'clients/kubectl'), packages: ['yaml'] },
+  'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('clients/manifests'), packages: ['node:*'] },
+
+  'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
+  // The view is made of pure functions of objects and spans.
+  'lab-cluster/cluster/view': { ours: lab('base', 'api'), types: lab('components'), packages: pure },
+
+  'lab-cluster/features/cluster-commands': {
+    ours: lab('base', 'api', 'clients/kubectl'),
+    types: lab('components', 'cluster'),
+    packages: [],
+  },
+  'lab-cluster/features/computer': feature('features/cluster-commands'),
+  'lab-cluster/features/course': feature('features/computer'),
+  'lab-cluster/features/debug': feature(),
+
+  'lab-cluster/index.ts': { ours: lab(...belowHost), packages: [] },
+
+  // The host also runs in browsers, so only one of its folders knows Node.
+  'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
+  'lab-cluster/host/node': { ours: lab('base', 'index.ts', 'host'), packages: ['node:*', 'yaml'] },
+  'lab-cluster/host/node/grpc': { ours: lab('base', 'index.ts', 'host', 'components/etcd-api'), packages: ['node:*', '@grpc/grpc-js'] },
+
+  // The command uses the host directly, without a worker.
+  'lab-cluster/command': {
+    ours: [...lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'), 'package.json'],
+    packages: ['node:*', 'yaml'],
+  },
+
+  extension: {
+    ours: [
+      ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts'),
+      'webview/protocol.ts',
+      'webview/lesson/protocol.ts',
+    ],
+    packages: ['vscode', '@vscode/debugprotocol', 'node:*', 'yaml'],
+  },
+  webview: { ours: [], types: lab('index.ts', 'host/protocol.ts'), packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'] },
+};
