@@ -8,9 +8,9 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { done, type Outcome, requeueAfter, retry } from '../client/reconcile-loop.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { Context, Micros, Task } from '../../base/sim/sim.ts';
-import { conditionOf } from './conditions.ts';
+import { conditionOf } from './shared/conditions.ts';
 import { defineController, type Tools, watchFor, watchWith } from './define-controller.ts';
-import { counted } from './trace-texts.ts';
+import { counted } from './shared/trace-texts.ts';
 
 interface Memory {
   /** When the garbage of a key can be deleted. */

@@ -5,9 +5,9 @@ import { type ServiceCIDR, serviceCidrs } from '../../api/networking/service-cid
 import { cidrContains, parseCidr, parseIp } from '../../api/shared/addresses/ip.ts';
 import { done, type Outcome, requeueAfter, retry } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../../base/sim/sim.ts';
-import { finalizerRemoval } from './adoption.ts';
+import { finalizerRemoval } from './shared/adoption.ts';
 import { defineController, type Tools, watchFor } from './define-controller.ts';
-import { lacksFinalizer, waitsForFinalizer } from './finalizer.ts';
+import { lacksFinalizer, waitsForFinalizer } from './shared/finalizer.ts';
 
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by';

@@ -4,7 +4,7 @@ import { tolerates } from '../../../api/core/pod/placement.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf } from '../../../api/shared/object/object.ts';
-import { outageOf, ZoneTally } from '../../../components/controllers/zone-outage.ts';
+import { outageOf, ZoneTally } from '../../../components/controllers/nodes/zone-outage.ts';
 import { counted, listed } from '../../view/why/words.ts';
 import type { Prediction, World } from '../fault.ts';
 import { instancesOf } from '../targets.ts';

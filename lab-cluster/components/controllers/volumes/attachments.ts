@@ -14,7 +14,7 @@ import { type VolumeAttachment, volumeAttachments } from '../../../api/storage/v
 import { done, type Outcome, requeueAfter, retry } from '../../client/reconcile-loop.ts';
 import { sha256 } from '../../../base/text/sha256.ts';
 import type { Context, Micros, Task } from '../../../base/sim/sim.ts';
-import { BY_CLAIM } from '../claim-use.ts';
+import { BY_CLAIM } from './claim-use.ts';
 import type { Tools } from '../define-controller.ts';
 
 export interface AttachMemory {

@@ -11,7 +11,7 @@ import { storageClasses } from '../../../api/storage/storage-class/kind.ts';
 import { LatestVersions } from '../../client/latest-versions.ts';
 import { createWorkQueue, type WorkQueue } from '../../client/work-queue.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { BY_CLAIM, indexPodsByClaim } from '../claim-use.ts';
+import { BY_CLAIM, indexPodsByClaim } from './claim-use.ts';
 import type { Tools } from '../define-controller.ts';
 import { Resync } from './resync.ts';
 

@@ -5,7 +5,7 @@ import { BOUND_BY_CONTROLLER, PROVISIONED_BY } from '../../../api/core/persisten
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import type { Draft } from '../../../api/shared/object/object.ts';
 import type { StorageClass } from '../../../api/storage/storage-class/kind.ts';
-import { withFinalizer, withoutFinalizer } from '../finalizer.ts';
+import { withFinalizer, withoutFinalizer } from '../shared/finalizer.ts';
 
 export const HOST_PATH = 'kubernetes.io/host-path';
 /** Keeps a deleted volume until its storage is deleted. */

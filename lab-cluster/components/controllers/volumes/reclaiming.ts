@@ -3,7 +3,7 @@
 import { PROVISIONED_BY } from '../../../api/core/persistent-volume/binding.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { withoutFinalizer } from '../finalizer.ts';
+import { withoutFinalizer } from '../shared/finalizer.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { type BinderTools, runOnce } from './binder-memory.ts';

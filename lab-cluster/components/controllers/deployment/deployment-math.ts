@@ -1,0 +1,90 @@
+// Calculates how many pods a Deployment's ReplicaSets should have. Pure functions.
+// Models pkg/controller/deployment/util/deployment_util.go.
+import type { Deployment } from '../../../api/apps/deployment/types.ts';
+import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
+import type { IntOrString } from '../../../api/core/pod/spec/container.ts';
+import { maxReplicasAnnotation } from './deployment-annotations.ts';
+
+const maxInt32 = 2_147_483_647;
+
+export function replicasOf(object: { readonly spec: { readonly replicas?: number } }): number {
+  return object.spec.replicas ?? 1;
+}
+
+/** The number of pods that all these ReplicaSets want. */
+export function wantedReplicas(sets: readonly ReplicaSet[]): number {
+  return sets.reduce((sum, set) => sum + replicasOf(set), 0);
+}
+
+export function availableReplicas(sets: readonly ReplicaSet[]): number {
+  return sets.reduce((sum, set) => sum + (set.status.availableReplicas ?? 0), 0);
+}
+
+export function isRollingUpdate(deployment: Deployment): boolean {
+  return deployment.spec.strategy?.type !== 'Recreate';
+}
+
+export function hasProgressDeadline(deployment: Deployment): boolean {
+  const seconds = deployment.spec.progressDeadlineSeconds;
+  return seconds !== undefined && seconds !== maxInt32;
+}
+
+export function hasRevisionHistoryLimit(deployment: Deployment): boolean {
+  const limit = deployment.spec.revisionHistoryLimit;
+  return limit !== undefined && limit !== maxInt32;
+}
+
+/** The number of additional pods that can exist during a rolling update. */
+export function maxSurge(deployment: Deployment): number {
+  return isRollingUpdate(deployment) ? fenceposts(deployment).surge : 0;
+}
+
+/** The number of pods that can be unavailable during a rolling update. */
+export function maxUnavailable(deployment: Deployment): number {
+  const wanted = replicasOf(deployment);
+  if (!isRollingUpdate(deployment) || wanted === 0) return 0;
+  return Math.min(fenceposts(deployment).unavailable, wanted);
+}
+
+/** Rounds surge up and unavailability down. If both are 0, one pod can be unavailable, because otherwise no update is possible. */
+function fenceposts(deployment: Deployment): { readonly surge: number; readonly unavailable: number } {
+  const wanted = replicasOf(deployment);
+  const { maxSurge: surgeText, maxUnavailable: unavailableText } = deployment.spec.strategy?.rollingUpdate ?? {};
+  const surge = Math.ceil(share(surgeText, wanted));
+  const unavailable = Math.floor(share(unavailableText, wanted));
+  return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
+}
+
+function share(value: IntOrString | undefined, total: number): number {
+  if (value === undefined) return 0;
+  if (typeof value === 'number') return value;
+  return (Number.parseInt(value, 10) * total) / 100;
+}
+
+/** The number of pods that the new ReplicaSet should have now, given the sizes of all ReplicaSets. */
+export function newReplicasWanted(deployment: Deployment, all: readonly ReplicaSet[], newReplicas: number): number {
+  const wanted = replicasOf(deployment);
+  if (!isRollingUpdate(deployment)) return wanted;
+  const room = wanted + maxSurge(deployment) - wantedReplicas(all);
+  if (room <= 0) return newReplicas;
+  return newReplicas + Math.min(room, wanted - newReplicas);
+}
+
+/** A ReplicaSet's share of `toAdd` pods, proportional to its size. If `toAdd` is negative, pods are removed. */
+export function proportionOf(set: ReplicaSet, deployment: Deployment, toAdd: number, added: number): number {
+  const size = replicasOf(set);
+  if (size === 0 || toAdd === 0 || toAdd === added) return 0;
+  const fraction = fractionOf(set, size, deployment);
+  const left = toAdd - added;
+  return toAdd > 0 ? Math.min(fraction, left) : Math.max(fraction, left);
+}
+
+function fractionOf(set: ReplicaSet, size: number, deployment: Deployment): number {
+  const wanted = replicasOf(deployment);
+  if (wanted === 0) return -size;
+  const most = wanted + maxSurge(deployment);
+  const annotated = Number(set.metadata.annotations?.[maxReplicasAnnotation]);
+  const mostBefore = annotated > 0 ? annotated : (deployment.status.replicas ?? 0);
+  if (mostBefore === 0) return 0;
+  return Math.round((size * most) / mostBefore) - size;
+}

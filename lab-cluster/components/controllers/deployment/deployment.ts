@@ -1,0 +1,154 @@
+// The Deployment controller: creates a ReplicaSet for each version of the template, and replaces pods gradually.
+// Models pkg/controller/deployment/deployment_controller.go.
+import { deployments } from '../../../api/apps/deployment/kind.ts';
+import type { Deployment } from '../../../api/apps/deployment/types.ts';
+import { replicaSets, type ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
+import { pods } from '../../../api/core/pod/kind.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Status } from '../../../api/shared/errors/status.ts';
+import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
+import { isEmptySelector, matchesSelector } from '../../../api/shared/selectors/selector.ts';
+import type { InformerHandlers } from '../../client/informer-types.ts';
+import { done, retry, type Outcome } from '../../client/reconcile-loop.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import { claim } from '../shared/adoption.ts';
+import { conditionOf, withCondition } from '../shared/conditions.ts';
+import { defineController, watch, watchFor, watchWith, type Tools } from '../define-controller.ts';
+import { hasProgressDeadline, replicasOf } from './deployment-math.ts';
+import { deploymentCondition, writeDeploymentStatus, type DeploymentPass } from './deployment-pass.ts';
+import { findRollout } from './deployment-revisions.ts';
+import { replaceAll, rollForward } from './deployment-rollout.ts';
+import { deleteOldRevisions, isScalingEvent, scaleRollout } from './deployment-scale.ts';
+import { writeCounts } from './deployment-status.ts';
+import { indexByController, ownedBy } from '../shared/owner-index.ts';
+import { isNamespaceTerminating } from '../shared/pod-writes.ts';
+import { counted, listed } from '../shared/trace-texts.ts';
+
+export const deploymentController = defineController({
+  name: 'deployment-controller',
+  watches: [watch(deployments), watchFor(replicaSets, keysOfReplicaSet), watchWith(pods, podHandlers)],
+  memory(tools) {
+    indexByController(tools.informer(replicaSets));
+    indexByController(tools.informer(pods));
+    return undefined;
+  },
+  reconcile,
+});
+
+function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
+  const deployment = tools.informer(deployments).get(key);
+  if (deployment === undefined) return done({ saw: `Deployment ${key} is gone`, decided: 'nothing to do' });
+  const { objects: sets, problem: unclaimed } = yield* claim<Deployment, ReplicaSet>(ctx, {
+    client: tools.client,
+    ownerKind: deployments,
+    owner: deployment,
+    selector: deployment.spec.selector,
+    ownedKind: replicaSets,
+    owned: tools.informer(replicaSets),
+  });
+  const pass: DeploymentPass = { tools, ctx, deployment, did: [], decided: [], wrote: [] };
+  const problem = unclaimed ?? (yield* sync(pass, sets));
+  const report = {
+    ...(pass.did.length === 0 ? {} : { did: listed(pass.did) }),
+    saw: `${counted(replicasOf(deployment), 'replica')} wanted, ${sawSets(sets)}`,
+    decided: pass.decided.length === 0 ? 'change no ReplicaSet' : listed(pass.decided, 6),
+    wrote: pass.wrote.join('; '),
+  };
+  // In a terminating namespace no object can be created. The Deployment will be deleted with the namespace.
+  if (problem !== undefined && !isNamespaceTerminating(problem)) return retry(problem, report);
+  return done(report);
+}
+
+function sawSets(sets: readonly ReplicaSet[]): string {
+  if (sets.length === 0) return 'no ReplicaSet yet';
+  return listed(sets.map((set) => `${set.metadata.name} ${set.status.availableReplicas ?? 0}/${replicasOf(set)} available`));
+}
+
+/** Runs one pass. Returns the failed request that ended it, if any. */
+function* sync(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Status | undefined> {
+  const { deployment } = pass;
+  if (isEmptySelector(deployment.spec.selector)) return yield* rejectEmptySelector(pass);
+  if (deployment.metadata.deletionTimestamp !== undefined) {
+    pass.decided.push('only update its counts, because it is being deleted');
+    return yield* countOnly(pass, sets);
+  }
+  const pausing = yield* writePauseCondition(pass);
+  if (pausing !== undefined) return pausing;
+  if (deployment.spec.paused === true) return yield* scaleOnly(pass, sets);
+  const rollout = yield* findRollout(pass, sets, 'leave');
+  if (!rollout.ok) return rollout.status;
+  if (isScalingEvent(pass, rollout.value)) return yield* scaleOnly(pass, sets);
+  if (deployment.spec.strategy?.type === 'Recreate') {
+    const podInformer = pass.tools.informer(pods);
+    return yield* replaceAll(pass, sets, (set) => ownedBy(podInformer, set.metadata.uid));
+  }
+  return yield* rollForward(pass, sets);
+}
+
+function* countOnly(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Status | undefined> {
+  const rollout = yield* findRollout(pass, sets, 'leave');
+  return rollout.ok ? yield* writeCounts(pass, rollout.value) : rollout.status;
+}
+
+function* scaleOnly(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Status | undefined> {
+  const rollout = yield* findRollout(pass, sets, 'leave');
+  if (!rollout.ok) return rollout.status;
+  const problem = yield* scaleRollout(pass, rollout.value);
+  if (problem !== undefined) return problem;
+  if (pass.deployment.spec.paused === true) {
+    const cleanupProblem = yield* deleteOldRevisions(pass, rollout.value.old);
+    if (cleanupProblem !== undefined) return cleanupProblem;
+  }
+  return yield* writeCounts(pass, rollout.value);
+}
+
+function* rejectEmptySelector(pass: DeploymentPass): Task<Status | undefined> {
+  const { deployment, tools, ctx } = pass;
+  tools.recorder.event(
+    ctx,
+    deployment,
+    'Warning',
+    'SelectingAll',
+    'This deployment is selecting all pods. A non-empty selector is required.',
+  );
+  const { generation = 0 } = deployment.metadata;
+  if ((deployment.status.observedGeneration ?? 0) >= generation) return undefined;
+  pass.deployment = { ...deployment, status: { ...deployment.status, observedGeneration: generation } };
+  return yield* writeDeploymentStatus(pass, 'its selector matches all pods, so it has no effect');
+}
+
+/** Writes a condition when a rollout is paused or resumed, because the progress deadline does not run during a pause. */
+function* writePauseCondition(pass: DeploymentPass): Task<Status | undefined> {
+  const { deployment } = pass;
+  const present = conditionOf(deployment.status.conditions, 'Progressing');
+  if (!hasProgressDeadline(deployment) || present?.reason === 'ProgressDeadlineExceeded') return undefined;
+  const paused = deployment.spec.paused === true;
+  if (paused === (present?.reason === 'DeploymentPaused')) return undefined;
+  const [reason, message] = paused ? ['DeploymentPaused', 'Deployment is paused'] : ['DeploymentResumed', 'Deployment is resumed'];
+  const condition = deploymentCondition(pass, 'Progressing', 'Unknown', reason as string, message as string);
+  pass.deployment = { ...deployment, status: { ...deployment.status, conditions: withCondition(deployment.status.conditions, condition) } };
+  return yield* writeDeploymentStatus(pass, paused ? 'the rollout is paused' : 'the rollout is resumed');
+}
+
+/** The Deployment that controls a ReplicaSet, or for an orphan, all Deployments that can adopt it. */
+function keysOfReplicaSet(set: ReplicaSet, tools: Tools): readonly string[] {
+  const owner = controllerOf(set);
+  const { namespace, labels } = set.metadata;
+  if (owner !== undefined) return owner.kind === 'Deployment' ? [`${namespace}/${owner.name}`] : [];
+  const keys: string[] = [];
+  for (const deployment of tools.informer(deployments).list()) {
+    if (deployment.metadata.namespace === namespace && matchesSelector(deployment.spec.selector, labels)) keys.push(keyOf(deployment));
+  }
+  return keys;
+}
+
+/** Only the strategy Recreate waits for pods to stop. For all else, changes of the ReplicaSets are enough. */
+function podHandlers(tools: Tools): InformerHandlers<Pod> {
+  return {
+    delete(pod, ctx) {
+      const set = controllerIn(tools.informer(replicaSets), replicaSets, pod);
+      const deployment = set && controllerIn(tools.informer(deployments), deployments, set);
+      if (deployment?.spec.strategy?.type === 'Recreate') tools.queue.add(keyOf(deployment), ctx);
+    },
+  };
+}

@@ -1,0 +1,157 @@
+// Taint eviction: deletes pods that do not tolerate a NoExecute taint of their node, at once or when their tolerationSeconds are over.
+// Models pkg/controller/tainteviction/taint_eviction.go.
+import { nodes } from '../../../api/core/node/kind.ts';
+import type { KubeNode, Taint } from '../../../api/core/node/types.ts';
+import { pods } from '../../../api/core/pod/kind.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { tolerates } from '../../../api/core/pod/placement.ts';
+import { keyOf } from '../../../api/shared/object/object.ts';
+import type { EventSubject } from '../../client/event-recorder.ts';
+import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
+import type { Context, Micros, Task } from '../../../base/sim/sim.ts';
+import { defineController, watchWith, type Tools } from '../define-controller.ts';
+
+interface Memory {
+  /** The time since which a pod has been on a tainted node. */
+  readonly since: Map<string, Micros>;
+}
+
+const byNode = 'node';
+
+export const taintEvictionController = defineController<Memory>({
+  name: 'taint-eviction-controller',
+  serviceAccount: 'node-controller',
+  watches: [watchWith(pods, podHandlers), watchWith(nodes, nodeHandlers)],
+  workers: 8,
+  memory(tools) {
+    tools.informer(pods).addIndex(byNode, (pod) => [pod.spec.nodeName ?? '']);
+    return { since: new Map() };
+  },
+  reconcile,
+});
+
+function podHandlers({ queue, memory, informer }: Tools<Memory>) {
+  const see = (pod: Pod, ctx: Context): void => {
+    const node = pod.spec.nodeName === undefined ? undefined : informer(nodes).get(pod.spec.nodeName);
+    if (memory.since.has(keyOf(pod)) || (node !== undefined && noExecuteTaints(node).length > 0)) queue.add(keyOf(pod), ctx);
+  };
+  return {
+    add: see,
+    update: (pod: Pod, previous: Pod, ctx: Context): void => {
+      if (pod.spec !== previous.spec || pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) see(pod, ctx);
+    },
+    delete: (pod: Pod): void => void memory.since.delete(keyOf(pod)),
+  };
+}
+
+function nodeHandlers({ queue, informer }: Tools<Memory>) {
+  const enqueuePods = (node: KubeNode, ctx: Context): void => {
+    for (const pod of informer(pods).byIndex(byNode, node.metadata.name)) queue.add(keyOf(pod), ctx);
+  };
+  return {
+    add: (node: KubeNode, ctx: Context): void => {
+      if (noExecuteTaints(node).length > 0) enqueuePods(node, ctx);
+    },
+    update: (node: KubeNode, previous: KubeNode, ctx: Context): void => {
+      if (text(noExecuteTaints(node)) !== text(noExecuteTaints(previous))) enqueuePods(node, ctx);
+    },
+  };
+}
+
+function noExecuteTaints(node: KubeNode): readonly Taint[] {
+  return (node.spec.taints ?? []).filter((taint) => taint.effect === 'NoExecute');
+}
+
+function text(taints: readonly Taint[]): string {
+  return taints.map((taint) => `${taint.key}=${taint.value ?? ''}`).join();
+}
+
+function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
+  const { memory, sim } = tools;
+  const pod = tools.informer(pods).get(key);
+  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) {
+    memory.since.delete(key);
+    return done({ saw: `pod ${key} is deleted or being deleted`, decided: 'nothing to do' });
+  }
+  const node = tools.informer(nodes).get(pod.spec.nodeName ?? '');
+  const taints = node === undefined ? [] : noExecuteTaints(node);
+  const seconds = toleratedSeconds(pod, taints);
+  if (seconds === 'forever') return stay(tools, ctx, pod, taints);
+  if (seconds === 0) cancel(tools, ctx, pod);
+  const since = memory.since.get(key) ?? sim.clock.nowUs;
+  if (seconds > 0) memory.since.set(key, since);
+  const leftUs = since + seconds * 1_000_000 - sim.clock.nowUs;
+  const saw = `pod ${key} on ${pod.spec.nodeName}, tainted ${taints.map((taint) => taint.key).join(' and ')}`;
+  if (leftUs > 0)
+    return requeueAfter(leftUs / 1000, {
+      saw,
+      decided: `wait, because it tolerates the taint for ${seconds} s, and ${Math.ceil(leftUs / 1_000_000)} s are left`,
+    });
+  return yield* evict(tools, ctx, pod, saw);
+}
+
+/** Ends the countdown of a pod, if it has one. */
+function cancel({ memory, recorder }: Tools<Memory>, ctx: Context, pod: Pod): void {
+  const key = keyOf(pod);
+  if (memory.since.delete(key))
+    recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
+}
+
+function stay(tools: Tools<Memory>, ctx: Context, pod: Pod, taints: readonly Taint[]): Outcome {
+  const key = keyOf(pod);
+  cancel(tools, ctx, pod);
+  const saw = taints.length === 0 ? `pod ${key} on a node without NoExecute taints` : `pod ${key} tolerates all taints of its node`;
+  return done({ saw, decided: 'keep it' });
+}
+
+/** Events of an eviction refer to the pod only by name. */
+function podReference({ metadata: { name, namespace = '' } }: Pod): EventSubject {
+  return { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace } };
+}
+
+function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task<Outcome> {
+  const { namespace, name, uid, generation } = pod.metadata;
+  const key = keyOf(pod);
+  tools.recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
+  const condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: 'DeletionByTaintManager',
+    message: 'Taint manager: deleting due to NoExecute taint',
+    lastProbeTime: null,
+    lastTransitionTime: tools.sim.clock.timestamp,
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+  };
+  const report = { saw, decided: 'its toleration time is over: delete it' };
+  const marked = yield* tools.client.patch(
+    ctx,
+    pods,
+    namespace,
+    name,
+    { metadata: { uid }, status: { conditions: [condition] } },
+    'strategic',
+    'status',
+  );
+  if (!marked.ok && marked.status.reason !== 'NotFound') return retry(marked.status, report);
+  const deleted = yield* tools.client.delete(ctx, pods, namespace, name);
+  if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status, report);
+  tools.memory.since.delete(key);
+  return done({
+    did: `deleted ${name}, because ${pod.spec.nodeName} has a taint that it does not tolerate`,
+    ...report,
+    wrote: `deleted pods/${key}`,
+  });
+}
+
+/** How long the pod tolerates all these taints: the shortest time of the first toleration of each. */
+function toleratedSeconds(pod: Pod, taints: readonly Taint[]): number | 'forever' {
+  let shortest: number | 'forever' = 'forever';
+  for (const taint of taints) {
+    const first = pod.spec.tolerations?.find((toleration) => tolerates(toleration, taint));
+    if (first === undefined) return 0;
+    if (first.tolerationSeconds === undefined) continue;
+    const seconds = Math.max(0, first.tolerationSeconds);
+    if (shortest === 'forever' || seconds < shortest) shortest = seconds;
+  }
+  return shortest;
+}

@@ -1,0 +1,76 @@
+// The StatefulSet controller: runs pods with stable names and volumes, and changes them one after the other.
+// Models pkg/controller/statefulset/stateful_set.go.
+import { controllerRevisions } from '../../../api/apps/controller-revision/kind.ts';
+import { statefulSets } from '../../../api/apps/stateful-set/kind.ts';
+import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
+import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
+import { pods } from '../../../api/core/pod/kind.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { done, type Outcome, type PassReport, requeueAfter, retry } from '../../client/reconcile-loop.ts';
+import type { Context, Task } from '../../../base/sim/sim.ts';
+import { claim } from '../shared/adoption.ts';
+import { defineController, type Tools, watch } from '../define-controller.ts';
+import { indexByController } from '../shared/owner-index.ts';
+import { type Step, takeStep } from './statefulset-order.ts';
+import { membersOf, type StatefulSetPass } from './statefulset-pass.ts';
+import { ordinalOf, replicasOf } from './statefulset-pods.ts';
+import { deleteOldRevisions, findRevisions, listRevisions } from './statefulset-revisions.ts';
+import { statusOf, writeStatus } from './statefulset-status.ts';
+import { counted, listed } from '../shared/trace-texts.ts';
+import { watchOwnedPods } from '../shared/watch-owned-pods.ts';
+
+export const statefulSetController = defineController({
+  name: 'statefulset-controller',
+  watches: [watch(statefulSets), watchOwnedPods(statefulSets)],
+  memory(tools) {
+    indexByController(tools.informer(pods));
+    indexByController(tools.informer(controllerRevisions));
+    tools.informer(persistentVolumeClaims);
+    return undefined;
+  },
+  reconcile,
+});
+
+function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
+  const set = tools.informer(statefulSets).get(key);
+  if (set === undefined) return done({ saw: `StatefulSet ${key} is gone`, decided: 'nothing to do' });
+  const known = yield* listRevisions(tools, ctx, set);
+  if (!known.ok) return retry(known.status);
+  const { objects, problem } = yield* claim<StatefulSet, Pod>(ctx, {
+    client: tools.client,
+    ownerKind: statefulSets,
+    owner: set,
+    selector: set.spec.selector,
+    ownedKind: pods,
+    owned: tools.informer(pods),
+    filter: (pod) => ordinalOf(set, pod) !== undefined,
+  });
+  if (problem !== undefined) return retry(problem);
+  const revisions = yield* findRevisions(tools, ctx, set, known.value);
+  if (!revisions.ok) return retry(revisions.status);
+
+  const pass: StatefulSetPass = { tools, ctx, set, revisions: revisions.value, did: [], decided: [], wrote: [] };
+  const isDeleted = set.metadata.deletionTimestamp !== undefined;
+  const step: Step = isDeleted ? { progress: 'wait', replaced: 0 } : yield* takeStep(pass, membersOf(set, objects, revisions.value));
+  const status = statusOf(pass, objects, step.replaced);
+  const unwritten = yield* writeStatus(pass, status);
+  const untidied = yield* deleteOldRevisions(tools, ctx, set, known.value, revisions.value, objects);
+  const report = reportOf(pass, objects, status.readyReplicas ?? 0);
+  if (typeof step.progress === 'object') return retry(step.progress.problem, report);
+  if (unwritten !== undefined) return unwritten.reason === 'NotFound' ? done(report) : retry(unwritten, report);
+  if (untidied !== undefined) return retry(untidied, report);
+  const { minReadySeconds = 0 } = set.spec;
+  const waits = minReadySeconds > 0 && status.availableReplicas !== replicasOf(set);
+  return waits ? requeueAfter(minReadySeconds * 1000, report) : done(report);
+}
+
+function reportOf({ set, did, decided, wrote }: StatefulSetPass, found: readonly Pod[], ready: number): PassReport {
+  const nothing =
+    set.metadata.deletionTimestamp === undefined ? 'change no pod' : 'only count its pods, because the StatefulSet is being deleted';
+  return {
+    ...(did.length === 0 ? {} : { did: listed(did) }),
+    saw: `${replicasOf(set)} wanted, ${counted(found.length, 'pod')}, ${ready} ready`,
+    decided: decided.length === 0 ? nothing : listed(decided),
+    wrote: wrote.join('; '),
+  };
+}
