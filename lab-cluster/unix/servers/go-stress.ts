@@ -1,7 +1,7 @@
 // The program of the image vish/stress: takes memory in small parts, then computes until something stops it.
 import type { Bytes } from '../program.ts';
 import { defineServer } from '../tool.ts';
-import { cpuHog } from '../tools/stress/hogs.ts';
+import { cpuHog } from '../tools/processes/stress/hogs.ts';
 import { optionValue } from './option-values.ts';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, Ki: 1024, M: 1e6, Mi: 1024 ** 2, G: 1e9, Gi: 1024 ** 3 };

@@ -1,7 +1,7 @@
 // Writes configuration files from the templates in /etc/nginx/templates, as the entry point of the official image does.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../program.ts';
-import { substituteVariables } from '../../tools/envsubst.ts';
+import { substituteVariables } from '../../tools/text/envsubst.ts';
 
 const SCRIPT = '20-envsubst-on-templates.sh';
 

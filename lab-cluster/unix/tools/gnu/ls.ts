@@ -12,7 +12,7 @@ import { modeText } from '../shared/mode-text.ts';
 import { joinPath } from '../shared/paths.ts';
 import { diskBytes, gnuSize } from '../shared/sizes.ts';
 import { formatTime } from '../shared/time-text.ts';
-import { compareWith } from '../sort/compare.ts';
+import { compareWith } from '../text/sort/compare.ts';
 import { colorOf, showsColors } from './name-colors.ts';
 import { packColumns } from './packed-columns.ts';
 

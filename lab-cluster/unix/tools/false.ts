@@ -1,9 +1,0 @@
-// false: does nothing, unsuccessfully.
-import { defineTool } from '../tool.ts';
-
-export const falseTool = defineTool({
-  names: ['false'],
-  *run() {
-    return 1;
-  },
-});

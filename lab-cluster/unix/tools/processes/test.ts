@@ -1,0 +1,13 @@
+// test and [: evaluate a condition.
+import { test as evaluate } from '../../shell/builtins/test.ts';
+import { defineTool } from '../../tool.ts';
+
+export const test = defineTool({
+  names: ['test', '['],
+  *run(process) {
+    const name = process.argv[0]?.replace(/^.*\//, '') ?? 'test';
+    const { status, error } = evaluate(process, [name, ...process.argv.slice(1)]);
+    if (error !== undefined) yield* process.complain(`${name}: ${error}\n`);
+    return status;
+  },
+});
