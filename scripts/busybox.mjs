@@ -3,6 +3,6 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const program = await bundleForNode('lab-cluster/testing/busybox.node.ts');
+const program = await bundleForNode('lab-cluster/testing/busybox/busybox.node.ts');
 const result = await run(process.execPath, [program, ...process.argv.slice(2)], { show: true });
 process.exit(result.code);

@@ -10,6 +10,6 @@ const [folder, flag, openApiFile] = process.argv.slice(2);
 if (flag === '--beside-yaml' && openApiFile !== undefined) {
   await compareWithLanguageServer(folder, openApiFile);
 } else {
-  const program = await bundleForNode('lab-cluster/testing/corpus.node.ts');
+  const program = await bundleForNode('lab-cluster/testing/oracle/corpus.node.ts');
   process.exit((await run(process.execPath, [program, ...process.argv.slice(2)], { show: true })).code);
 }

@@ -4,5 +4,5 @@ import { mustRun } from './lib/exec.mjs';
 import { root } from './lib/paths.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-await mustRun(process.execPath, [await bundleForNode('lab-cluster/testing/coverage.node.ts')], { cwd: root });
+await mustRun(process.execPath, [await bundleForNode('lab-cluster/testing/coverage/coverage.node.ts')], { cwd: root });
 console.log('docs/coverage.md written');

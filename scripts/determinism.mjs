@@ -14,13 +14,13 @@ const shared = { bundle: true, target: 'es2023', logLevel: 'error' };
 await build({
   ...shared,
   platform: 'node',
-  entryPoints: [path.join(root, 'lab-cluster/testing/determinism.node.ts')],
+  entryPoints: [path.join(root, 'lab-cluster/testing/soak/determinism.node.ts')],
   outfile: path.join(outDir, 'node.cjs'),
 });
 await build({
   ...shared,
   platform: 'browser',
-  entryPoints: [path.join(root, 'lab-cluster/testing/determinism.worker.ts')],
+  entryPoints: [path.join(root, 'lab-cluster/testing/soak/determinism.worker.ts')],
   outfile: path.join(outDir, 'worker.js'),
 });
 

@@ -4,7 +4,7 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const result = await run(process.execPath, [await bundleForNode('lab-cluster/testing/fuzz.node.ts'), ...process.argv.slice(2)], {
+const result = await run(process.execPath, [await bundleForNode('lab-cluster/testing/fuzz/fuzz.node.ts'), ...process.argv.slice(2)], {
   show: true,
 });
 process.exit(result.code);

@@ -7,6 +7,6 @@ import { dist } from './lib/paths.mjs';
 
 const flags = process.argv.slice(2).flatMap((flag) => (flag === '--slice' ? ['--kills', '16'] : [flag]));
 if (!process.argv.includes('--slice')) await mustRun(process.execPath, ['scripts/build.mjs']);
-const program = await bundleForNode('lab-cluster/testing/kills.node.ts');
+const program = await bundleForNode('lab-cluster/testing/kills/kills.node.ts');
 const result = await run(process.execPath, [program, dist, ...flags], { show: true });
 process.exit(result.code);

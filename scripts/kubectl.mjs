@@ -3,7 +3,7 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const result = await run(process.execPath, [await bundleForNode('lab-cluster/testing/kubectl.node.ts'), ...process.argv.slice(2)], {
+const result = await run(process.execPath, [await bundleForNode('lab-cluster/testing/clients/kubectl.node.ts'), ...process.argv.slice(2)], {
   show: true,
 });
 process.exit(result.code);

@@ -1,12 +1,12 @@
 // npm run oracle: compares the API server's responses with recorded ones of a real server,
-// or with those of a running cluster (--live DIR). lab-cluster/testing/oracle.node.ts has all flags.
+// or with those of a running cluster (--live DIR). lab-cluster/testing/oracle/oracle.node.ts has all flags.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const program = [process.execPath, await bundleForNode('lab-cluster/testing/oracle.node.ts'), ...process.argv.slice(2)];
+const program = [process.execPath, await bundleForNode('lab-cluster/testing/oracle/oracle.node.ts'), ...process.argv.slice(2)];
 const [command, ...args] = [...prefixForLive(), ...program];
 const result = await run(command, args, { show: true });
 process.exit(result.code);

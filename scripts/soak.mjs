@@ -5,7 +5,7 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { run } from './lib/exec.mjs';
 import { root } from './lib/paths.mjs';
 
-const entry = 'lab-cluster/testing/soak.ts';
+const entry = 'lab-cluster/testing/soak/soak.ts';
 if (!existsSync(path.join(root, entry))) {
   console.error(`${entry} is missing`);
   process.exit(1);

@@ -28,7 +28,7 @@ try {
     cpSync(path.join(root, name), path.join(folder, name), { recursive: true, filter: (file) => !file.endsWith('.v8') });
   await build({
     absWorkingDir: root,
-    entryPoints: { use: 'lab-cluster/testing/windows/use.node.ts', kills: 'lab-cluster/testing/kills.node.ts' },
+    entryPoints: { use: 'lab-cluster/testing/windows/use.node.ts', kills: 'lab-cluster/testing/kills/kills.node.ts' },
     outdir: folder,
     outExtension: { '.js': '.mjs' },
     bundle: true,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { HostedLab } from '../../lab-cluster/testing/hosted-lab.ts';
+import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
 import type { Question } from '../notifications.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { RealFiles } from './real-files.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Secret } from '../api/core/secret/kind.ts';
 import type { Cluster } from '../index.ts';
 import { type AnsweredEvent, answersTo } from '../testing/audit-answers.ts';
-import { bootedCluster } from '../testing/boot.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
 
 const second = 1_000_000;
 const SECRETS = '/api/v1/namespaces/default/secrets';

@@ -5,11 +5,11 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { ClusterUser } from '../testing/credentials.ts';
-import { ServedCommand } from '../testing/served-command.ts';
-import { ServedLab } from '../testing/served-lab.ts';
+import { ClusterUser } from '../testing/clients/credentials.ts';
+import { ServedCommand } from '../testing/fixtures/served-command.ts';
+import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { TypedLab } from '../testing/sessions/typed-lab.ts';
-import { CONFIG_MAPS, configMap, messageOf, registration } from '../testing/webhook-lab.ts';
+import { CONFIG_MAPS, configMap, messageOf, registration } from '../testing/fixtures/webhook-lab.ts';
 import { openKeptFolder } from '../host/node/disk/saved-folder.ts';
 import { writeSessionFile } from '../host/node/disk/session-file.ts';
 

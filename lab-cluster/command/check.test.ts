@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { definitionManifest } from '../testing/definitions.ts';
+import { definitionManifest } from '../testing/fixtures/definitions.ts';
 import { parseArguments } from './arguments.ts';
 import { check } from './check.ts';
 import type { Finding } from './check-file.ts';

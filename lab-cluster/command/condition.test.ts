@@ -1,9 +1,9 @@
 // Tests conditions of `--until` with workloads.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../index.ts';
-import { bootedCluster } from '../testing/boot.ts';
-import { ClusterClient } from '../testing/cluster-client.ts';
-import { workloadManifest } from '../testing/manifests.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { ClusterClient } from '../testing/fixtures/cluster-client.ts';
+import { workloadManifest } from '../testing/fixtures/manifests.ts';
 import { parseCondition } from './condition.ts';
 
 function isMet(cluster: Cluster, condition: string): boolean {

@@ -8,9 +8,9 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { ObjectList } from '../index.ts';
 import { RELEASE } from '../base/release.ts';
-import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/credentials.ts';
-import { ServedCommand } from '../testing/served-command.ts';
-import { ServedLab } from '../testing/served-lab.ts';
+import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/clients/credentials.ts';
+import { ServedCommand } from '../testing/fixtures/served-command.ts';
+import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
 import { openKeptFolder } from '../host/node/disk/saved-folder.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { nodePlatform } from '../host/node/platform.ts';
-import { ServedCommand } from '../testing/served-command.ts';
+import { ServedCommand } from '../testing/fixtures/served-command.ts';
 
 let dir = '';
 /** The timers of the cluster that have neither fired nor been cancelled. */

@@ -1,6 +1,6 @@
 // Tests the commands that act on a served cluster: `kubelab machine`, `kubelab packet`, and `kubelab why` about what only the trace knows.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ServedLab } from '../testing/served-lab.ts';
+import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { parseArguments } from './arguments.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 

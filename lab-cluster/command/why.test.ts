@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { ServedLab } from '../testing/served-lab.ts';
+import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { parseArguments } from './arguments.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 

@@ -1,7 +1,7 @@
 // Tests requests of external clients to a cluster that runs, is paused, is rewound, or is saved to disk.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ObjectList } from '../index.ts';
-import { bootedCluster } from '../testing/boot.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
 import type { RequestResult } from './gateway.ts';
 import type { LabExtras } from './lab.ts';
 import { LabHost } from './lab-host.ts';

@@ -1,7 +1,7 @@
 // Tests breakpoints and the moves of the debug toolbar, through the messages that the extension sends.
 import { beforeAll, expect, test } from 'vitest';
 import type { ObjectList } from '../index.ts';
-import { HostedLab } from '../testing/hosted-lab.ts';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const labels = { app: 'web' };

@@ -1,9 +1,9 @@
 // Tests a cluster that is controlled with messages: its methods, its speed, its pauses and its date.
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse, Episode, KubeObject, ObjectList, PacketWalk } from '../index.ts';
-import { definitionManifest, DEFINITIONS } from '../testing/definitions.ts';
-import { HostedLab } from '../testing/hosted-lab.ts';
-import { deploymentManifest, serviceManifest } from '../testing/manifests.ts';
+import { definitionManifest, DEFINITIONS } from '../testing/fixtures/definitions.ts';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import { deploymentManifest, serviceManifest } from '../testing/fixtures/manifests.ts';
 import { methods } from './methods/registry.ts';
 
 async function startedLab(paused = false): Promise<HostedLab> {

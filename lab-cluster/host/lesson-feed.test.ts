@@ -1,8 +1,8 @@
 // Tests a lesson in a cluster that is controlled with messages: progress, questions, undo, skip, reset and "what if?".
 import { expect, test } from 'vitest';
 import type { LessonState } from '../index.ts';
-import { HostedLab } from '../testing/hosted-lab.ts';
-import { deploymentManifest } from '../testing/manifests.ts';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import { deploymentManifest } from '../testing/fixtures/manifests.ts';
 
 const folder = {
   'files/note.txt': 'first',

@@ -1,6 +1,6 @@
 // Tests how a fast run treats a server on this computer that has not replied yet.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../testing/boot.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { Pace } from './pace.ts';
 
 const cluster = bootedCluster({ workers: 1 });

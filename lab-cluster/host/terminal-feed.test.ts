@@ -1,7 +1,7 @@
 // Tests the terminals of the user's computer through the messages of a worker. The test plays the editor.
 import { beforeAll, expect, test } from 'vitest';
 import type { FileChange, FileUpdate, TerminalChange, TerminalQuestion } from '../index.ts';
-import { HostedLab } from '../testing/hosted-lab.ts';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 
 const lab = new HostedLab();
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { packetAction } from '../cluster/inputs/packet-action.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
 import { createRng } from '../base/sim/rng.ts';
-import { bootedCluster } from './boot.ts';
-import { runChaos } from './chaos.ts';
-import { deploymentManifest, serviceManifest } from './manifests.ts';
+import { bootedCluster } from './fixtures/boot.ts';
+import { runChaos } from './soak/chaos.ts';
+import { deploymentManifest, serviceManifest } from './fixtures/manifests.ts';
 
 const HEADERS = { 'user-agent': 'kubectl' };
 

@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withFileMark } from '../../lab-cluster/api/shared/requests/file-mark.ts';
 import type { Cluster } from '../../lab-cluster/index.ts';
-import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
-import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
+import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
 import { viewOf } from '../dev/cluster-state.ts';
 import { shownSteps } from './numbered-steps.ts';
 import { stepText } from './step-text.ts';

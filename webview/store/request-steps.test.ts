@@ -1,8 +1,8 @@
 // Tests the steps that matter with traces of real simulated clusters.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, Input } from '../../lab-cluster/index.ts';
-import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
-import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
+import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
 import { buildTrace } from './build-trace.ts';
 import { allSteps, shownStep, mainSteps } from './request-steps.ts';
 

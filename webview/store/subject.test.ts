@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, PacketWalk } from '../../lab-cluster/index.ts';
 import { packetAction } from '../../lab-cluster/cluster/inputs/packet-action.ts';
-import { bootedCluster } from '../../lab-cluster/testing/boot.ts';
-import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/manifests.ts';
+import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
 import { viewOf } from '../dev/cluster-state.ts';
 import { reduce } from './reduce.ts';
 import { shownSteps } from './numbered-steps.ts';

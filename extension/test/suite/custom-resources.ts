@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
-import { definitionManifest } from '../../../lab-cluster/testing/definitions.ts';
+import { definitionManifest } from '../../../lab-cluster/testing/fixtures/definitions.ts';
 import { endOf, offers, replace } from './assistance.ts';
 import { exported, lensesOf, openText, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';

@@ -1,7 +1,7 @@
 // Tests the validation of Deployments, ReplicaSets, DaemonSets and StatefulSets. Expected: pkg/apis/apps/validation/validation.go.
 import { describe, expect, it } from 'vitest';
-import { causesOf, container } from '../../testing/admission-lab.ts';
-import { createApiLab } from '../../testing/api-lab.ts';
+import { causesOf, container } from '../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';
 const lab = createApiLab();

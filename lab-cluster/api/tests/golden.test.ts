@@ -10,7 +10,7 @@ import type { Status } from '../shared/errors/status.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../shared/object/object.ts';
 import { conformToKind, checkCreate } from '../validate-object.ts';
-import { oracleFolder } from '../../testing/recordings.ts';
+import { oracleFolder } from '../../testing/oracle/recordings.ts';
 
 const folder = oracleFolder();
 const golden = join(folder, 'golden');

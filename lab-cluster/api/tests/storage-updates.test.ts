@@ -1,7 +1,7 @@
 // Tests creation and updates of volumes, claims and storage classes, and their warnings.
 import { describe, expect, it } from 'vitest';
-import { causesOf, refusalOf } from '../../testing/admission-lab.ts';
-import { createApiLab } from '../../testing/api-lab.ts';
+import { causesOf, refusalOf } from '../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
 
 const CLAIMS = '/api/v1/namespaces/default/persistentvolumeclaims';
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';

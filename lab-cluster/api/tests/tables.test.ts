@@ -6,7 +6,7 @@ import { dateOf } from '../../base/sim/calendar.ts';
 import type { Kind } from '../kind.ts';
 import { kinds } from '../registry.ts';
 import type { KubeObject } from '../shared/object/object.ts';
-import { oracleFolder } from '../../testing/recordings.ts';
+import { oracleFolder } from '../../testing/oracle/recordings.ts';
 
 const tables = join(oracleFolder(), 'tables');
 

@@ -1,7 +1,7 @@
 // Tests errors and stored fields of small kinds. Expected: the answers of a Kubernetes 1.34 API server.
 import { describe, expect, it } from 'vitest';
-import { causesOf, container } from '../../testing/admission-lab.ts';
-import { createApiLab } from '../../testing/api-lab.ts';
+import { causesOf, container } from '../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
 import type { ApiResponse } from '../shared/requests/request.ts';
 
 const CORE = '/api/v1/namespaces/default';

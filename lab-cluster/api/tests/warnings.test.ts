@@ -1,7 +1,7 @@
 // Tests the warnings about accepted objects: their texts, order and paths.
 import { describe, expect, it } from 'vitest';
-import { admissionLab, container, path, refusalOf } from '../../testing/admission-lab.ts';
-import { createApiLab } from '../../testing/api-lab.ts';
+import { admissionLab, container, path, refusalOf } from '../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
 import type { ApiResponse } from '../shared/requests/request.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';

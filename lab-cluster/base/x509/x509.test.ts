@@ -1,7 +1,7 @@
 // Compares keys, signatures and certificates with Node's, and tests how certificate requests are read.
 import { createPublicKey, generateKeyPairSync, verify as nodeVerify, X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { requestBy } from '../../testing/certificate-requests.ts';
+import { requestBy } from '../../testing/fixtures/certificate-requests.ts';
 import { type Authority, createAuthority, signRequest } from './authority.ts';
 import { bigOf, bytesOf } from './big-bytes.ts';
 import { type CertificateRequest, parseRequest } from './certificate-request.ts';

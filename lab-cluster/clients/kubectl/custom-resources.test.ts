@@ -1,8 +1,8 @@
 // Tests the commands with a custom kind that has the name of a built-in one. Each test uses the objects of those before it.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { definitionManifest } from '../../testing/definitions.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { definitionManifest } from '../../testing/fixtures/definitions.ts';
 
 const names = { kind: 'Service', plural: 'services', shortNames: ['hs'], categories: ['harbor'] };
 const files = {

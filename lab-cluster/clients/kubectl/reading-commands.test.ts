@@ -1,7 +1,7 @@
 // Tests the commands that read a cluster. The expected texts are those of a stock kubectl 1.34.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 let runner: ScriptRunner;
 const output = (script: string): string => runner.run(script).output;

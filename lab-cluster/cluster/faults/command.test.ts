@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Verdict, World } from '../../features/course/check.ts';
 import { testCheck } from '../../features/course/checks/registry.ts';
-import { FaultLab } from '../../testing/fault-lab.ts';
+import { FaultLab } from '../../testing/fixtures/fault-lab.ts';
 
 const lab = new FaultLab({ addons: true });
 const runner = new ScriptRunner(lab.cluster);

@@ -4,9 +4,9 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import { viewEtcd } from '../observe/observe-etcd.ts';
 import type { SavedState } from '../saved/saved-state.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { DEPLOYMENTS, FaultLab } from '../../testing/fault-lab.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { DEPLOYMENTS, FaultLab } from '../../testing/fixtures/fault-lab.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { Sign } from './fault.ts';
 
 const write = (lab: FaultLab): number =>

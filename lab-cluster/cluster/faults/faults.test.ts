@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { createCluster } from '../create-cluster.ts';
 import { replay } from '../time/replay.ts';
-import { DEPLOYMENTS, FaultLab } from '../../testing/fault-lab.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { DEPLOYMENTS, FaultLab } from '../../testing/fixtures/fault-lab.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { Sign } from './fault.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';

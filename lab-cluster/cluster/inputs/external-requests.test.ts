@@ -2,8 +2,8 @@
 // again.
 import { describe, expect, test } from 'vitest';
 import { type ApiRequest, type ApiResponse, type Cluster, createCluster, replay, type WatchEvent } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
 const ADMIN = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins'] };
 const PODS = '/api/v1/namespaces/default/pods';

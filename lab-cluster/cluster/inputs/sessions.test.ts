@@ -10,8 +10,8 @@ import {
   replay,
   type ServerMessage,
 } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { streamPrograms } from '../../testing/stream-programs.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { streamPrograms } from '../../testing/fixtures/stream-programs.ts';
 
 const ADMIN = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins'] };
 const PODS = '/api/v1/namespaces/default/pods';

@@ -1,6 +1,6 @@
 // Tests what the picture and the explanation say about the members of etcd, now and at earlier instants.
 import { expect, test } from 'vitest';
-import { FaultLab } from '../../testing/fault-lab.ts';
+import { FaultLab } from '../../testing/fixtures/fault-lab.ts';
 import { explainEtcd } from './explain-etcd.ts';
 import { etcdSignature } from './observe-etcd.ts';
 

@@ -1,6 +1,6 @@
 // Tests to which addresses programs on the user's computer connect.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../testing/pod-lab.ts';
+import { PodLab } from '../../testing/fixtures/pod-lab.ts';
 import { outsidePorts } from './outside-ports.ts';
 
 test('a node port with externalTrafficPolicy Local is reached at a node that has a pod', () => {

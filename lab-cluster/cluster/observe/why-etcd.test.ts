@@ -1,7 +1,7 @@
 // Tests a whole cluster with three members of etcd: what users see when it loses its quorum, and that a saved cluster keeps its members.
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import type { ApiResponse } from '../../api/shared/requests/request.ts';
 import { viewEtcd } from './observe-etcd.ts';
 import { whyEtcd, whyMember } from './why-etcd.ts';

@@ -1,6 +1,6 @@
 // Tests pod security for a whole cluster, which an administrator sets in the static pod of the API server.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../testing/pod-lab.ts';
+import { PodLab } from '../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ preset: 'kubeadm', workers: 1 });
 const container = { image: 'busybox', command: ['sleep', '1d'], volumeMounts: [{ name: 'etc', mountPath: '/k' }] };

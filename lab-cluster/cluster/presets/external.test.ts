@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { stateOf } from '../../components/etcd/data.ts';
 import { restoreMembers } from '../../components/etcd/restore.ts';
 import { invariant } from '../../base/sim/invariant.ts';
-import { CONFIG_MAPS, ReplicatedCluster } from '../../testing/replicated-cluster.ts';
+import { CONFIG_MAPS, ReplicatedCluster } from '../../testing/fixtures/replicated-cluster.ts';
 
 const TIMED_OUT = /^500 etcdserver: request timed out/;
 

@@ -6,9 +6,9 @@ import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-cla
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { invariant } from '../../base/sim/invariant.ts';
-import { applySample } from '../../testing/apply-sample.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
+import { applySample } from '../../testing/fixtures/apply-sample.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 
 const client = new ClusterClient(bootedCluster({ preset: 'kubeadm', workers: 2 }));
 const ROLE = 'node-role.kubernetes.io/control-plane';

@@ -4,7 +4,7 @@ import type { Service } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
-import { CONFIG_MAPS, PODS, ReplicatedCluster } from '../../testing/replicated-cluster.ts';
+import { CONFIG_MAPS, PODS, ReplicatedCluster } from '../../testing/fixtures/replicated-cluster.ts';
 import { ADMIN } from '../inputs/kubectl-process.ts';
 
 const lab = new ReplicatedCluster({ preset: 'stacked' });

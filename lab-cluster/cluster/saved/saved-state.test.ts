@@ -1,9 +1,9 @@
 // Tests that a saved cluster continues: all objects are there, and the containers run again.
 import { describe, expect, test } from 'vitest';
 import { type Cluster, createCluster, replay, type ApiResponse, type KubeObject, type ObjectList, type SavedState } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest, serviceManifest } from '../../testing/manifests.ts';
-import { StorageLab } from '../../testing/storage-lab.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../testing/fixtures/manifests.ts';
+import { StorageLab } from '../../testing/fixtures/storage-lab.ts';
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 

@@ -1,9 +1,9 @@
 // Tests in one whole cluster what the view learns from its history: past requests with their traces, data flows, and versions of pods.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { builtInCatalog } from '../../api/catalog.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { deploymentManifest, workloadManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest, workloadManifest } from '../../testing/fixtures/manifests.ts';
 import { dataFlows } from './data-flow.ts';
 import { findRequests } from './past-requests.ts';
 import type { PodRow } from './picture-types.ts';

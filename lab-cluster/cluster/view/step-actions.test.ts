@@ -1,8 +1,8 @@
 // Tests the short text that says what a step did: from the component itself, or derived from its request.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
 const path = '/apis/apps/v1/namespaces/default/deployments';
 

@@ -1,7 +1,7 @@
 // Tests backup and restore on control-plane nodes, with the commands that administrators of kubeadm use.
 import { describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const TLS = `--cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key ${PKI}/server.key`;

@@ -1,7 +1,7 @@
 // Tests in whole clusters that control-plane nodes can be added and removed, and when that is refused.
 import { expect, test } from 'vitest';
 import { invariant } from '../../base/sim/invariant.ts';
-import { ReplicatedCluster } from '../../testing/replicated-cluster.ts';
+import { ReplicatedCluster } from '../../testing/fixtures/replicated-cluster.ts';
 import { changeControlPlane } from './control-plane-changes.ts';
 
 function begin({ cluster }: ReplicatedCluster, remove?: string): string {

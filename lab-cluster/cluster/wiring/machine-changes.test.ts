@@ -6,9 +6,9 @@ import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { type Cluster, createCluster, replay } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { MachineChange } from '../faults/switches.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';

@@ -1,8 +1,8 @@
 // Tests in a whole cluster that the scheduler reads its profiles from the ConfigMap kube-scheduler when it starts.
 import { expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const client = new ClusterClient(bootedCluster());

@@ -4,7 +4,7 @@ import { configMaps } from '../../api/core/config-map/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { readStore } from '../etcd/data.ts';
 import { createRng } from '../../base/sim/rng.ts';
-import { ADMIN, createApiLab } from '../../testing/api-lab.ts';
+import { ADMIN, createApiLab } from '../../testing/fixtures/api-lab.ts';
 import { REGISTRY } from './storage/registry-key.ts';
 
 const SEEDS = 40;

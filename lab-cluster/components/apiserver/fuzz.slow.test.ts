@@ -1,6 +1,6 @@
 // A short run of `npm run fuzz`: damaged copies of valid requests must neither crash the server nor corrupt the store.
 import { expect, test } from 'vitest';
-import { fuzzText, runFuzz } from '../../testing/fuzz.ts';
+import { fuzzText, runFuzz } from '../../testing/fuzz/fuzz.ts';
 
 test('survives 10,000 damaged requests without a crash or a corrupt store', () => {
   const report = runFuzz(11, 10_000);

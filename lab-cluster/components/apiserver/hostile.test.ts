@@ -5,7 +5,7 @@ import { base64Of } from '../../base/text/base64.ts';
 import { bitString, type Bytes, integer, oid, sequence, TAG, tagged, write } from '../../base/x509/der.ts';
 import { pemBlocks, pemOf } from '../../base/x509/pem.ts';
 import { utf8Bytes } from '../../base/text/utf8.ts';
-import { ADMIN, type ApiLab, createApiLab } from '../../testing/api-lab.ts';
+import { ADMIN, type ApiLab, createApiLab } from '../../testing/fixtures/api-lab.ts';
 import { WireWriter } from './protobuf/wire-writer.ts';
 
 const NS = '/api/v1/namespaces/default';

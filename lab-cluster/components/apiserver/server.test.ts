@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
-import { ADMIN, type ApiLab, createApiLab } from '../../testing/api-lab.ts';
+import { ADMIN, type ApiLab, createApiLab } from '../../testing/fixtures/api-lab.ts';
 import type { ServeDetail } from './serve-detail.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';

@@ -1,8 +1,8 @@
 // Sends every kind with each of its fields empty in turn. The server must accept or reject each object without an internal error.
 import { expect, it } from 'vitest';
 import { pathOf } from '../../api/kind.ts';
-import { createApiLab } from '../../testing/api-lab.ts';
-import { sparseObjects } from '../../testing/sparse-objects.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
+import { sparseObjects } from '../../testing/fuzz/sparse-objects.ts';
 
 const DRY = { dryRun: 'All' };
 

@@ -5,9 +5,9 @@ import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { type Cluster, createCluster, replay, type SavedState } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
 const options = { workers: 2, maxWorkers: 4, addons: false };
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';

@@ -5,7 +5,7 @@ import { events } from '../../api/core/event/kind.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 import { createKernel } from '../../base/sim/kernel.ts';
 import { sleep } from '../../base/sim/task.ts';
-import { ADMIN, createApiLab, type ApiLab } from '../../testing/api-lab.ts';
+import { ADMIN, createApiLab, type ApiLab } from '../../testing/fixtures/api-lab.ts';
 import { createEventRecorder } from './event-recorder.ts';
 import { createExpectations } from './expectations.ts';
 import { createInformer } from './informer.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { Lease } from '../../api/coordination/lease/kind.ts';
 import type { Deployment } from '../../api/apps/deployment/types.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
 const SECOND = 1_000_000;
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { EventV1 } from '../../api/events/event/types.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const second = 1_000_000;
 

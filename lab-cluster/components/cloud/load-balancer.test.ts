@@ -5,8 +5,8 @@ import type { Service } from '../../api/core/service/types.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
 import { loadBalancersOf } from '../network/walk-types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { serviceManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { serviceManifest } from '../../testing/fixtures/manifests.ts';
 
 const path = '/api/v1/namespaces/default/services';
 const second = 1_000_000;

@@ -1,7 +1,7 @@
 // Tests the status of admission policies in a whole cluster: type errors in their expressions, and the observed generation.
 import { expect, test } from 'vitest';
 import type { ValidatingAdmissionPolicy } from '../../api/admissionregistration/validating-admission-policy/types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import type { Cluster } from '../../index.ts';
 
 const PATH = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies';

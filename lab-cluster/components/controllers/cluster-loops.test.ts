@@ -10,8 +10,8 @@ import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts'
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest, serviceManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../../testing/fixtures/manifests.ts';
 
 const second = 1_000_000;
 const deploymentsPath = '/apis/apps/v1/namespaces/default/deployments';

@@ -6,10 +6,10 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { busyControllers } from '../../testing/checkers/idle.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { deploymentManifest, serviceManifest } from '../../testing/manifests.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest, serviceManifest } from '../../testing/fixtures/manifests.ts';
 
 const second = 1_000_000;
 const PODS = '/api/v1/namespaces/default/pods';

@@ -13,9 +13,9 @@ import {
   writesSince,
 } from '../../index.ts';
 import { replay } from '../../cluster/time/replay.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { DEFINITIONS, definitionManifest } from '../../testing/definitions.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { DEFINITIONS, definitionManifest } from '../../testing/fixtures/definitions.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 
 const scale = { specReplicasPath: '.spec.crew', statusReplicasPath: '.status.crew', labelSelectorPath: '.status.selector' };

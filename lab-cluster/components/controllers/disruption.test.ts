@@ -4,8 +4,8 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { PodDisruptionBudget } from '../../api/policy/pod-disruption-budget/kind.ts';
 import type { ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
 const second = 1_000_000;
 const budgetsPath = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';

@@ -1,8 +1,8 @@
 // Tests in a whole cluster when an address range of Services is ready, and how long it stays after its deletion.
 import { expect, test } from 'vitest';
 import type { ServiceCIDR } from '../../api/networking/service-cidr/kind.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 
 const RANGES = '/apis/networking.k8s.io/v1/servicecidrs';
 const SERVICES = '/api/v1/namespaces/default/services';

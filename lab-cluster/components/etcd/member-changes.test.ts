@@ -1,7 +1,7 @@
 // Tests changes of the members of a running etcd: learners, removal, the replacement of a damaged member, and a new leader on request.
 import { describe, expect, test } from 'vitest';
 import { setDiskCondition } from '../../base/sim/disk.ts';
-import { EtcdLab, put } from '../../testing/etcd-lab.ts';
+import { EtcdLab, put } from '../../testing/fixtures/etcd-lab.ts';
 import type { EtcdRequest } from './api.ts';
 import type { MembersResult } from './cluster-api.ts';
 import { wipeMember } from './restore.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { setDiskCondition } from '../../base/sim/disk.ts';
 import type { Context } from '../../base/sim/sim.ts';
-import { EtcdLab, put } from '../../testing/etcd-lab.ts';
+import { EtcdLab, put } from '../../testing/fixtures/etcd-lab.ts';
 import type { LeaseResult, WatchFrame } from './api.ts';
 import { readStore, stateOf } from './data.ts';
 import { restoreMembers } from './restore.ts';

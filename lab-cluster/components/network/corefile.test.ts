@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import { readCorefile } from './corefile.ts';
 import { answerWith, serverFor } from './dns-plugins.ts';
 import type { WholeZone } from './dns-records.ts';

@@ -1,11 +1,11 @@
 // Tests Ingresses in a whole cluster: without a controller they do nothing, and ingress-nginx routes their requests.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { applySample } from '../../testing/apply-sample.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { CERTIFICATE } from '../../testing/certificate.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { deploymentManifest, serviceManifest } from '../../testing/manifests.ts';
+import { applySample } from '../../testing/fixtures/apply-sample.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { CERTIFICATE } from '../../testing/fixtures/certificate.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest, serviceManifest } from '../../testing/fixtures/manifests.ts';
 
 const core = '/api/v1/namespaces/default';
 const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';

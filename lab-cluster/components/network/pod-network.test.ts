@@ -1,7 +1,7 @@
 // Tests the network of pods in whole clusters: names, Services, probes, and what happens while parts of the cluster are down.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const admin = { name: 'admin', groups: ['system:masters'] };
 const pods = '/api/v1/namespaces/default/pods';

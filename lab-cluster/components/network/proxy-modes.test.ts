@@ -1,7 +1,7 @@
 // Tests the modes of kube-proxy in a whole cluster: its configuration, the rules that commands on a node print, and requests.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const core = '/api/v1/namespaces/default';
 

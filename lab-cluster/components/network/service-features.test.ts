@@ -9,8 +9,8 @@ import { clusterNetwork } from '../../cluster/wiring/cluster-network.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import { NETFILTER_SLOT, type Ruleset } from '../../base/sim/netfilter.ts';
 import { evaluate } from '../../base/sim/netfilter-walk.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { deploymentManifest } from '../../testing/manifests.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
 import { walkPacket } from './walk.ts';
 

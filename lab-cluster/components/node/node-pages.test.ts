@@ -1,7 +1,7 @@
 // Tests what agents and administrators find on a node: its files, and the pages of its components.
 import { expect, test } from 'vitest';
 import type { KubeNode } from '../../api/core/node/types.ts';
-import { PodLab } from '../../testing/pod-lab.ts';
+import { PodLab } from '../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab();
 

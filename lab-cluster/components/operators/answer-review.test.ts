@@ -1,8 +1,8 @@
 // Tests webhooks in pods: those that image files describe, and scripts.
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readImage } from '../node/images/image-file.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { CONFIG_MAPS, configMap, messageOf, WebhookLab } from '../../testing/webhook-lab.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { CONFIG_MAPS, configMap, messageOf, WebhookLab } from '../../testing/fixtures/webhook-lab.ts';
 
 /** An expression in a template. */
 const $ = (expression: string): string => `\${${expression}}`;

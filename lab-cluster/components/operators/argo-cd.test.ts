@@ -1,8 +1,8 @@
 // Tests the image file of Argo CD in a whole cluster.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { conditionOf, defineCustomKind, startOperatorPod, type WithStatus } from '../../testing/operator-lab.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { conditionOf, defineCustomKind, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
 
 const APPLICATIONS = '/apis/argoproj.io/v1alpha1/namespaces/default/applications';
 const MAPS = '/api/v1/namespaces/default/configmaps';

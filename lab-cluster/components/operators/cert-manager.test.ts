@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import type { Secret } from '../../api/core/secret/kind.ts';
 import { latinOfBase64 } from '../../base/text/base64.ts';
 import { ImageCatalogue } from '../node/images/image-catalogue.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/operator-lab.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
 import { answerReview } from './answer-review.ts';
 
 const API = '/apis/cert-manager.io/v1/namespaces/default';

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { ConfigMap } from '../../api/core/config-map/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { readImageText } from '../node/images/image-file.ts';
-import { bootedCluster } from '../../testing/boot.ts';
-import { ClusterClient } from '../../testing/cluster-client.ts';
-import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/operator-lab.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
 
 const imageWith = (rules: string): string => `image: shop/operator\noperator:\n  name: shop\n  rules:\n${rules}`;
 

@@ -5,7 +5,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { EventV1 } from '../../api/events/event/types.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const SECOND_US = 1_000_000;

@@ -1,7 +1,7 @@
 // Tests what the user's computer reaches in a cluster: Services, nodes, components and machines.
 import { beforeAll, expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
 import { ScriptRunner } from './script-runner.ts';
 

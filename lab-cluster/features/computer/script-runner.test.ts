@@ -1,6 +1,6 @@
 // Tests scripts of the user's computer against a whole cluster.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../../testing/boot.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ScriptRunner } from './script-runner.ts';
 
 test('runs kubectl in a pipeline, with the files of the working folder', () => {

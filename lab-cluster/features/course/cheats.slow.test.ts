@@ -1,7 +1,7 @@
 // Tries the generic cheats on a sample of the course. `npm run cheats` tries them on every lesson and drill.
 import { expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
-import { courseLesson, courseNames } from '../../testing/course.ts';
+import { courseLesson, courseNames } from '../../testing/course/course.ts';
 import type { Lesson } from './lesson.ts';
 import { type CheatResult, tryCheats } from './try-cheats.ts';
 

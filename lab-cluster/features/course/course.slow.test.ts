@@ -1,6 +1,6 @@
 // Tests checks, the author's trials, grading and drafts in whole clusters.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { lessonOf, problemsIn } from '../../testing/course.ts';
+import { lessonOf, problemsIn } from '../../testing/course/course.ts';
 import { solutionTrials, trialsOf } from './check-lesson.ts';
 import { draftLesson } from './draft-lesson.ts';
 import { grade } from './grade.ts';

@@ -1,6 +1,6 @@
 // Makes each mistake that a hint of the course answers.
 import { expect, test } from 'vitest';
-import { courseLesson, courseNames, problemsIn } from '../../testing/course.ts';
+import { courseLesson, courseNames, problemsIn } from '../../testing/course/course.ts';
 import { mistakeTrials } from './check-lesson.ts';
 
 test.each(courseNames())('%s gives each mistake its hint', (name) => {

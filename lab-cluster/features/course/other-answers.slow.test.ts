@@ -1,8 +1,8 @@
 // Solves every lesson and drill of the course with other commands than its own, and then resets it.
 import { describe, expect, test } from 'vitest';
-import { courseLesson, courseNames } from '../../testing/course.ts';
-import { otherAnswers } from '../../testing/other-answers.ts';
-import { respell } from '../../testing/respell.ts';
+import { courseLesson, courseNames } from '../../testing/course/course.ts';
+import { otherAnswers } from '../../testing/course/other-answers.ts';
+import { respell } from '../../testing/course/respell.ts';
 import { type LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
 
 const stateOf = ({ progress }: LessonRun) => ({ hash: progress.cluster.traceHash, state: progress.state() });

@@ -1,6 +1,6 @@
 // Runs the solutions of every lesson and drill of the course.
 import { describe, expect, test } from 'vitest';
-import { courseLesson, courseNames, problemsIn } from '../../testing/course.ts';
+import { courseLesson, courseNames, problemsIn } from '../../testing/course/course.ts';
 import { solutionTrials } from './check-lesson.ts';
 
 const USUAL_MISTAKES = 5;

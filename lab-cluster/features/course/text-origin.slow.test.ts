@@ -1,7 +1,7 @@
 // Tests which texts in the terminal meet a goal with `printed`.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { lessonOf, problemsIn } from '../../testing/course.ts';
+import { lessonOf, problemsIn } from '../../testing/course/course.ts';
 import { trialsOf } from './check-lesson.ts';
 import { LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
 import { Progress } from './progress.ts';

@@ -1,6 +1,6 @@
 // Tests that no goal rests on a status that the learner wrote.
 import { expect, test } from 'vitest';
-import { lessonOf } from '../../testing/course.ts';
+import { lessonOf } from '../../testing/course/course.ts';
 import { type LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
 import { Progress } from './progress.ts';
 import { loadAttempts } from './saved-attempts.ts';

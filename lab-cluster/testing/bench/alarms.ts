@@ -1,7 +1,7 @@
 // Compares the editor's check of recorded manifests with the responses of a real API server, to count correct and false errors.
 import { parseAllDocuments } from 'yaml';
 import { checkManifest } from '../../index.ts';
-import { readRecording } from '../oracle-golden.ts';
+import { readRecording } from '../oracle/oracle-golden.ts';
 
 export interface Judged {
   readonly text: string;

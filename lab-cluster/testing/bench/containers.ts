@@ -1,8 +1,8 @@
 // Measures the CPU time of running containers for each virtual minute: none, idle servers, and scripts that loop.
 // Arguments: the case, pods, nodes, virtual minutes. Prints one line of JSON. Each case has its own process, because the code that one
 // leaves compiled, and its garbage, change the next.
-import { bootedCluster } from '../boot.ts';
-import { deploymentManifest } from '../manifests.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
+import { deploymentManifest } from '../fixtures/manifests.ts';
 import { collectGarbage, cpuSeconds } from './measure.ts';
 
 const MINUTE_US = 60_000_000;

@@ -1,7 +1,7 @@
 // Measures the CPU time of custom resources. Arguments: `objects built-in|custom COUNT`, or `definitions COUNT`. Prints one line of JSON.
 import { type ApiRequest, type Cluster, objectText } from '../../index.ts';
-import { bootedCluster } from '../boot.ts';
-import { DEFINITIONS, definitionManifest } from '../definitions.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
+import { DEFINITIONS, definitionManifest } from '../fixtures/definitions.ts';
 import { cpuSeconds } from './measure.ts';
 
 const LIMIT_US = 3_600_000_000;

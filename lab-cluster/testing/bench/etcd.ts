@@ -1,8 +1,8 @@
 // Measures the CPU time of a cluster with some etcd members. Arguments: the case, the number of members. Prints one line of JSON.
 import type { ClusterOptions } from '../../index.ts';
-import { bootedCluster } from '../boot.ts';
-import { EtcdLab, put } from '../etcd-lab.ts';
-import { deploymentManifest } from '../manifests.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
+import { EtcdLab, put } from '../fixtures/etcd-lab.ts';
+import { deploymentManifest } from '../fixtures/manifests.ts';
 import { cpuSeconds } from './measure.ts';
 
 const LIMIT_US = 3_600_000_000;

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { Client } from 'undici';
 import { createAuthority } from '../../host/node/https/certificates.ts';
-import { endServe, type ServeProcess, startServe } from '../serve-process.ts';
+import { endServe, type ServeProcess, startServe } from '../fixtures/serve-process.ts';
 
 const [command = '', countText = '1000'] = process.argv.slice(2);
 const count = Number(countText);

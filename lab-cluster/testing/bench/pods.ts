@@ -1,6 +1,6 @@
 // Measures how long it takes to start a cluster and run a number of pods. Arguments: pods, nodes. Prints one line of JSON.
-import { deploymentManifest } from '../manifests.ts';
-import { bootedCluster } from '../boot.ts';
+import { deploymentManifest } from '../fixtures/manifests.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
 import type { Cluster, KubeObject } from '../../index.ts';
 import { collectGarbage, cpuSeconds } from './measure.ts';
 

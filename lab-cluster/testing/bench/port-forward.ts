@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { Client } from 'undici';
-import { forwardPort } from '../kubectl-forward.ts';
-import { runKubectl } from '../kubectl.ts';
-import { endServe, startServe } from '../serve-process.ts';
+import { forwardPort } from '../clients/kubectl-forward.ts';
+import { runKubectl } from '../clients/kubectl.ts';
+import { endServe, startServe } from '../fixtures/serve-process.ts';
 
 const [command = '', kubectl = '', durationText = '4000'] = process.argv.slice(2);
 const durationMs = Number(durationText);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { Client } from 'undici';
-import { endServe, startServe } from '../serve-process.ts';
+import { endServe, startServe } from '../fixtures/serve-process.ts';
 
 const [command = '', countText = '300', before] = process.argv.slice(2);
 const count = Number(countText);

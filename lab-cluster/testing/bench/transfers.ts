@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { request } from 'undici';
-import { forwardPort } from '../kubectl-forward.ts';
-import { runKubectl } from '../kubectl.ts';
-import { endServe, startServe } from '../serve-process.ts';
+import { forwardPort } from '../clients/kubectl-forward.ts';
+import { runKubectl } from '../clients/kubectl.ts';
+import { endServe, startServe } from '../fixtures/serve-process.ts';
 
 const [command = '', kubectl = ''] = process.argv.slice(2);
 const MEBIBYTES = 100;

@@ -1,6 +1,6 @@
 // Replays the entries of one group in order, and compares each answer with the recorded one.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
-import { orderDifferences } from '../key-order.ts';
+import { orderDifferences } from '../oracle/key-order.ts';
 import { differencesAt, Masks } from './comparable.ts';
 import { callDifferences, conversionDifferences, type EntryCalls } from './compare-calls.ts';
 import { type Entry, parsedJson, type RecordedRequest, type Recording, type Selection, textAt, type Until, valueAt } from './recording.ts';

@@ -2,7 +2,7 @@
 // The first element of each file describes its entries, and says which differences do not count.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Caller } from '../oracle-protocol.ts';
+import type { Caller } from '../oracle/oracle-protocol.ts';
 
 const FILES = ['crd', 'webhooks', 'aggregation'] as const;
 

@@ -4,7 +4,7 @@ import { differencesAt, Masks } from './comparable.ts';
 import { readRecordings } from './recording.ts';
 import { replayRecordings } from './replay.ts';
 import { SimulatedTarget } from './simulated-target.ts';
-import { oracleFolder } from '../recordings.ts';
+import { oracleFolder } from '../oracle/recordings.ts';
 
 const recordings = readRecordings(oracleFolder());
 

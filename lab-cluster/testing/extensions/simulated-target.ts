@@ -9,7 +9,7 @@ import { createDirectLink } from '../../features/computer/direct-link.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Cluster } from '../../index.ts';
 import { apiRequestOf, bodyOf } from '../../host/node/https/http-request.ts';
-import { bootedCluster } from '../boot.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
 import { aggregatedAnswer, callOf, webhookAnswer } from './mock-servers.ts';
 import type { HookCall, RecordedRequest, Recording } from './recording.ts';
 import { type Answer, bodyText, type ClosedWatch, type KubectlResult, TAKEOVER_MS, type Target } from './target.ts';

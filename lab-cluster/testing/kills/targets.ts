@@ -8,7 +8,7 @@ import type { Client } from 'undici';
 import { LabCalls } from '../../host/lab-calls.ts';
 import type { LabMessage, LabRequest } from '../../host/protocol.ts';
 import type { ApiRequest } from '../../index.ts';
-import { connectionsOf, endServe, startServe } from '../serve-process.ts';
+import { connectionsOf, endServe, startServe } from '../fixtures/serve-process.ts';
 import type { NumberedObject } from './known-objects.ts';
 
 /** Rejects when the cluster was killed before its answer. */

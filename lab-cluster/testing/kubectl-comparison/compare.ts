@@ -6,8 +6,8 @@ import { parse } from 'yaml';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Cluster } from '../../index.ts';
 import { invariant } from '../../base/sim/invariant.ts';
-import { findAnyKubectl, findKubectl } from '../kubectl.ts';
-import { ServedLab } from '../served-lab.ts';
+import { findAnyKubectl, findKubectl } from '../clients/kubectl.ts';
+import { ServedLab } from '../fixtures/served-lab.ts';
 
 interface Group {
   /** `one`: both programs read the same cluster, and must print the same. `two`: each changes a cluster of its own. */

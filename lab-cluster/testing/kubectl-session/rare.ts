@@ -1,5 +1,5 @@
 // Less common commands: certificate signing requests, pruning, debug containers, changes to the kubeconfig.
-import { requestFor } from '../certificate-requests.ts';
+import { requestFor } from '../fixtures/certificate-requests.ts';
 import { fails, ok, type Step } from './step.ts';
 
 const request = (name: string): string =>

@@ -1,8 +1,8 @@
 // Runs the scripted session with one kubectl against a new cluster, and prints each command whose output differs.
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { type Ran, runKubectl } from '../kubectl.ts';
-import { ServedLab } from '../served-lab.ts';
+import { type Ran, runKubectl } from '../clients/kubectl.ts';
+import { ServedLab } from '../fixtures/served-lab.ts';
 import type { Step } from './step.ts';
 
 export interface SessionResult {

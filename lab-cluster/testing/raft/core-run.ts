@@ -5,7 +5,7 @@ import type { MemberId, MembershipChange } from '../../components/etcd/raft/type
 import { EventQueue } from '../../base/sim/event-queue.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng, Timer } from '../../base/sim/sim.ts';
-import { pick } from '../chaos-faults.ts';
+import { pick } from '../soak/chaos-faults.ts';
 import { CoreMember, type CoreMessage, type CreateNode, type World } from './core-member.ts';
 import { History, KEYS } from './history.ts';
 import { SafetyChecker } from './safety.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { dataOf, type EtcdData } from '../../components/etcd/data.ts';
 import { RaftNode } from '../../components/etcd/raft/node.ts';
-import { bootedCluster } from '../boot.ts';
-import { WatchedRun } from '../watched-run.ts';
+import { bootedCluster } from '../fixtures/boot.ts';
+import { WatchedRun } from '../soak/watched-run.ts';
 import { runMembers } from './members-run.ts';
 import { Tally } from './tally.ts';
 

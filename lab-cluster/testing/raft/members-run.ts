@@ -11,7 +11,7 @@ import type { LinkDefect } from '../../base/sim/links.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng, Sim } from '../../base/sim/sim.ts';
-import { pick } from '../chaos-faults.ts';
+import { pick } from '../soak/chaos-faults.ts';
 import { KEYS } from './history.ts';
 import { MembersChecker } from './members-checker.ts';
 import { Clients } from './members-clients.ts';

@@ -1,6 +1,6 @@
 // Rewinds or forks a recorded session at random points, and compares each result with the original history.
 import { createRng } from '../../base/sim/rng.ts';
-import { pick } from '../chaos-faults.ts';
+import { pick } from '../soak/chaos-faults.ts';
 import { fingerprintOf, type RecordedSession } from './random-session.ts';
 
 const OTHER_FUTURE = { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'other-future' } } } as const;

@@ -5,7 +5,7 @@ import { type Cluster, presets, runtimeNames } from '../../index.ts';
 import { packetAction } from '../../cluster/inputs/packet-action.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
-import { pick } from '../chaos-faults.ts';
+import { pick } from '../soak/chaos-faults.ts';
 import { DirectLab } from './direct-lab.ts';
 import { faultKinds } from '../../cluster/faults/registry.ts';
 

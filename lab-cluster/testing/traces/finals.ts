@@ -1,7 +1,7 @@
 // Compares how objects ended: their conditions, reasons and counts.
 import { kinds } from '../../api/registry.ts';
 import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
-import { type Comparison, withoutRandomParts } from '../compare-writes.ts';
+import { type Comparison, withoutRandomParts } from '../oracle/compare-writes.ts';
 import { objectsAt, type Recording } from './recording.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -2,7 +2,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/registry.ts';
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
-import { withoutRandomParts } from '../compare-writes.ts';
+import { withoutRandomParts } from '../oracle/compare-writes.ts';
 import { objectsAt, type RecordedChange, type Recording } from './recording.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -4,7 +4,7 @@ import { findKind } from '../../api/registry.ts';
 import { controllers } from '../../components/controllers/registry.ts';
 import type { Cluster } from '../../index.ts';
 import type { SpanRow } from '../../cluster/view/picture-types.ts';
-import { type Write, withoutRandomParts } from '../compare-writes.ts';
+import { type Write, withoutRandomParts } from '../oracle/compare-writes.ts';
 import type { RecordedWrite, Recording } from './recording.ts';
 
 const VERBS = new Set(['create', 'update', 'patch', 'apply', 'delete', 'deletecollection']);

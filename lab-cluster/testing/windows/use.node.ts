@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { endServe, startServe } from '../serve-process.ts';
+import { endServe, startServe } from '../fixtures/serve-process.ts';
 import { rewindWhileWriting } from './rewind-while-writing.ts';
 
 const COMMAND = path.resolve('dist/serve/kubelab.cjs');

@@ -1,6 +1,6 @@
 // Tests what is read from a certificate that openssl has made.
 import { expect, test } from 'vitest';
-import { CERTIFICATE } from '../../testing/certificate.ts';
+import { CERTIFICATE } from '../../testing/fixtures/certificate.ts';
 import { certificateDate, isCertificateFor, readCertificate } from './certificate.ts';
 
 test('reads owner, issuer, dates and names', () => {

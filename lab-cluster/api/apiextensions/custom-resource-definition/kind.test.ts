@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { decodeProtobuf } from '../../../components/apiserver/protobuf/decode-protobuf.ts';
 import { encodeProtobuf } from '../../../components/apiserver/protobuf/encode-protobuf.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { DEFINITIONS, definitionManifest } from '../../../testing/definitions.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { DEFINITIONS, definitionManifest } from '../../../testing/fixtures/definitions.ts';
 import type { Status } from '../../shared/errors/status.ts';
 import { valueAt } from '../../shared/schema/field-path.ts';
 

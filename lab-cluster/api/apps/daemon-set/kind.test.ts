@@ -1,7 +1,7 @@
 // Tests how a DaemonSet counts changes of its template, and which rolling updates it accepts.
 import { describe, expect, it } from 'vitest';
-import { causesOf, container, refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf, container, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { Status } from '../../shared/errors/status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';

@@ -1,7 +1,7 @@
 // Tests the validation of new and changed StatefulSets.
 import { describe, expect, it } from 'vitest';
-import { causesOf, container, refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf, container, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { StatefulSet } from './types.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';

@@ -1,7 +1,7 @@
 // Tests which changes a Job accepts, in its spec and in its status.
 import { describe, expect, it } from 'vitest';
-import { container, refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { container, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
 import type { Job } from './types.ts';
 

@@ -1,7 +1,7 @@
 // Tests which fields of a Job can change. Expected: ValidateJobSpecUpdate of pkg/apis/batch/validation and the options of its strategy.
 import { describe, expect, it } from 'vitest';
-import { causesOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
 const lab = createApiLab();

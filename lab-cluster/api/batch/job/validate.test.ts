@@ -1,7 +1,7 @@
 // Tests the validation of Jobs and CronJobs, with one or several errors at once. Expected: pkg/apis/batch/validation/validation.go.
 import { describe, expect, it } from 'vitest';
-import { causesOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
 
 const BATCH = '/apis/batch/v1/namespaces/default';

@@ -1,7 +1,7 @@
 // Tests a ConfigMap's size limits, and the repeated errors when its metadata is invalid.
 import { describe, expect, it } from 'vitest';
-import { causesOf, refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const CORE = '/api/v1/namespaces/default';
 

@@ -1,7 +1,7 @@
 // Tests a Namespace's phase, label and finalizers.
 import { describe, expect, it } from 'vitest';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 
 const lab = createApiLab();

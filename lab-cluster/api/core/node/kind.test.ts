@@ -1,7 +1,7 @@
 // Tests which fields of a Node the server drops or protects, and the repeated errors of an update.
 import { describe, expect, it } from 'vitest';
-import { causesOf, refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 

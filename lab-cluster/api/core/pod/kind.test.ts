@@ -1,6 +1,6 @@
 // Tests how the server changes and validates pods before it stores them: at creation, on updates, and in status reports of kubelets.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
 import type { Pod, PodStatus } from './types.ts';
 

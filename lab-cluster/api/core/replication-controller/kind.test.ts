@@ -1,7 +1,7 @@
 // Tests the defaults, scaling and deletion of a ReplicationController.
 import { describe, expect, it } from 'vitest';
-import { causesOf, container } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { causesOf, container } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 
 const CORE = '/api/v1/namespaces/default';

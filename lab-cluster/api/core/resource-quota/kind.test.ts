@@ -1,7 +1,7 @@
 // Tests the validation of a ResourceQuota's scopes.
 import { describe, expect, it } from 'vitest';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const CORE = '/api/v1/namespaces/default';
 

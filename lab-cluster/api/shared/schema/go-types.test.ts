@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { definitionName, goStructNames } from './go-types.ts';
 import { type FieldSchema, isAlwaysThere, structOf, type ValueSchema } from './schema-types.ts';
 import { validValuesOf } from './schema-lookup.ts';
-import { openApiFolder } from '../../../testing/recordings.ts';
+import { openApiFolder } from '../../../testing/oracle/recordings.ts';
 
 const folder = openApiFolder();
 

@@ -1,7 +1,7 @@
 // Tests the commands that write manifests and change single fields, against a whole cluster.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const web = `apiVersion: apps/v1
 kind: Deployment

@@ -1,7 +1,7 @@
 // Tests the generators and the commands for workloads and nodes against a whole cluster. The expected texts are those of a stock kubectl.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const runner = new ScriptRunner(bootedCluster(), {
   files: {

@@ -1,7 +1,7 @@
 // Tests the commands of kubectl that stream, as scripts of the user's computer use them.
 import { beforeAll, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 let runner: ScriptRunner;
 

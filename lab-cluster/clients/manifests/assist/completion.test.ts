@@ -4,7 +4,7 @@ import { knownImages } from '../../../components/node/images/known-images.ts';
 import { checkManifest } from '../../../index.ts';
 import { readObjects } from '../../kubectl/read-objects.ts';
 import { collectionPath, resourceByKind } from '../../kubectl/resources.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { completionsAt } from './completion.ts';
 import { helpAt } from './hover.ts';
 import { objectSnippets, proposedText } from './snippets.ts';

@@ -7,8 +7,8 @@ import { applyManifests } from '../../../clients/kubectl/apply.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { ClusterApi } from '../../../command/cluster-api.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { faults } from '../../../testing/faults.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { faults } from '../../../testing/fixtures/faults.ts';
 
 let cluster: Cluster;
 

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { requestFor } from '../../../testing/certificate-requests.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { requestFor } from '../../../testing/fixtures/certificate-requests.ts';
 
 const PATH = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const CLIENT = 'kubernetes.io/kube-apiserver-client';

@@ -1,7 +1,7 @@
 // Tests of LimitRanger's defaults and errors, with the messages that upstream's own tests expect.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type AdmissionLab, admissionLab, container, path } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path } from '../../../testing/fixtures/admission-lab.ts';
 
 function labWith(limits: readonly object[]): AdmissionLab {
   const lab = admissionLab();

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' } };
 

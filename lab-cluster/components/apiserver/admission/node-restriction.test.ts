@@ -1,8 +1,8 @@
 // Tests of what NodeRestriction forbids a kubelet although its roles allow it, with upstream's messages.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { refusalOf } from '../../../testing/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const lab = createApiLab();
 const CORE = '/api/v1/namespaces/default';

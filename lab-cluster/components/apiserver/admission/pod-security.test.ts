@@ -1,6 +1,6 @@
 // Tests of the Pod Security Standards: errors, warnings and versions, with the messages that upstream's own tests expect.
 import { describe, expect, it } from 'vitest';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const enforce = (level: string, more: object = {}): AdmissionLab =>
   admissionLab({ 'pod-security.kubernetes.io/enforce': level, ...more } as Record<string, string>);

@@ -1,7 +1,7 @@
 // Tests of how a pod gets its priority, and which values it may not set itself.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const CLASSES = '/apis/scheduling.k8s.io/v1/priorityclasses';
 

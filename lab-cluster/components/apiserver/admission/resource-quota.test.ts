@@ -1,7 +1,7 @@
 // Tests of what quotas reject, with upstream's messages, and of the usage that they record.
 import { describe, expect, it } from 'vitest';
 import type { ResourceQuota } from '../../../api/core/resource-quota/kind.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const zeros = (hard: object): object => Object.fromEntries(Object.keys(hard).map((name) => [name, '0']));
 

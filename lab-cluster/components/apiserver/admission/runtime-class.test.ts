@@ -1,7 +1,7 @@
 // Tests of what a pod gets from its RuntimeClass.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type AdmissionLab, admissionLab, container } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container } from '../../../testing/fixtures/admission-lab.ts';
 
 function labWith(more: object): AdmissionLab {
   const lab = admissionLab();

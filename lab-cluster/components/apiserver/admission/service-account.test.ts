@@ -1,7 +1,7 @@
 // Tests of a pod's service account, and of the secrets that the account permits.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { addAccount, admissionLab, container } from '../../../testing/admission-lab.ts';
+import { addAccount, admissionLab, container } from '../../../testing/fixtures/admission-lab.ts';
 
 const MIRROR = { annotations: { 'kubernetes.io/config.mirror': 'x' } };
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
-import { type AdmissionLab, admissionLab, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';

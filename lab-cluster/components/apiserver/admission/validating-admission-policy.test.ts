@@ -1,7 +1,7 @@
 // Tests of policies in CEL: what they reject, warn about and allow.
 import { describe, expect, it } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/admission-lab.ts';
+import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 
 const BASE = '/apis/admissionregistration.k8s.io/v1';
 const RULE = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['configmaps', 'pods'] };

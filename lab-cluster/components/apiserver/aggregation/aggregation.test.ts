@@ -3,8 +3,8 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { APIService } from '../../../api/apiregistration/api-service/kind.ts';
 import type { Namespace } from '../../../api/core/namespace/kind.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 import type { DialRequest } from '../webhooks/dial.ts';
 
 const API_SERVICES = '/apis/apiregistration.k8s.io/v1/apiservices';

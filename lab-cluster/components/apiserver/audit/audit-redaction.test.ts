@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { type AnsweredEvent, answersTo } from '../../../testing/audit-answers.ts';
 import { REDACTED } from './audit-redaction.ts';
 import { encodeProtobuf } from '../protobuf/encode-protobuf.ts';

@@ -1,6 +1,6 @@
 // Tests of the audit log of one API server: users, stages, and the contents of events.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { type AnsweredEvent, answersTo } from '../../../testing/audit-answers.ts';
 import type { AuditEvent } from './audit-record.ts';
 

@@ -2,7 +2,7 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const CORE = '/api/v1/namespaces/default';

@@ -1,7 +1,7 @@
 // Tests of bootstrap tokens: which user they stand for, and when they are rejected.
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const SECRETS = '/api/v1/namespaces/kube-system/secrets';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ClusterRole } from '../../../api/rbac/cluster-role/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { bootstrapPolicy } from './bootstrap-policy.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const recording = join(oracleFolder(), 'discovery/bootstrap-rbac.json');
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';

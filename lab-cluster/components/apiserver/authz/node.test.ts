@@ -1,6 +1,6 @@
 // Tests of the Node authoriser: a kubelet may read what its own pods use, and write its own objects. Errors say why.
 import { describe, expect, test } from 'vitest';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const kubelet = { name: 'system:node:node-1', groups: ['system:nodes'] };

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PolicyRule, RoleRef, Subject } from '../../../api/rbac/rules-and-subjects.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { Access } from './access.ts';
 
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';

@@ -1,8 +1,8 @@
 // Compares answers to a user with few permissions with those of a real API server.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { replayRecordedAccess } from '../../../testing/recorded-access.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { replayRecordedAccess } from '../../../testing/oracle/recorded-access.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const file = join(oracleFolder(), 'traces', 'rbac.json');
 

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { ConfigMap } from '../../../api/core/config-map/kind.ts';
 import type { ClusterOptions } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 import { createAuthority } from '../../../base/x509/authority.ts';
 import { createFrontProxyAuthority } from '../../../base/x509/front-proxy.ts';
 

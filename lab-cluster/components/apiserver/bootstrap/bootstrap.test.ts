@@ -1,7 +1,7 @@
 // Tests of the objects that the API server restores while it runs.
 import { expect, it } from 'vitest';
 import type { Service } from '../../../api/core/service/types.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const PATHS = [
   '/api/v1/namespaces/default/services/kubernetes',

@@ -1,7 +1,7 @@
 // Tests the objects that the API server creates about itself.
 import { expect, it } from 'vitest';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 it('the API server creates its own objects when it starts', () => {
   const lab = createApiLab();

@@ -1,7 +1,7 @@
 // Tests POST /bindings, the deprecated path of pods/binding.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const NAMESPACE = '/api/v1/namespaces/default';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { serveHealth } from '../../../api/core/component-status/health-port.ts';
 import type { ComponentStatus } from '../../../api/core/component-status/kind.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 it('lists which components are healthy, and warns that the kind is deprecated', () => {
   const lab = createApiLab();

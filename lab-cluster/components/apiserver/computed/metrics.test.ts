@@ -5,7 +5,7 @@ import type { NodeMetrics } from '../../../api/metrics/node-metrics/kind.ts';
 import type { PodMetrics } from '../../../api/metrics/pod-metrics/kind.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ApiResponse, ObjectList } from '../../../api/shared/requests/request.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import type { Cluster } from '../../../index.ts';
 
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };

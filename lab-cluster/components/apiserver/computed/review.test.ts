@@ -1,6 +1,6 @@
 // Tests of the representations in which a review can be answered.
 import { expect, it } from 'vitest';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 it.each([
   ['/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', { spec: { resourceAttributes: { verb: 'get', resource: 'pods' } } }],

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { objectText } from '../../../api/shared/go/json-text.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
-import { DEFINITIONS, definitionManifest } from '../../../testing/definitions.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { DEFINITIONS, definitionManifest } from '../../../testing/fixtures/definitions.ts';
 
 const BOATS = '/apis/harbor.example/v1/namespaces/default/boats';
 const BOATS_V2 = BOATS.replace('v1', 'v2');

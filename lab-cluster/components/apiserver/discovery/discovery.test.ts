@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { kinds } from '../../../api/registry.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { discover } from './discover.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const folder = join(oracleFolder(), 'discovery');
 

@@ -7,11 +7,11 @@ import { kinds } from '../../../api/registry.ts';
 import { goStructNames } from '../../../api/shared/schema/go-types.ts';
 import { structOf } from '../../../api/shared/schema/schema-types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { comparableText } from '../../../testing/comparable-body.ts';
-import { minimalObject } from '../../../testing/minimal-objects.ts';
-import { orderDifferences } from '../../../testing/key-order.ts';
-import { readRecording } from '../../../testing/oracle-golden.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { comparableText } from '../../../testing/oracle/comparable-body.ts';
+import { minimalObject } from '../../../testing/fixtures/minimal-objects.ts';
+import { orderDifferences } from '../../../testing/oracle/key-order.ts';
+import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
 import { fieldOrder } from '../../../api/shared/go/field-order.ts';
 import { indentedText, isTypedList, objectText } from '../../../api/shared/go/json-text.ts';
 

@@ -1,6 +1,6 @@
 // Tests of content negotiation: which format a client gets, the order of preference, and the errors.
 import { describe, expect, it } from 'vitest';
-import { ADMIN, createApiLab } from '../../../testing/api-lab.ts';
+import { ADMIN, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { parseAccept } from './negotiation.ts';
 
 const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io';

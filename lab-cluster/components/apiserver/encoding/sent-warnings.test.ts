@@ -1,6 +1,6 @@
 // Tests of the warnings that a client gets with an answer.
 import { expect, test } from 'vitest';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { sentWarnings } from './sent-warnings.ts';
 
 test('sends equal warnings once, and omits those that a header cannot contain', () => {

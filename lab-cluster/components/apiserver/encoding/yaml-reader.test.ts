@@ -5,7 +5,7 @@ import { parseAllDocuments, stringify } from 'yaml';
 import { parseBody } from './body-text.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
-import { readRecording } from '../../../testing/oracle-golden.ts';
+import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
 
 const read = (text: string): unknown => {
   const parsed = parseBody(text, 'application/yaml', { kind: 'ConfigMap' });

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const tables = join(oracleFolder(), 'tables');
 

@@ -1,7 +1,7 @@
 // Tests which fields a write takes.
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 test('the times that an event leaves unset have no owner', () => {
   const event = { metadata: { name: 'a' }, involvedObject: { namespace: 'default' }, reason: 'Started', eventTime: null };

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { DEFINITIONS, definitionManifest } from '../../../testing/definitions.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { DEFINITIONS, definitionManifest } from '../../../testing/fixtures/definitions.ts';
 
 const TEXT = { type: 'string' };
 const lab = createApiLab();

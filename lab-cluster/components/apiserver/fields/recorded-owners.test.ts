@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { kindOf, kindOfResource } from '../../../api/registry.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
-import { createApiLab, type ApiLab } from '../../../testing/api-lab.ts';
-import { readRecording } from '../../../testing/oracle-golden.ts';
+import { createApiLab, type ApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
 import { decodeEntries, listOf } from './managed-entries.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const folder = oracleFolder();
 const recording = readRecording();

@@ -1,6 +1,6 @@
 // The OpenAPI documents follow the CustomResourceDefinitions.
 import { expect, test } from 'vitest';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const PATH = 'apis/rain-gear.example/v1';

@@ -4,13 +4,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { servedVersions } from '../discovery/groups.ts';
 import { documentV2 } from './document-v2.ts';
 import { documentV3, pathOf } from './document-v3.ts';
 import { encodeDocumentV2 } from './protobuf-v2.ts';
 import { rootOperations } from './root-operations.ts';
-import { digestOf, openApiFolder } from '../../../testing/recordings.ts';
+import { digestOf, openApiFolder } from '../../../testing/oracle/recordings.ts';
 
 const folder = openApiFolder();
 

@@ -1,7 +1,7 @@
 // Tests how errors quote a patched object: parts that the patch has opened are sorted, and others are in Go's order or as sent.
 import { describe, expect, it } from 'vitest';
 import { pods } from '../../../api/core/pod/kind.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { jsonPatchedText, mergePatchedText, type PatchOperation } from './lazy-document.ts';
 
 const POD = {

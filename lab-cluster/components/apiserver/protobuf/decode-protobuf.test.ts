@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kinds } from '../../../api/registry.ts';
 import { structOf, structOfKind } from '../../../api/shared/schema/schema-types.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { decodeProtobuf } from './decode-protobuf.ts';
 import { fieldNumbers } from './field-numbers.ts';
 

@@ -1,6 +1,6 @@
 // Tests of watches in protobuf, for clients that accept nothing else.
 import { describe, expect, it } from 'vitest';
-import { createApiLab, type WatchedStream } from '../../../testing/api-lab.ts';
+import { createApiLab, type WatchedStream } from '../../../testing/fixtures/api-lab.ts';
 import { decodeProtobuf } from './decode-protobuf.ts';
 import { readFields, textOf } from './wire-reader.ts';
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { type Kind, pathOf } from '../../../api/kind.ts';
 import { kinds } from '../../../api/registry.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { minimalObject } from '../../../testing/minimal-objects.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { minimalObject } from '../../../testing/fixtures/minimal-objects.ts';
 import { subresourceOf } from '../subresources/registry.ts';
 import { encodeProtobuf, isInProtobuf } from './encode-protobuf.ts';
 

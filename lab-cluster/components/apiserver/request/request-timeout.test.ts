@@ -1,7 +1,7 @@
 // Tests of the timeout parameter. The client gets an error in time, by the lab's clock, and the operation goes on.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { ADMIN, type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { ADMIN, type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { type AnsweredEvent, answersTo } from '../../../testing/audit-answers.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';

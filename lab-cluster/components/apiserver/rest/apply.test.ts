@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const WEB = '/apis/apps/v1/namespaces/default/deployments/web';
 const MAP = '/api/v1/namespaces/default/configmaps/m';

@@ -1,7 +1,7 @@
 // Tests of values at the limits of what a field accepts: how they are stored, and the errors for values beyond.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const NS = '/api/v1/namespaces/default';
 const PODS = `${NS}/pods`;

@@ -1,6 +1,6 @@
 // Requests that are small, but would become very large when expanded. Each gets an answer, in a time that fits its length.
 import { expect, test } from 'vitest';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { costOf } from '../../../testing/growth.ts';
 

@@ -1,7 +1,7 @@
 // Tests that the time for a request grows with its length, not with the square of it. Each case compares a large and a small request.
 import { expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { costOf, growthOf, MAX_GROWTH } from '../../../testing/growth.ts';
 
 type Request = Omit<ApiRequest, 'user'>;

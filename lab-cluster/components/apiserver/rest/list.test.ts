@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 

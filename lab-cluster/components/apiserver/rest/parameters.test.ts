@@ -5,7 +5,7 @@ import { pathOf } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const codeAndMessage = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [

@@ -1,7 +1,7 @@
 // Tests that the short way of a renewed Lease gives the same answers as the way of all other writes.
 import { expect, test } from 'vitest';
 import type { Lease } from '../../../api/coordination/lease/kind.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
 const LATER = '2026-01-01T00:00:10.000000Z';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { kinds } from '../../../api/registry.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { representBookmark } from './tables.ts';
 
 interface Table {

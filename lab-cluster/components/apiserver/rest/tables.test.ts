@@ -9,7 +9,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { fieldOfColumn } from '../../../api/shared/schema/column-fields.ts';
 import { Calendar } from '../../../base/sim/calendar.ts';
 import { representList } from './tables.ts';
-import { oracleFolder } from '../../../testing/recordings.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const calendar = new Calendar();
 const tables = join(oracleFolder(), 'tables');

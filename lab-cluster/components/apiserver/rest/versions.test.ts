@@ -1,7 +1,7 @@
 // Tests of kinds that are served in two versions: reads and writes through either version lose nothing.
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const V1 = '/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers';
 const V2 = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ObjectList, WatchEvent } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const PODS = '/api/v1/namespaces/default/pods';

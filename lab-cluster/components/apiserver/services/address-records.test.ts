@@ -1,7 +1,7 @@
 // Tests of the IPAddress that exists for every address of a Service.
 import { describe, expect, it } from 'vitest';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const namesIn = (path: string): readonly string[] =>

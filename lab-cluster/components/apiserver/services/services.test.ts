@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const SERVICES = '/api/v1/namespaces/default/services';
 const ADDRESSES = '/apis/networking.k8s.io/v1/ipaddresses';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readStore } from '../../etcd/data.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const FIVE_MINUTES_MS = 300_000;

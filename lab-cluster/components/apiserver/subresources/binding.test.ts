@@ -1,7 +1,7 @@
 // Tests of the checks for a binding, and of their order.
 import { expect, test } from 'vitest';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const PODS = '/api/v1/namespaces/default/pods';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../../api/policy/pod-disruption-budget/kind.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const BUDGETS = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';

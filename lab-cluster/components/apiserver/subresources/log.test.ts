@@ -1,7 +1,7 @@
 // Tests of the errors that the API server returns for a request for logs, before it asks a kubelet.
 import { expect, test } from 'vitest';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const PODS = '/api/v1/namespaces/default/pods';

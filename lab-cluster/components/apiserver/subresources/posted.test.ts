@@ -1,7 +1,7 @@
 // Tests that bodies of subresources are decoded as strictly as objects.
 import { expect, test } from 'vitest';
-import { refusalOf } from '../../../testing/admission-lab.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
+import { refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const lab = createApiLab();
 const CORE = '/api/v1/namespaces/default';

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';
 const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };

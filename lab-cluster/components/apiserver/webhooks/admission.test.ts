@@ -3,8 +3,17 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type AuditEvent, createCluster, type DialAnswer, replay } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ALLOW, CONFIG_MAPS, configMap, messageOf, patching, registration, rulesFor, WebhookLab } from '../../../testing/webhook-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import {
+  ALLOW,
+  CONFIG_MAPS,
+  configMap,
+  messageOf,
+  patching,
+  registration,
+  rulesFor,
+  WebhookLab,
+} from '../../../testing/fixtures/webhook-lab.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const OPTIONS = { addons: false, workers: 1 };

@@ -1,8 +1,8 @@
 // Tests what the API server accepts from the webhooks of a custom resource with two versions.
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { messageOf, patching, WebhookLab } from '../../../testing/webhook-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { messageOf, patching, WebhookLab } from '../../../testing/fixtures/webhook-lab.ts';
 
 const lab = new WebhookLab(bootedCluster({ workers: 1 }));
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { createApiLab } from '../../../testing/api-lab.ts';
-import { deploymentManifest, jobManifest, workloadManifest } from '../../../testing/manifests.ts';
+import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { deploymentManifest, jobManifest, workloadManifest } from '../../../testing/fixtures/manifests.ts';
 import { podLimitProblem } from './pod-limit.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';

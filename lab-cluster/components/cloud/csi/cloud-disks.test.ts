@@ -1,8 +1,8 @@
 // Tests in a whole cluster that claims get disks of the cloud provider, and that their data outlives pods and moves between nodes.
 import { describe, expect, test } from 'vitest';
 import type { VolumeAttachment } from '../../../api/storage/volume-attachment/kind.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { StorageLab } from '../../../testing/storage-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
 const lab = new StorageLab(bootedCluster());
 const on = (node: string): object => ({ nodeSelector: { 'kubernetes.io/hostname': node } });

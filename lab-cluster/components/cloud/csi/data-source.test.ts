@@ -1,7 +1,7 @@
 // Tests in a whole cluster what a claim gets from its data source.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { StorageLab } from '../../../testing/storage-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
 const lab = new StorageLab(bootedCluster());
 const dataSource = { kind: 'PersistentVolumeClaim', name: 'data' };

@@ -5,8 +5,8 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { readImageText } from '../../node/images/image-file.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { StorageLab } from '../../../testing/storage-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
 const nodePathMap = [{ node: 'DEFAULT_PATH_FOR_NON_LISTED_NODES', paths: ['/opt/local-path-provisioner'] }];
 const files = {

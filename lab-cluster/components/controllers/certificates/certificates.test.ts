@@ -3,8 +3,8 @@ import { X509Certificate } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { requestFor } from '../../../testing/certificate-requests.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { requestFor } from '../../../testing/fixtures/certificate-requests.ts';
 import { createAuthority } from '../../../base/x509/authority.ts';
 
 const PATH = '/apis/certificates.k8s.io/v1/certificatesigningrequests';

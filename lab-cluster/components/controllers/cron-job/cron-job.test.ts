@@ -4,7 +4,7 @@ import { cronJobs } from '../../../api/batch/cron-job/kind.ts';
 import { parseSchedule } from '../../../api/batch/cron-job/schedule.ts';
 import type { CronJob, CronJobSpec, CronJobStatus } from '../../../api/batch/cron-job/types.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
-import { controllerLab, type ControllerLab, jobsPath } from '../../../testing/controller-lab.ts';
+import { controllerLab, type ControllerLab, jobsPath } from '../../../testing/fixtures/controller-lab.ts';
 import { dueRun, nextPass } from './cron-job-due.ts';
 
 const path = '/apis/batch/v1/namespaces/default/cronjobs';

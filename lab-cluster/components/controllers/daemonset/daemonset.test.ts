@@ -5,9 +5,9 @@ import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
-import { workloadManifest } from '../../../testing/manifests.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
+import { workloadManifest } from '../../../testing/fixtures/manifests.ts';
 
 const SETS = '/apis/apps/v1/namespaces/default/daemonsets';
 const PODS = '/api/v1/namespaces/default/pods';

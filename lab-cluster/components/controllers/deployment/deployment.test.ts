@@ -7,8 +7,8 @@ import { isPodReady, isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { deploymentManifest } from '../../../testing/manifests.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
 
 const path = '/apis/apps/v1/namespaces/default/deployments';
 const second = 1_000_000;

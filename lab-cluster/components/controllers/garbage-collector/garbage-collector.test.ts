@@ -1,8 +1,8 @@
 // Tests in a whole cluster what the garbage collector does with owners that it cannot follow in the usual way.
 import { expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 

@@ -1,7 +1,7 @@
 // Tests Jobs in a whole cluster: how they count, retry, end, suspend, and survive restarts of the controller manager.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { controllerLab, type ControllerLab, jobsPath } from '../../../testing/controller-lab.ts';
+import { controllerLab, type ControllerLab, jobsPath } from '../../../testing/fixtures/controller-lab.ts';
 
 const completed = ['SuccessCriteriaMet CompletionsReached', 'Complete CompletionsReached'];
 const failedWith = (reason: string): readonly string[] => [`FailureTarget ${reason}`, `Failed ${reason}`];

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import type { Namespace } from '../../../api/core/namespace/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { DEFINITIONS, definitionManifest } from '../../../testing/definitions.ts';
-import { WebhookLab } from '../../../testing/webhook-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { DEFINITIONS, definitionManifest } from '../../../testing/fixtures/definitions.ts';
+import { WebhookLab } from '../../../testing/fixtures/webhook-lab.ts';
 
 const DOCK = '/api/v1/namespaces/dock';
 

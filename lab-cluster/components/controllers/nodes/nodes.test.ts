@@ -4,7 +4,7 @@ import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const second = 1_000_000;
 

@@ -3,8 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { HorizontalPodAutoscaler, MetricSpec } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { controllerLab, type ControllerLab } from '../../../testing/controller-lab.ts';
-import { deploymentManifest } from '../../../testing/manifests.ts';
+import { controllerLab, type ControllerLab } from '../../../testing/fixtures/controller-lab.ts';
+import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const autoscalers = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';

@@ -1,7 +1,7 @@
 // Tests in a whole cluster how claims and volumes are bound, released and reclaimed.
 import { describe, expect, test } from 'vitest';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { StorageLab } from '../../../testing/storage-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
 const lab = new StorageLab(bootedCluster());
 const phaseOf = (name: string): string | undefined => lab.claimNamed(name)?.status.phase;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const second = 1_000_000;
 const claims = '/api/v1/namespaces/default/persistentvolumeclaims';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { type ClusterOptions, createCluster, replay } from '../../../index.ts';
 import { describeKey, listKeys } from '../../../cluster/observe/etcd-keys.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 function start(options: ClusterOptions = {}) {
   const cluster = bootedCluster({ workers: 1, ...options });

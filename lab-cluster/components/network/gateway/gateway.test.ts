@@ -1,8 +1,8 @@
 // Tests the Gateway API in one whole cluster: conditions, requests through the proxy, and the answers to "why?".
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { CERTIFICATE } from '../../../testing/certificate.ts';
-import { GatewayLab, reasons } from '../../../testing/gateway-lab.ts';
+import { CERTIFICATE } from '../../../testing/fixtures/certificate.ts';
+import { GatewayLab, reasons } from '../../../testing/fixtures/gateway-lab.ts';
 
 let lab: GatewayLab;
 let address = '';

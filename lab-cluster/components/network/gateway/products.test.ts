@@ -1,6 +1,6 @@
 // Tests that the images of well-known implementations serve their own classes, side by side in one cluster.
 import { beforeAll, expect, test } from 'vitest';
-import { GatewayLab, reasons } from '../../../testing/gateway-lab.ts';
+import { GatewayLab, reasons } from '../../../testing/fixtures/gateway-lab.ts';
 
 let lab: GatewayLab;
 

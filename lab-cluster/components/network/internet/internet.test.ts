@@ -1,7 +1,7 @@
 // Tests the simulated internet in whole clusters: names, web pages and ping from pods, what policies allow, and cut cables.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const core = '/api/v1/namespaces/default';
 const policies = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';

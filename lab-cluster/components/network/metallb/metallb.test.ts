@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
-import { applySample } from '../../../testing/apply-sample.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { applySample } from '../../../testing/fixtures/apply-sample.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 import { clusterNetwork } from '../../../cluster/wiring/cluster-network.ts';
 import { createRng } from '../../../base/sim/rng.ts';
-import { deploymentManifest } from '../../../testing/manifests.ts';
+import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
 import type { PacketWalk } from '../packet-walk-types.ts';
 import { walkPacket } from '../walk.ts';
 import { elect } from './speaker.ts';

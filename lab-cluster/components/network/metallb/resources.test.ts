@@ -1,10 +1,10 @@
 // Tests in a whole cluster how MetalLB follows its custom resources.
 import { expect, test } from 'vitest';
 import type { Service } from '../../../api/core/service/types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
-import { deploymentManifest } from '../../../testing/manifests.ts';
-import { defineCustomKind, eventsAbout, startOperatorPod } from '../../../testing/operator-lab.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
+import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
+import { defineCustomKind, eventsAbout, startOperatorPod } from '../../../testing/fixtures/operator-lab.ts';
 
 const API = '/apis/metallb.io/v1beta1/namespaces/default';
 const SERVICES = '/api/v1/namespaces/default/services';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { packetAction } from '../../../cluster/inputs/packet-action.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import type { PacketWalk } from '../packet-walk-types.ts';
 import { POLICY_SLOT } from './policy-rules.ts';
 

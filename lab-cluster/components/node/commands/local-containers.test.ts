@@ -1,6 +1,6 @@
 // Tests containers that a user starts on a node without Kubernetes.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 import type { RuntimeName } from '../runtime/products/registry.ts';
 
 /** A lab with a pod that sees the whole node, like that of `kubectl debug node/…`. The function runs a command on the node. */

@@ -1,6 +1,6 @@
 // Tests the commands that a user types on a node, in a pod that sees its whole file system, like that of `kubectl debug node/…`.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ addons: false, seed: 3, workers: 1 });
 lab.createPod(

@@ -1,6 +1,6 @@
 // Tests the scripting languages in pods: what their programs print, how they end, and what they use.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ seed: 5, addons: true });
 

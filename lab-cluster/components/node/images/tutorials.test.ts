@@ -1,7 +1,7 @@
 // Tests what containers do that tutorials, tasks and public manifests use. One cluster runs them all.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const cluster: Cluster = bootedCluster({ seed: 3, addons: true });
 const admin = { name: 'admin', groups: ['system:masters'] };

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import { CONFIGURATION_FILE, hostFiles } from '../pod-volumes.ts';
 import { parseConfiguration } from './configuration.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const NAMESPACE = '/api/v1/namespaces/default';
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };

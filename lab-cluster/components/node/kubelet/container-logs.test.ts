@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const SECOND = 1_000_000;
 const PODS = '/api/v1/namespaces/default/pods';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };

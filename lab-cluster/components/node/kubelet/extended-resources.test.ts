@@ -1,7 +1,7 @@
 // Tests what a kubelet does with resources that a client adds to the capacity of its node.
 import { expect, test } from 'vitest';
 import type { KubeNode } from '../../../api/core/node/types.ts';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 test('a resource that a client adds to the capacity of a node becomes allocatable, until the client removes it', () => {
   const lab = new PodLab({ seed: 2 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Input } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 test.each([1, 2, 3, 4])('a pod whose container restarted without a quorum is ready when the quorum is back (seed %i)', (seed) => {
   const cluster = bootedCluster({ seed, workers: 1, etcdMembers: 3, addons: true });

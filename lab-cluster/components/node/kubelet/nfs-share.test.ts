@@ -1,6 +1,6 @@
 // Tests PersistentVolumes on an NFS server, which is a node of the cluster.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ addons: false, seed: 3, workers: 3 });
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const GATE = 'example.com/registered';

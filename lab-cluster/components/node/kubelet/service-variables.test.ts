@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { Cluster } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 const SCRIPT = 'printenv | grep -E "^(KUBERNETES|WEB_DB|LATER|HEADLESS|MINE)_" | sort';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
-import { ClusterClient } from '../../../testing/cluster-client.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const EVENTS = '/api/v1/namespaces/default/events';

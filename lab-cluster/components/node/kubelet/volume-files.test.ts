@@ -1,6 +1,6 @@
 // Tests the memory that files take, and the owners and modes of files in volumes, in a whole cluster.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ seed: 11 });
 const sh = (script: string): object => ({ command: ['sh', '-c', script] });

@@ -1,6 +1,6 @@
 // Tests the first commands that run in a container: a second server, and a shell on the node.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const user = { name: 'admin', groups: ['system:masters'] };
 const pods = '/api/v1/namespaces/default/pods';

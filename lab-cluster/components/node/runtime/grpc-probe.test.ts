@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const agnhost = { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', command: ['/agnhost', 'grpc-health-checking'] };
 const etcd = ['/usr/local/bin/etcd', '--data-dir', '/var/lib/etcd'];

@@ -1,6 +1,6 @@
 // Tests which tools the containers of an image have, and how they behave.
 import { expect, test } from 'vitest';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
 const user = { name: 'admin', groups: ['system:masters'] };
 const pods = '/api/v1/namespaces/default/pods';

@@ -1,6 +1,6 @@
 // Tests containers whose commands need files of an image that nothing describes, as those of Helm charts do.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ seed: 3 });
 const shared = { name: 'shared', mountPath: '/shared' };

@@ -1,6 +1,6 @@
 // Tests profiles of AppArmor and seccomp that an administrator puts on a node.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../testing/pod-lab.ts';
+import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 import { matchesPath } from './isolation/path-pattern.ts';
 
 const lab = new PodLab({ seed: 3 });

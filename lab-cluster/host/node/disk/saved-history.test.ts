@@ -7,7 +7,7 @@ import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { stateOf } from '../../../components/etcd/data.ts';
 import { type Cluster, createCluster, type SavedState } from '../../../index.ts';
 import { readSession, writeSession } from '../../../cluster/time/session-format.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { readStateFile } from './read-state-file.ts';
 import { StateLog } from './state-log.ts';
 

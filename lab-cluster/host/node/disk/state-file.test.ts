@@ -8,7 +8,7 @@ import { stateOf } from '../../../components/etcd/data.ts';
 import { restoreMembers } from '../../../components/etcd/restore.ts';
 import type { StateMachine } from '../../../components/etcd/state-machine.ts';
 import type { Cluster, KubeObject } from '../../../index.ts';
-import { bootedCluster } from '../../../testing/boot.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { readStateFile } from './read-state-file.ts';
 import { encodeBatch, encodeHead } from './state-format.ts';
 import { needsUnix } from '../../../testing/skip.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type ChannelCredentials, Client, credentials, status } from '@grpc/grpc-js';
 import { expect, onTestFinished, test } from 'vitest';
-import { ServedCommand, serveArgumentsOf } from '../../../testing/served-command.ts';
+import { ServedCommand, serveArgumentsOf } from '../../../testing/fixtures/served-command.ts';
 import { createAuthority, createSigned } from '../https/certificates.ts';
 
 async function start(...flags: readonly string[]) {

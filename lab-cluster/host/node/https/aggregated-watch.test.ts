@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import https from 'node:https';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type MockHttpsServer, startMockServer } from '../../../testing/extensions/mock-https-server.ts';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { createAuthority } from './certificates.ts';
 
 const EVENT = '{"type":"ADDED","object":{"metadata":{"name":"désk"},"size":12345678901234567890}}\n';

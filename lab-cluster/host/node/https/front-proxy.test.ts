@@ -4,8 +4,8 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { ServedLab } from '../../../testing/served-lab.ts';
-import { CONFIG_MAPS, configMap, registration } from '../../../testing/webhook-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
+import { CONFIG_MAPS, configMap, registration } from '../../../testing/fixtures/webhook-lab.ts';
 import { createAuthority, createSigned } from './certificates.ts';
 
 const lab = new ServedLab();

@@ -6,7 +6,7 @@ import net from 'node:net';
 import path from 'node:path';
 import tls from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { holdDirectory } from '../disk/directory-lock.ts';
 import { hostProblem } from './host-header.ts';
 import { LIMITS } from './limits.ts';

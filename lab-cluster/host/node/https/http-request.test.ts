@@ -4,7 +4,7 @@ import http2 from 'node:http2';
 import https from 'node:https';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { apiRequestOf, mayStream } from './http-request.ts';
 
 const read = (url: string, rawHeaders: readonly string[] = []) => apiRequestOf({ method: 'GET', url, rawHeaders }, { type: 'anonymous' });

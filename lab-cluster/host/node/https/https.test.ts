@@ -1,7 +1,7 @@
 // Tests the HTTPS server with plain HTTP requests: users, responses and watches.
 import https from 'node:https';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {

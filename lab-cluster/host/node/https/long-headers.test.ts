@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import http2 from 'node:http2';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { LIMITS } from './limits.ts';
 
 let lab: ServedLab;

@@ -3,8 +3,8 @@ import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findAnyKubectl, type Ran, runKubectl } from '../../../testing/kubectl.ts';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { findAnyKubectl, type Ran, runKubectl } from '../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../testing/skip.ts';
 
 const HERE = '/api/v1/namespaces/default';

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type AnsweredEvent, answersTo } from '../../../testing/audit-answers.ts';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { createAuthority, createSigned } from './certificates.ts';
 import { LIMITS } from './limits.ts';
 

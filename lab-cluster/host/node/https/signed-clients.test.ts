@@ -1,8 +1,8 @@
 // Tests clients with certificates that the cluster itself has signed. They are valid only for that cluster and in simulated time.
 import { createHash, X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { requestFor, requesterKey } from '../../../testing/certificate-requests.ts';
-import { ServedLab } from '../../../testing/served-lab.ts';
+import { requestFor, requesterKey } from '../../../testing/fixtures/certificate-requests.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const REVIEWS = '/apis/authentication.k8s.io/v1/selfsubjectreviews';

@@ -1,6 +1,6 @@
 // Runs a small part of `npm run fuzz`: damaged connections must not crash the server or leave open sockets.
 import { expect, test } from 'vitest';
-import { fuzzConnections, connectionsText } from '../../../testing/fuzz-connections.ts';
+import { fuzzConnections, connectionsText } from '../../../testing/fuzz/fuzz-connections.ts';
 
 test('the server still answers after 400 damaged connections, and no socket stays open', async () => {
   const report = await fuzzConnections(3, 400);

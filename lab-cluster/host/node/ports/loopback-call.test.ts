@@ -9,8 +9,8 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Webhook } from '../../../api/admissionregistration/webhooks.ts';
 import { type DialRequest, MOST_ANSWER_BYTES, TOO_LARGE } from '../../../index.ts';
-import { ServedLab } from '../../../testing/served-lab.ts';
-import { CONFIG_MAPS, configMap, registration, type SentReview } from '../../../testing/webhook-lab.ts';
+import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
+import { CONFIG_MAPS, configMap, registration, type SentReview } from '../../../testing/fixtures/webhook-lab.ts';
 import { createAuthority, createSigned } from '../https/certificates.ts';
 import { callLoopback } from './loopback-call.ts';
 

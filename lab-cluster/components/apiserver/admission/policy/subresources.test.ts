@@ -2,7 +2,7 @@
 // Models the attributes that apiserver/pkg/endpoints/handlers give admission.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ApiRequest } from '../../../../api/shared/requests/request.ts';
-import { type ApiLab, createApiLab } from '../../../../testing/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../../testing/fixtures/api-lab.ts';
 
 const BASE = '/apis/admissionregistration.k8s.io/v1';
 const CORE = '/api/v1/namespaces/default';

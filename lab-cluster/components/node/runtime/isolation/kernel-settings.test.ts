@@ -1,6 +1,6 @@
 // Tests which containers can change settings of the kernel, and which see the change.
 import { expect, test } from 'vitest';
-import { PodLab } from '../../../../testing/pod-lab.ts';
+import { PodLab } from '../../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab({ seed: 3 });
 const busybox = { image: 'busybox', command: ['sleep', '1d'] };

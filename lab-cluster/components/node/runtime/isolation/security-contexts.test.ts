@@ -1,7 +1,7 @@
 // Tests what becomes of pods with security contexts of all kinds, as on a real node of Kubernetes 1.34 with containerd.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../../api/core/event/types.ts';
-import { PodLab } from '../../../../testing/pod-lab.ts';
+import { PodLab } from '../../../../testing/fixtures/pod-lab.ts';
 
 const NAMESPACE = '/api/v1/namespaces/default';
 

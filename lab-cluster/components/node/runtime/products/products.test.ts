@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../../api/core/event/types.ts';
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import type { ContainerStatus } from '../../../../api/core/pod/types.ts';
-import { PodLab } from '../../../../testing/pod-lab.ts';
+import { PodLab } from '../../../../testing/fixtures/pod-lab.ts';
 import type { RuntimeName } from './registry.ts';
 
 interface Expected {

@@ -18,8 +18,8 @@ import {
 } from '@kubernetes/client-node';
 import { PassThrough } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { deploymentManifest } from '../../../../testing/manifests.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { deploymentManifest } from '../../../../testing/fixtures/manifests.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 
 let lab: ServedLab;
 let config: KubeConfig;

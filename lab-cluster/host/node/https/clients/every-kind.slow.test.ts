@@ -1,8 +1,8 @@
 // Tests that the official JavaScript client can create, read, replace, patch and delete an object of every kind in discovery.
 import { ApisApi, KubeConfig, KubernetesObjectApi, type KubernetesObject, PatchStrategy } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { minimalObject } from '../../../../testing/minimal-objects.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { minimalObject } from '../../../../testing/fixtures/minimal-objects.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 
 interface Served {
   readonly group: string;

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findAnyKubectl, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findAnyKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

@@ -1,8 +1,8 @@
 // Tests an unmodified kubectl with typed lists and unknown kinds. Versions of kubectl that are not installed are skipped.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findKubectl, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

@@ -1,8 +1,8 @@
 // Tests an unmodified kubectl with a served cluster: it creates, reads, watches and deletes objects.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findAnyKubectl, findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findAnyKubectl, findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

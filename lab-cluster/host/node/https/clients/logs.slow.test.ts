@@ -1,8 +1,8 @@
 // Tests `kubectl logs` with containers that print, end and start again.
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findAnyKubectl, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findAnyKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 const binary = findAnyKubectl();

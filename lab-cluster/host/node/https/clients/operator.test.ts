@@ -15,7 +15,7 @@ import {
   Watch,
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { type Boat, BoatOperator, BOATS, FINALIZER, startBoatWebhook } from '../../../../testing/boat-operator.ts';
+import { type Boat, BoatOperator, BOATS, FINALIZER, startBoatWebhook } from '../../../../testing/fixtures/boat-operator.ts';
 import { parseArguments, type ServeArguments } from '../../../../command/arguments.ts';
 import { createAuthority, createSigned } from '../certificates.ts';
 import { serve } from '../../../../command/serve.ts';

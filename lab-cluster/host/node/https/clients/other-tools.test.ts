@@ -1,8 +1,8 @@
 // Sends the same requests as helm and k9s, without running these programs.
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { deploymentManifest } from '../../../../testing/manifests.ts';
-import { type HttpResponse, ServedLab } from '../../../../testing/served-lab.ts';
+import { deploymentManifest } from '../../../../testing/fixtures/manifests.ts';
+import { type HttpResponse, ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 
 let lab: ServedLab;
 beforeAll(async () => {

@@ -7,7 +7,7 @@ import { PassThrough, Writable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { Cp, Exec, KubeConfig, PortForward, type V1Status } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 
 const LARGE_BYTES = 100 * 1024 * 1024;
 const PAGES = '/usr/share/nginx/html';

@@ -3,8 +3,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Pod } from '../../../../api/core/pod/types.ts';
-import { findAnyKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findAnyKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 const POD = '/api/v1/namespaces/default/pods/web';

@@ -7,10 +7,10 @@ import path from 'node:path';
 import { Exec, KubeConfig, PortForward } from '@kubernetes/client-node';
 import { PassThrough, Writable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findKubectl, runKubectl } from '../../../../testing/kubectl.ts';
-import { forwardPort } from '../../../../testing/kubectl-forward.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
-import { streamPrograms } from '../../../../testing/stream-programs.ts';
+import { findKubectl, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
+import { streamPrograms } from '../../../../testing/fixtures/stream-programs.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

@@ -2,8 +2,8 @@
 import { spawn, spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findKubectl, runKubectl } from '../../../../testing/kubectl.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findKubectl, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

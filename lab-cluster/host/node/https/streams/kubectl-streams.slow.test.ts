@@ -3,10 +3,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import http from 'node:http';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { forwardPort } from '../../../../testing/kubectl-forward.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
-import { streamPrograms } from '../../../../testing/stream-programs.ts';
+import { findKubectl, type KubectlOptions, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
+import { streamPrograms } from '../../../../testing/fixtures/stream-programs.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 let lab: ServedLab;

@@ -7,9 +7,9 @@ import http from 'node:http';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { findKubectl, type Ran, runKubectl } from '../../../../testing/kubectl.ts';
-import { forwardPort } from '../../../../testing/kubectl-forward.ts';
-import { ServedLab } from '../../../../testing/served-lab.ts';
+import { findKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
+import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
+import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
 
 const LARGE_BYTES = 100 * 1024 * 1024;

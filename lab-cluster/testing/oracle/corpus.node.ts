@@ -1,0 +1,72 @@
+// `npm run corpus`: checks every YAML file of a folder as the editor does. With a kubeconfig, it also sends each manifest to that
+// API server as a dry run. Prints errors that the server does not confirm, rejections that the editor misses, and totals.
+import { readFileSync } from 'node:fs';
+import process from 'node:process';
+import { readingOf } from '../../command/check-file.ts';
+import { manifestFiles } from '../../command/manifest-folder.ts';
+import { readText, roleOfFile } from '../../clients/manifests/manifest-file.node.ts';
+import type { ManifestOutline, Problem } from '../../clients/manifests/manifest-types.ts';
+import { DryRuns, type Verdict } from './dry-runs.ts';
+
+const [folder, flag, kubeconfig] = process.argv.slice(2);
+if (folder === undefined || (flag !== undefined && (flag !== '--kubeconfig' || kubeconfig === undefined))) {
+  console.error('usage: npm run corpus -- FOLDER [--kubeconfig FILE | --beside-yaml OPENAPI_FILE]');
+  process.exit(1);
+}
+const server = kubeconfig === undefined ? undefined : new DryRuns(readFileSync(kubeconfig, 'utf8'));
+
+const sums = { files: 0, documents: 0, templates: 0, errors: 0, real: 0, 'false alarms': 0, unconfirmed: 0, 'not seen': 0 };
+
+for (const file of manifestFiles(folder)) {
+  const text = readText(file);
+  const role = roleOfFile(file);
+  const { documents, problems } = readingOf(file, text);
+  sums.files += 1;
+  for (const [index, document] of documents.entries()) {
+    const end = documents[index + 1]?.start ?? text.length;
+    const errors = problems.filter(({ severity, start }) => severity === 'error' && start >= document.start && start < end);
+    sums.documents += 1;
+    sums.errors += errors.length;
+    if (document.isTemplate) sums.templates += 1;
+    else if (server !== undefined && role !== 'patch')
+      compareWithServer(file, text, document, errors, await server.ask(text.slice(document.start, document.end)));
+  }
+}
+console.log(
+  Object.entries(sums)
+    .map(([name, count]) => `${name}: ${count}`)
+    .join(', '),
+);
+
+function compareWithServer(file: string, text: string, document: ManifestOutline, all: readonly Problem[], verdict: Verdict): void {
+  // All dry runs use the namespace `default`, so the server cannot confirm this error.
+  const errors = all.filter(({ code }) => code !== 'metadata.namespace');
+  sums.real += all.length - errors.length;
+  const place = `${file}:${text.slice(0, document.start).split('\n').length} ${document.kind}`;
+  if (verdict.refusal === undefined) {
+    sums['false alarms'] += errors.length;
+    for (const { message } of errors) console.log(`FALSE ALARM ${place}: ${message}`);
+    return;
+  }
+  if (errors.length === 0 && !verdict.isAboutCluster) {
+    sums['not seen'] += 1;
+    console.log(`NOT SEEN ${place}: ${verdict.refusal.replaceAll('\n', ' ')}`);
+  }
+  for (const { message } of errors) {
+    // The server stops at the first kind of error, so its message may not contain every error.
+    const confirmed = isConfirmed(verdict.refusal, message);
+    sums[confirmed ? 'real' : 'unconfirmed'] += 1;
+    if (!confirmed) console.log(`UNCONFIRMED ${place}: ${message}\n    server: ${verdict.refusal.replaceAll('\n', ' ')}`);
+  }
+}
+
+/** Whether the server's message contains the rule that the editor reports. The editor may add a field name and advice. */
+function isConfirmed(refusal: string, message: string): boolean {
+  const quoted = /\((?:yaml: )?([^()]*)\)$/.exec(message)?.[1] ?? message;
+  const rule = quoted.replace(/^This document cannot be read: (?:yaml: )?|\.? Did you mean [^?]*\?$/g, '');
+  const [field = '', kind = ''] = rule.split(': ');
+  const forms = [rule, rule.slice(field.length + 2), kind === 'Required value' ? `${field}: ${kind}` : field];
+  // If several values are invalid base64, the server reports any one of them.
+  const withoutPlace = (text: string): string => text.replace(/ at input byte \d+/g, '');
+  return forms.some((form) => form.includes(' ') && withoutPlace(refusal).includes(withoutPlace(form)));
+}
