@@ -13,7 +13,7 @@ import type { ClusterKeeper } from './lab/cluster-keeper.ts';
 import type { ClusterStarter } from './lab/cluster-starter.ts';
 import type { Emitter } from './lab/emitter.ts';
 import type { KubectlServer } from './lab/kubectl-server.ts';
-import type { Lab } from './lab/lab.ts';
+import type { LabClient } from './lab/lab-client.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
@@ -27,7 +27,7 @@ import type { ObjectDocuments } from './views/object-documents.ts';
 
 export interface App {
   readonly extension: vscode.ExtensionContext;
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;
   readonly api: KubeApi;

@@ -21,7 +21,7 @@ import { createClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
 import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
-import { Lab } from './lab/lab.ts';
+import { LabClient } from './lab/lab-client.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
 import { CourseLoader } from './lessons/course-loader.ts';
@@ -49,7 +49,7 @@ let stopCluster: (() => Promise<void>) | undefined;
 
 export function activate(extension: vscode.ExtensionContext): Exports {
   const file = (name: string): string => path.join(extension.extensionPath, 'dist', name);
-  const lab = new Lab(file('host/node.cjs'), () => vscode.workspace.isTrusted);
+  const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
   const api = new LabKubeApi(lab);
   const store = new LiveStore(api);
   const mapper = new RestMapper(api);
@@ -143,7 +143,7 @@ function reachComputer({ addresses, lab }: App): void {
 }
 
 /** The copies of objects are valid only for the running cluster. */
-function connectStore(lab: Lab, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
+function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
   return [
     store.hold(definitionsPlural),
     lab.onNewCluster(() => {

@@ -19,7 +19,7 @@ export {
   type DialRequest,
   hostWithPort,
   isComputer,
-  MOST_ANSWER_BYTES,
+  MAX_ANSWER_BYTES,
   TIMED_OUT,
   TOO_LARGE,
 } from './components/apiserver/webhooks/dial.ts';
@@ -57,7 +57,7 @@ export { clockOf, type Reach, reachOf } from './cluster/time/reach.ts';
 export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type WrittenSession } from './cluster/time/session-format.ts';
 export { parseTaggedJson, taggedJson } from './cluster/time/session-json.ts';
 export { RELEASE } from './base/release.ts';
-export { MOST_IMPORT_BYTES, MOST_SESSION_BYTES } from './cluster/time/session-limits.ts';
+export { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from './cluster/time/session-limits.ts';
 export { checkManifest, isAboutOtherErrors, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';
 export { describeField, type FieldDescription } from './api/describe-field.ts';

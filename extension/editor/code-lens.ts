@@ -9,7 +9,7 @@ import { refOfManifest } from '../kube/resources.ts';
 import type { Pod } from '../kube/shapes.ts';
 import { countOf, summarize } from '../kube/summary.ts';
 import { WhyAnswers } from '../kube/why-answers.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Subscription } from '../lab/emitter.ts';
@@ -53,7 +53,7 @@ export interface Picture {
 }
 
 interface Sources {
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly store: LiveStore;
   readonly manifests: Manifests;
   readonly picture: Picture;
@@ -68,14 +68,14 @@ export function createCodeLenses(sources: Sources): vscode.Disposable {
 
 type Phase = 'none' | 'starting' | 'running';
 
-function phaseOf(lab: Lab): Phase {
+function phaseOf(lab: LabClient): Phase {
   return lab.isRunning ? 'running' : lab.state?.phase === 'starting' ? 'starting' : 'none';
 }
 
 type Slot = 'template' | 'apply' | 'diff' | 'delete' | 'state' | 'why' | 'open' | 'note';
 
 class LensProvider implements vscode.CodeLensProvider {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #store: LiveStore;
   readonly #manifests: Manifests;
   readonly #picture: Picture;

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
-import type { Lab } from './lab.ts';
+import type { LabClient } from './lab-client.ts';
 
 /** Lessons and recordings have a folder of their own, so that they do not replace the user's cluster. */
 export type Shelf = 'cluster' | 'lesson-cluster';
@@ -24,7 +24,7 @@ const windowKey = 'kubelab.window';
 const waitForLock = { attempts: 10, everyMs: 200 };
 
 export class ClusterKeeper implements vscode.Disposable {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #memory: vscode.Memento;
   readonly #storage: string;
   readonly #log: (line: string) => void;
@@ -33,7 +33,7 @@ export class ClusterKeeper implements vscode.Disposable {
   #window: number;
   #isKept = false;
 
-  constructor(lab: Lab, context: vscode.ExtensionContext, log: (line: string) => void) {
+  constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
     this.#memory = context.workspaceState;
     this.#storage = (context.storageUri ?? context.globalStorageUri).fsPath;

@@ -6,7 +6,7 @@ import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import type { ClusterKeeper, Shelf } from './cluster-keeper.ts';
 import { textOf } from './errors.ts';
-import type { Lab } from './lab.ts';
+import type { LabClient } from './lab-client.ts';
 import { readUserImages } from './user-images.ts';
 
 export interface ClusterStarter extends vscode.Disposable {
@@ -19,7 +19,7 @@ export interface ClusterStarter extends vscode.Disposable {
 }
 
 interface StarterParts {
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
   readonly log: (line: string) => void;
   /** Continues a lesson with what the course has noted in `Running.lesson`. */

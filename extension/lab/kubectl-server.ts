@@ -7,7 +7,7 @@ import { showError, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { Emitter } from './emitter.ts';
 import { textOf } from './errors.ts';
-import type { Lab } from './lab.ts';
+import type { LabClient } from './lab-client.ts';
 
 export interface Served {
   /** `https://127.0.0.1:PORT`. */
@@ -23,7 +23,7 @@ const retryMs = 500;
 const resetMs = 3_000;
 
 export class KubectlServer implements vscode.Disposable {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #environment: vscode.EnvironmentVariableCollection;
   readonly #folder: string;
   readonly #log: (line: string) => void;
@@ -35,7 +35,7 @@ export class KubectlServer implements vscode.Disposable {
   #lastAddress: { readonly port: number; readonly dir: string } | undefined;
 
   /** The certificates and the kubeconfig are in the storage folder that VS Code gives the extension for this workspace. */
-  constructor(lab: Lab, context: vscode.ExtensionContext, log: (line: string) => void) {
+  constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
     this.#environment = context.environmentVariableCollection;
     this.#folder = (context.storageUri ?? context.globalStorageUri).fsPath;

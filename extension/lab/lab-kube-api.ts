@@ -1,12 +1,12 @@
 // The Kubernetes API of the cluster in this window.
 import type { ApiRequest, ApiResponse } from '../../lab-cluster/index.ts';
 import type { KubeApi, WatchListener, WatchSession } from '../../lab-cluster/clients/kubectl/kube-api.ts';
-import type { Lab } from './lab.ts';
+import type { LabClient } from './lab-client.ts';
 
 export class LabKubeApi implements KubeApi {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
 
-  constructor(lab: Lab) {
+  constructor(lab: LabClient) {
     this.#lab = lab;
   }
 

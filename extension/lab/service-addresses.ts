@@ -1,10 +1,10 @@
 // Knows on which ports of this computer the cluster's Services are. The worker of the cluster opens these ports.
 import type { ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { Emitter, type Subscription } from './emitter.ts';
-import type { Lab } from './lab.ts';
+import type { LabClient } from './lab-client.ts';
 
 export class ServiceAddresses {
-  readonly #lab: Pick<Lab, 'call'>;
+  readonly #lab: Pick<LabClient, 'call'>;
   readonly #isTrusted: () => boolean;
   readonly #changes = new Emitter<void>();
   readonly #subscriptions: readonly Subscription[];
@@ -12,7 +12,7 @@ export class ServiceAddresses {
   #ports: readonly ServicePort[] = [];
 
   /** `isTrusted`: while the user does not trust the folder, no port is opened. */
-  constructor(lab: Pick<Lab, 'call' | 'onServices' | 'onNewCluster' | 'onState'>, isTrusted: () => boolean) {
+  constructor(lab: Pick<LabClient, 'call' | 'onServices' | 'onNewCluster' | 'onState'>, isTrusted: () => boolean) {
     this.#lab = lab;
     this.#isTrusted = isTrusted;
     this.#subscriptions = [

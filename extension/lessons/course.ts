@@ -20,7 +20,7 @@ import { PagePanel } from './page-panel.ts';
 import { ProgressStore } from './progress-store.ts';
 import { reportText } from './report-text.ts';
 import type { CourseServices } from './services.ts';
-import { Session } from './session.ts';
+import { RunningLesson } from './running-lesson.ts';
 import { Teacher } from './teacher.ts';
 
 /** Where the learner is. `lesson` is the running lesson, or the start page while none runs. */
@@ -46,7 +46,7 @@ export class Course implements vscode.Disposable {
   readonly #layout: LessonLayout;
   readonly #subscriptions: vscode.Disposable;
   #place: Place = { at: 'lesson' };
-  #session: Session | undefined;
+  #running: RunningLesson | undefined;
   #attempts = 0;
   #isStarting = false;
   #wasOver = false;
@@ -65,8 +65,8 @@ export class Course implements vscode.Disposable {
     const update = (): void => this.#update();
     this.#subscriptions = vscode.Disposable.from(
       lab.onLesson((state) => {
-        if (state !== undefined) this.#session?.take(state);
-        else if (this.#session?.isSkipping !== true) this.#endSession();
+        if (state !== undefined) this.#running?.take(state);
+        else if (this.#running?.isSkipping !== true) this.#endRunning();
       }),
       this.#panel.onMessage((message) => void this.#receive(message)),
       this.#panel.onVisibility(update),
@@ -93,7 +93,7 @@ export class Course implements vscode.Disposable {
         return { kind: 'broken', entry: place.entry, problems: place.problems };
       case 'reading': {
         const { entry, lesson } = place;
-        const running = this.#session?.isOver === false ? this.#session.entry.title : undefined;
+        const running = this.#running?.isOver === false ? this.#running.entry.title : undefined;
         return { kind: 'reading', entry, lesson, record: this.progress.of(entry.id), hasClock: this.progress.hasClock, running };
       }
       case 'lesson':
@@ -105,10 +105,10 @@ export class Course implements vscode.Disposable {
   async open(id?: string, task?: number): Promise<void> {
     const entry = id === undefined ? undefined : this.#catalog.find(id);
     if (this.#isStarting) return this.#reveal();
-    if (entry === undefined && this.#session === undefined) await vscode.commands.executeCommand(`${lessonsViewId}.focus`);
-    if (entry === undefined || entry.id === this.#session?.entry.id) {
+    if (entry === undefined && this.#running === undefined) await vscode.commands.executeCommand(`${lessonsViewId}.focus`);
+    if (entry === undefined || entry.id === this.#running?.entry.id) {
       this.#place = { at: 'lesson' };
-      if (task !== undefined) await this.#session?.act({ type: 'showTask', task });
+      if (task !== undefined) await this.#running?.act({ type: 'showTask', task });
     } else {
       const loaded = await this.#catalog.load(entry.folder);
       if (this.#isStarting) return;
@@ -149,7 +149,7 @@ export class Course implements vscode.Disposable {
   }
 
   async reset(): Promise<void> {
-    if (this.#session !== undefined) await this.start(this.#session.entry.id, 0);
+    if (this.#running !== undefined) await this.start(this.#running.entry.id, 0);
   }
 
   /** Does what a button of the running lesson's page does. */
@@ -161,14 +161,14 @@ export class Course implements vscode.Disposable {
   /** Opens a report about the lesson on the page. It sends nothing. */
   async report(): Promise<void> {
     const { page } = this;
-    const session = page.kind === 'running' ? this.#session : undefined;
+    const running = page.kind === 'running' ? this.#running : undefined;
     if (page.kind === 'start') throw new Error('Open the lesson first. The report then contains your attempt.');
-    if (session !== undefined) await saveFiles(session.files.folder);
+    if (running !== undefined) await saveFiles(running.files.folder);
     const content = reportText({
       entry: page.entry,
       versions: `Kubelab ${(this.#services.extension.extension.packageJSON as { version: string }).version}, VS Code ${vscode.version}`,
       problems: page.kind === 'broken' ? page.problems : [],
-      attempt: session && { lesson: session.lesson, state: session.state, commands: session.commands, files: await session.files.read() },
+      attempt: running && { lesson: running.lesson, state: running.state, commands: running.commands, files: await running.files.read() },
     });
     const document = await vscode.workspace.openTextDocument({ language: 'markdown', content });
     await vscode.window.showTextDocument(document, { viewColumn: await this.#services.columns.forFiles() });
@@ -180,7 +180,7 @@ export class Course implements vscode.Disposable {
 
   dispose(): void {
     this.#subscriptions.dispose();
-    this.#session?.dispose();
+    this.#running?.dispose();
   }
 
   async #begin(listed: CatalogEntry, { lesson, folder }: LoadedLesson, task: number, noted: NotedLesson | undefined): Promise<void> {
@@ -201,7 +201,7 @@ export class Course implements vscode.Disposable {
     if (!isContinued || this.#panel.isOpen) await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open));
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
-    this.#session = new Session({
+    this.#running = new RunningLesson({
       services,
       layout: this.#layout,
       entry,
@@ -210,58 +210,58 @@ export class Course implements vscode.Disposable {
       state,
       replaced,
       drill: isContinued ? noted?.drill : undefined,
-      onChange: () => this.#sessionChanged(),
+      onChange: () => this.#runningChanged(),
     });
     this.#attempts += 1;
-    this.#wasOver = isContinued && this.#session.isOver;
+    this.#wasOver = isContinued && this.#running.isOver;
     this.#place = { at: 'lesson' };
-    if (this.progress.hasClock) this.#session.drill?.startClock();
+    if (this.progress.hasClock) this.#running.drill?.startClock();
     void vscode.commands.executeCommand('setContext', 'kubelab.lesson', lesson.kind);
-    this.#sessionChanged();
+    this.#runningChanged();
   }
 
   /** Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept. */
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.teacher.isRecording) throw new Error('A lesson is being recorded. Run “Kubelab: Stop Recording” first.');
     const { lab, keeper } = this.#services;
-    const hasOwnWork = this.#session?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
+    const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
     return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
   }
 
   async #act(action: LessonAction): Promise<void> {
-    const session = this.#session;
-    if (session === undefined || (action.type === 'skip' && !(await this.#mayReplaceCluster('A skip')))) return;
-    await session.act(action);
-    if (this.#services.lab.lesson !== undefined || this.#session !== session) return;
+    const running = this.#running;
+    if (running === undefined || (action.type === 'skip' && !(await this.#mayReplaceCluster('A skip')))) return;
+    await running.act(action);
+    if (this.#services.lab.lesson !== undefined || this.#running !== running) return;
     // The solution of a skipped task has failed.
-    this.#place = { at: 'broken', entry: session.entry, problems: [session.page.notice] };
-    this.#endSession();
+    this.#place = { at: 'broken', entry: running.entry, problems: [running.page.notice] };
+    this.#endRunning();
   }
 
-  #endSession(): void {
-    const session = this.#session;
-    if (session === undefined) return;
-    session.dispose();
-    this.#session = undefined;
-    if (this.#place.at === 'lesson') this.#place = { at: 'reading', entry: session.entry, lesson: session.lesson };
+  #endRunning(): void {
+    const running = this.#running;
+    if (running === undefined) return;
+    running.dispose();
+    this.#running = undefined;
+    if (this.#place.at === 'lesson') this.#place = { at: 'reading', entry: running.entry, lesson: running.lesson };
     void vscode.commands.executeCommand('setContext', 'kubelab.lesson', undefined);
     this.#update();
   }
 
-  #sessionChanged(): void {
-    const session = this.#session;
-    if (session === undefined) return;
-    const hasEnded = session.isOver && !this.#wasOver;
-    this.#wasOver = session.isOver;
-    this.progress.note(session.entry.id, session.record);
-    this.#noteLesson(session);
+  #runningChanged(): void {
+    const running = this.#running;
+    if (running === undefined) return;
+    const hasEnded = running.isOver && !this.#wasOver;
+    this.#wasOver = running.isOver;
+    this.progress.note(running.entry.id, running.record);
+    this.#noteLesson(running);
     const page = this.#runningPage();
     if (hasEnded && page !== undefined && !(this.#panel.isVisible && this.#place.at === 'lesson')) void this.#announce(page);
     this.#update();
   }
 
-  #noteLesson({ entry, drill }: Session): void {
+  #noteLesson({ entry, drill }: RunningLesson): void {
     const lesson: NotedLesson = { id: entry.id, drill: drill?.save() };
     this.#services.keeper.running = { shelf: 'lesson-cluster', lesson };
   }
@@ -285,7 +285,7 @@ export class Course implements vscode.Disposable {
         return this.start(message.id, message.task);
       case 'clock':
         this.progress.hasClock = message.isOn;
-        if (this.#place.at === 'lesson') this.#session?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
+        if (this.#place.at === 'lesson') this.#running?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
         return this.#update();
       case 'analogy':
         return writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
@@ -315,8 +315,8 @@ export class Course implements vscode.Disposable {
   }
 
   #runningPage(): RunningPage | undefined {
-    if (this.#session === undefined) return undefined;
-    const { page, entry, state } = this.#session;
+    if (this.#running === undefined) return undefined;
+    const { page, entry, state } = this.#running;
     const { doneTasks } = this.progress.of(entry.id);
     const playable = this.#catalog.all.filter(({ problems = 0, id }) => problems === 0 || id === entry.id);
     return {

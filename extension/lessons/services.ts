@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
 import type { ClusterStarter } from '../lab/cluster-starter.ts';
 import type { Emitter } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import type { ClusterView } from '../views/cluster-view.ts';
 import type { EditorColumns } from '../views/editor-columns.ts';
@@ -20,7 +20,7 @@ export interface SentManifests {
 
 export interface CourseServices {
   readonly extension: vscode.ExtensionContext;
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;
   readonly clusterView: ClusterView;

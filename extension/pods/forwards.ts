@@ -1,16 +1,16 @@
 // The forwarded ports of this window, with their item in the status bar. They end with the cluster.
 import { vscode } from '../vscode.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { type ForwardTarget, PortForward } from './port-forward.ts';
 
 export class Forwards implements vscode.Disposable {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #log: (line: string) => void;
   readonly #item = vscode.window.createStatusBarItem('kubelab.forwards', vscode.StatusBarAlignment.Left, 8);
   readonly #subscription: { dispose(): void };
   readonly #open = new Set<PortForward>();
 
-  constructor(lab: Lab, log: (line: string) => void) {
+  constructor(lab: LabClient, log: (line: string) => void) {
     this.#lab = lab;
     this.#log = log;
     this.#item.name = 'Kubelab: forwarded ports';

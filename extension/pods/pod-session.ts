@@ -3,13 +3,13 @@ import type { LabMessage } from '../../lab-cluster/host/protocol.ts';
 import type { ApiRequest, ClientMessage } from '../../lab-cluster/index.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 
 type SessionEvent = Extract<LabMessage, { event: 'session' }>;
 export type SessionMessage = Exclude<SessionEvent['change'], { readonly type: 'opened' | 'closed' }>;
 
 /** The part of the lab that sessions need. */
-export type SessionLab = Pick<Lab, 'call' | 'onSession' | 'onState' | 'isRewinding'>;
+export type SessionLab = Pick<LabClient, 'call' | 'onSession' | 'onState' | 'isRewinding'>;
 
 export interface SessionEnd {
   /** `end`: in the cluster, for example because the command has ended. `refusal`: it was never open. */

@@ -3,14 +3,14 @@
 import type { Pseudoterminal, TerminalDimensions } from 'vscode';
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { Emitter } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import type { ContainerRef } from './container-ref.ts';
 import type { SessionLab } from './pod-session.ts';
 import { WindowCommandFilter } from '../terminal/window-commands.ts';
 
 /** What a terminal needs to know of the cluster and its container. */
 export interface TerminalContext {
-  readonly lab: SessionLab & Pick<Lab, 'nowMs' | 'state'>;
+  readonly lab: SessionLab & Pick<LabClient, 'nowMs' | 'state'>;
   readonly api: KubeApi;
   readonly container: ContainerRef;
 }

@@ -5,8 +5,8 @@ import { contentProblem, FALLBACK_TRASH, folded } from './file-names.ts';
 import { freePath, PathCheck, type RealFacts, type RealFolder } from './real-folder.ts';
 import { firstProblems } from './sentences.ts';
 
-const MOST_BYTES = 20 * 1024 * 1024;
-const MOST_CHANGES = 5000;
+const MAX_BYTES = 20 * 1024 * 1024;
+const MAX_CHANGES = 5000;
 
 export interface Written {
   /** What has happened in the real folder, in order. `mode` is the one before. */
@@ -37,7 +37,7 @@ export function movesOf(changes: readonly FileChange[]): ReadonlyMap<string, str
 /** Undefined for a file that is too large to compare, and for everything that is neither a file nor a folder. */
 export async function entryAt(folder: RealFolder, path: string, facts: RealFacts | undefined): Promise<string | boolean | undefined> {
   if (facts === undefined || facts.type === 'folder') return facts !== undefined;
-  return facts.type === 'file' && facts.sizeBytes <= MOST_BYTES ? folder.read(path) : undefined;
+  return facts.type === 'file' && facts.sizeBytes <= MAX_BYTES ? folder.read(path) : undefined;
 }
 
 class FolderWriter {
@@ -56,8 +56,8 @@ class FolderWriter {
 
   /** Writes come before removals, so that a moved file is always somewhere. Only a write that needs the name of a removed file waits. */
   async write(changes: readonly FileChange[]): Promise<Written> {
-    if (changes.length > MOST_CHANGES) {
-      const problem = `The command has changed ${changes.length} files and folders, and the limit is ${MOST_CHANGES}. No real file has changed.`;
+    if (changes.length > MAX_CHANGES) {
+      const problem = `The command has changed ${changes.length} files and folders, and the limit is ${MAX_CHANGES}. No real file has changed.`;
       return { done: [], settled: changes.map(({ path }) => path), problems: [problem] };
     }
     const moves = movesOf(changes);
@@ -92,7 +92,7 @@ class FolderWriter {
       if (facts?.type !== 'folder') await this.#create(path, true, mode);
       return undefined;
     }
-    const problem = entry.length > MOST_BYTES ? `it has more than ${MOST_BYTES / 1024 / 1024} MB` : contentProblem(path, entry);
+    const problem = entry.length > MAX_BYTES ? `it has more than ${MAX_BYTES / 1024 / 1024} MB` : contentProblem(path, entry);
     if (problem !== undefined) throw new Error(problem);
     const present = await entryAt(folder, path, facts);
     if (present === entry) return undefined;

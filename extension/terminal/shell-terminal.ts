@@ -4,14 +4,14 @@ import type { Pseudoterminal, TerminalDimensions } from 'vscode';
 import type { FolderName, TerminalChange } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { noticeLines } from '../pods/pod-terminal.ts';
 import { WindowCommandFilter } from './window-commands.ts';
 
 export interface ShellContext {
   readonly number: number;
   readonly folder: FolderName | undefined;
-  readonly lab: Pick<Lab, 'call' | 'isRunning'>;
+  readonly lab: Pick<LabClient, 'call' | 'isRunning'>;
   readonly ensureCluster: () => Promise<boolean>;
   readonly history: () => readonly string[];
   readonly onClose: () => void;

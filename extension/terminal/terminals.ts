@@ -4,7 +4,7 @@ import { vscode } from '../vscode.ts';
 import type { TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { isInside, lessonsFolder } from '../lessons/folder-paths.ts';
 import type { Question } from '../notifications.ts';
 import type { EditorColumns } from '../views/editor-columns.ts';
@@ -31,7 +31,7 @@ export interface FinishedLine {
 
 export interface TerminalServices {
   readonly extension: vscode.ExtensionContext;
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly columns: Pick<EditorColumns, 'forFiles'>;
   readonly ensureCluster: () => Promise<boolean>;
   readonly confirm: (question: Question) => Promise<boolean>;
@@ -49,7 +49,7 @@ interface OpenTerminal {
 const HISTORY = 'terminalHistory';
 /** A lesson must not read what the user has typed elsewhere, or leave its commands there. */
 const LESSON_HISTORY = 'lessonTerminalHistory';
-const MOST_HISTORY = 500;
+const MAX_HISTORY = 500;
 
 export class Terminals implements vscode.Disposable {
   readonly #services: TerminalServices;
@@ -164,7 +164,7 @@ export class Terminals implements vscode.Disposable {
     const lines = [...this.#history(open.history), ...line.split('\n')].filter(
       (each, at, all) => each.trim() !== '' && each !== all[at - 1],
     );
-    void this.#services.extension.workspaceState.update(open.history, lines.slice(-MOST_HISTORY));
+    void this.#services.extension.workspaceState.update(open.history, lines.slice(-MAX_HISTORY));
     this.#lines.fire({ line, exitCode, folder: open.folder });
   }
 

@@ -22,7 +22,7 @@ interface Listed {
 }
 
 /** The user's own folders keep this many commands, and so do all lessons together. */
-const MOST_COMMANDS = 20;
+const MAX_COMMANDS = 20;
 const OWN_FOLDERS = 'own';
 
 export class UndoLog {
@@ -39,7 +39,7 @@ export class UndoLog {
     await this.replace(`${(listed[0]?.order ?? 0) + 1}-${ownerOf(lesson)}-${hashOf(command)}.json`, record);
     const commands = new Set([hashOf(command)]);
     for (const old of listed.filter(({ owner }) => (owner === OWN_FOLDERS) === (lesson === undefined))) {
-      if (commands.add(old.command).size > MOST_COMMANDS) await this.remove(old.name);
+      if (commands.add(old.command).size > MAX_COMMANDS) await this.remove(old.name);
     }
   }
 

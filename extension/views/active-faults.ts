@@ -1,20 +1,20 @@
 // Keeps the list of active faults while the explorer is visible. Terminals, lessons and other programs can apply faults, too.
 import type { FaultMark } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 
 /** Inputs within this time cause one request. While a fault is active the request is repeated, because it may end by itself. */
 const delayMs = 250;
 const pollMs = 1000;
 
 export class ActiveFaults {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #changes = new Emitter<void>();
   #marks: readonly FaultMark[] = [];
   #timer: NodeJS.Timeout | undefined;
   #isVisible = false;
 
-  constructor(lab: Lab) {
+  constructor(lab: LabClient) {
     this.#lab = lab;
     let seen = '';
     lab.onState((state) => {

@@ -2,10 +2,10 @@
 import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { bookmarksView } from './registry.ts';
 
-export function createBookmarksView(lab: Lab): vscode.Disposable {
+export function createBookmarksView(lab: LabClient): vscode.Disposable {
   let rows: readonly BookmarkRow[] = [];
   let shown = '[]';
   let view: { readonly changes: vscode.EventEmitter<undefined>; readonly provider: vscode.Disposable } | undefined;

@@ -7,7 +7,7 @@ import { type ObjectRef, parseRef } from '../../lab-cluster/clients/kubectl/reso
 import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
@@ -69,7 +69,7 @@ const maxSpans = 500;
 
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly #extensionUri: vscode.Uri;
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #documents: ObjectDocuments;
   readonly #columns: EditorColumns;
   readonly #addresses: ServiceAddresses;
@@ -85,7 +85,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #strip: LessonStrip | undefined;
   readonly #sources = new AppliedSources();
 
-  constructor(extensionUri: vscode.Uri, lab: Lab, documents: ObjectDocuments, columns: EditorColumns, addresses: ServiceAddresses) {
+  constructor(extensionUri: vscode.Uri, lab: LabClient, documents: ObjectDocuments, columns: EditorColumns, addresses: ServiceAddresses) {
     this.#columns = columns;
     this.#addresses = addresses;
     this.#extensionUri = extensionUri;

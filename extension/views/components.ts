@@ -2,20 +2,20 @@
 // possible change.
 import type { ClusterPicture } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { type TreeComponent, withMembers } from './member-rows.ts';
 
 /** The list is requested again at this interval while a process may restart by itself, or another instance or member may take over. */
 const pollMs = 1000;
 
 export class Components {
-  readonly #lab: Lab;
+  readonly #lab: LabClient;
   readonly #changes = new Emitter<void>();
   #rows: readonly TreeComponent[] = [];
   #timer: NodeJS.Timeout | undefined;
   #isVisible = false;
 
-  constructor(lab: Lab) {
+  constructor(lab: LabClient) {
     this.#lab = lab;
     lab.onNewCluster(() => this.#update());
     lab.onProcesses(() => this.#update());

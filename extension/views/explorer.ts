@@ -8,7 +8,7 @@ import { refOf } from '../kube/owners.ts';
 import { customPlurals } from '../kube/resources.ts';
 import type { Health } from '../kube/summary.ts';
 import type { Subscription } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { Components } from './components.ts';
@@ -33,7 +33,7 @@ export interface Picture {
 }
 
 interface Sources {
-  readonly lab: Lab;
+  readonly lab: LabClient;
   readonly store: LiveStore;
   readonly picture: Picture;
   readonly notes: KindNotes;

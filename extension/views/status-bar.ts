@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { KubectlServer, Served } from '../lab/kubectl-server.ts';
 import type { Subscription } from '../lab/emitter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
 import { speedText } from '../lab/virtual-time.ts';
 import { labClock } from '../../webview/protocol.ts';
@@ -22,7 +22,7 @@ export interface Picture {
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
 }
 
-export function createStatusBar(lab: Lab, kubectl: KubectlServer, picture: Picture): vscode.Disposable {
+export function createStatusBar(lab: LabClient, kubectl: KubectlServer, picture: Picture): vscode.Disposable {
   const items = [12, 11, 10, 9].map((priority, index) => {
     const item = vscode.window.createStatusBarItem(`kubelab.status.${index}`, vscode.StatusBarAlignment.Left, priority);
     item.name = ['Kubelab: state', 'Kubelab: virtual time', 'Kubelab: speed', 'Kubelab: served to kubectl'][index] ?? '';

@@ -1,10 +1,10 @@
 // While the cluster is paused, the API server answers no writes. This notice names the pending requests once, with buttons that resume
 // time. It does not appear if the cluster view is visible, because the view shows the same.
 import { vscode } from '../vscode.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { LabClient } from '../lab/lab-client.ts';
 import { showInformation } from '../notifications.ts';
 
-export function createWaitingNotice(lab: Lab, view: { readonly isVisible: boolean }): vscode.Disposable {
+export function createWaitingNotice(lab: LabClient, view: { readonly isVisible: boolean }): vscode.Disposable {
   let hadWaiting = false;
   return vscode.Disposable.from(
     lab.onState((state) => {

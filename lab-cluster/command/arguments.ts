@@ -3,7 +3,7 @@ import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../f
 import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
-import { MOST_NODES, OVERVIEW, USAGE } from './usage.ts';
+import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
 import { type SessionArguments, sessionArguments } from './session-arguments.ts';
 import { expandPath, expandPattern } from './user-paths.ts';
 
@@ -174,9 +174,9 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
-  if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MOST_NODES}, not "${values.get('--nodes')}"`;
-  if (nodes > MOST_NODES)
-    return `--nodes takes 1 to ${MOST_NODES}, not "${values.get('--nodes')}". A simulated cluster with more nodes does not start in time`;
+  if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}"`;
+  if (nodes > MAX_NODES)
+    return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". A simulated cluster with more nodes does not start in time`;
   const maxNodes = wholeNumber(values.get('--max-nodes') ?? '5000');
   if (maxNodes === undefined || maxNodes < nodes || maxNodes > 5000)
     return `--max-nodes takes ${nodes} to 5000, not "${values.get('--max-nodes')}"`;

@@ -6,7 +6,7 @@ import { type Cluster, objectText } from '../index.ts';
 /** The log shows everything that users did, so only the owner may read it. */
 const OWNER_ONLY = 0o600;
 /** If the disk is too slow, events are dropped. Otherwise they would stop the cluster or fill the memory. */
-const MOST_BYTES_WAITING = 64 * 1024 * 1024;
+const MAX_BYTES_WAITING = 64 * 1024 * 1024;
 
 export class AuditFile {
   readonly #stream: WriteStream;
@@ -33,7 +33,7 @@ export class AuditFile {
   follow(cluster: Cluster): void {
     this.#stop();
     this.#stop = cluster.onAudit((event) => {
-      if (this.#stream.writableLength > MOST_BYTES_WAITING) this.#lost++;
+      if (this.#stream.writableLength > MAX_BYTES_WAITING) this.#lost++;
       else this.#stream.write(`${objectText(event)}\n`);
     });
   }

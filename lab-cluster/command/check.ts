@@ -7,7 +7,7 @@ import { manifestFiles } from './manifest-folder.ts';
 import type { Output } from './run.ts';
 
 /** All files are in memory together, because any of them may have a definition. */
-const MOST_CHARACTERS = 256_000_000;
+const MAX_CHARACTERS = 256_000_000;
 const UNCHECKED =
   'error: some manifests were not checked. Add the definitions of custom resources and render templates, or allow this with --unchecked note';
 
@@ -58,7 +58,7 @@ function readSources(files: readonly string[]): { readonly sources: readonly Sou
       // Most JSON files in a folder belong to other tools.
       if (text === undefined || (file !== named && /\.json$/i.test(file) && !/"(?:apiVersion|kind)"/.test(text))) continue;
       characters += text.length;
-      if (characters > MOST_CHARACTERS) return { sources: [], errors: ['the files have more than 256 MB together. Check them in parts'] };
+      if (characters > MAX_CHARACTERS) return { sources: [], errors: ['the files have more than 256 MB together. Check them in parts'] };
       sources.push({ file, text, named });
     }
   }

@@ -11,14 +11,14 @@ export interface Until {
   isMet(cluster: Cluster): boolean;
 }
 
-const LONGEST_SECONDS = 24 * 3600;
+const MAX_SECONDS = 24 * 3600;
 
 /** Parses a condition, or returns a sentence about the error in it. */
 export function parseCondition(text: string): Until | string {
   const duration = /^(\d+)(s|m|h)$/.exec(text);
   if (duration !== null) {
     const seconds = Number(duration[1]) * { s: 1, m: 60, h: 3600 }[duration[2] as 's' | 'm' | 'h'];
-    if (seconds > LONGEST_SECONDS) return `"${text}" is too long: at most 24h`;
+    if (seconds > MAX_SECONDS) return `"${text}" is too long: at most 24h`;
     let endUs: number | undefined;
     return {
       text,

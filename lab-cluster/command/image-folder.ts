@@ -3,18 +3,18 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type ImageDefinition, readImageText } from '../index.ts';
 
-const MOST_FILES = 1_000;
-const MOST_BYTES = 1_000_000;
+const MAX_FILES = 1_000;
+const MAX_BYTES = 1_000_000;
 
 export function readImageFolder(folder: string): readonly ImageDefinition[] {
   const names = filesIn(folder);
   if (names.length === 0) throw new Error(`--images ${folder}: no file there ends in .yaml or .yml`);
-  if (names.length > MOST_FILES) throw new Error(`--images ${folder}: at most ${MOST_FILES} files are read, not ${names.length}`);
+  if (names.length > MAX_FILES) throw new Error(`--images ${folder}: at most ${MAX_FILES} files are read, not ${names.length}`);
   const problems: string[] = [];
   const images = names.flatMap((name) => {
     const file = path.join(folder, name);
     const read =
-      statSync(file).size > MOST_BYTES ? { ok: false as const, problems: ['larger than 1 MB'] } : readImageText(readFileSync(file, 'utf8'));
+      statSync(file).size > MAX_BYTES ? { ok: false as const, problems: ['larger than 1 MB'] } : readImageText(readFileSync(file, 'utf8'));
     if (read.ok) return read.image;
     problems.push(...read.problems.map((problem) => `${file}: ${problem}`));
     return [];

@@ -31,7 +31,7 @@ const MARK = 'kubelab';
 const LISTS = ['clusters', 'contexts', 'users'] as const;
 type List = (typeof LISTS)[number];
 const FIELDS = new Set<string>(['apiVersion', 'kind', 'preferences', 'current-context', 'extensions', ...LISTS]);
-const MOST_CLUSTERS = 1_000;
+const MAX_CLUSTERS = 1_000;
 /** Scalars stay the text that the user wrote, so that a password of digits does not become a number. Only null is recognised. */
 const SCALARS = { schema: 'failsafe', customTags: (tags: Tags): Tags => [...tags, 'null'] } as const;
 
@@ -171,7 +171,7 @@ function remove(doc: Document, name: string): boolean {
 
 /** The first name that has no entries, or only entries of a cluster that no longer runs. */
 function freeName(doc: Document, lab: ClusterAccess, isRunning: (owner: Owner, authority: string) => boolean): string {
-  for (let number = 1; number <= MOST_CLUSTERS; number++) {
+  for (let number = 1; number <= MAX_CLUSTERS; number++) {
     const name = number === 1 ? MARK : `${MARK}-${number}`;
     const { cluster, context, user } = entryNames(name);
     const present = find(doc, 'clusters', cluster);
@@ -184,7 +184,7 @@ function freeName(doc: Document, lab: ClusterAccess, isRunning: (owner: Owner, a
     // A data directory has one authority and one server at a time. So the same authority means an earlier run of the same cluster.
     if (owner !== undefined && (authority === lab.authority || !isRunning(owner, authority ?? ''))) return name;
   }
-  throw new Error(`already has entries of ${MOST_CLUSTERS} simulated clusters`);
+  throw new Error(`already has entries of ${MAX_CLUSTERS} simulated clusters`);
 }
 
 function ownerOf(entry: YAMLMap): Owner | undefined {

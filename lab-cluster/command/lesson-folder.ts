@@ -13,7 +13,7 @@ export interface FolderContent {
 /** Scripts and manifests. A file without an extension may be a script, too. */
 const SUBMISSION_PART = /\.(?:sh|ya?ml|json)$|(?:^|\/)[^./]+$/i;
 const LESSON_PART = /^(?:lesson\.yaml$|(?:files|setup|images)\/)/;
-const MOST_ENTRIES = 10_000;
+const MAX_ENTRIES = 10_000;
 
 /** `named` is a folder, its lesson.yaml, or a lesson of the course. Throws an error with the problems of the lesson. */
 export function lessonAt(named: string): Lesson {
@@ -60,8 +60,8 @@ function filesBelow(folder: string): readonly string[] {
       if (entry.isDirectory()) folders.push(`${inside}${entry.name}/`);
       if (entry.isFile()) files.push(inside + entry.name);
     }
-    if (files.length + folders.length > MOST_ENTRIES)
-      throw new Error(`"${folder}" is too large: it has more than ${MOST_ENTRIES} files and folders`);
+    if (files.length + folders.length > MAX_ENTRIES)
+      throw new Error(`"${folder}" is too large: it has more than ${MAX_ENTRIES} files and folders`);
   }
   return files.sort();
 }

@@ -23,7 +23,7 @@ import { makeFolder } from '../host/node/disk/make-folder.ts';
 
 const LOCK_WAIT_MS = 2_000;
 const LOCK_RETRY_MS = 25;
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 /**
  * Returns the new content, 'remove' to remove the file, or undefined to leave it unchanged. `present` is undefined if there is no
@@ -121,7 +121,7 @@ function replace(target: string, content: Buffer, before: Stats | undefined): bo
 /** The target of a path, even if the last link points to a file that does not exist yet. */
 function followLinks(file: string): string {
   let target = path.resolve(file);
-  for (let links = 0; links < MOST_LINKS; links++) {
+  for (let links = 0; links < MAX_LINKS; links++) {
     if (lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return target;
     target = path.resolve(path.dirname(target), readlinkSync(target));
   }

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** A folder with more is probably not a folder of manifests. */
-const MOST_FILES = 10_000;
+const MAX_FILES = 10_000;
 
 const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
@@ -29,7 +29,7 @@ export function manifestFiles(named: string, refuse: (link: string) => void = ()
       if (entry.isSymbolicLink() && facts !== undefined && !path.join(realpathSync(inside), path.sep).startsWith(top)) refuse(inside);
       else if (isFolder) collect(inside);
       else files.push(inside);
-      if (files.length > MOST_FILES) throw new Error(`it has more than ${MOST_FILES} YAML and JSON files`);
+      if (files.length > MAX_FILES) throw new Error(`it has more than ${MAX_FILES} YAML and JSON files`);
     }
   };
   collect(named);

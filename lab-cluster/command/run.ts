@@ -30,7 +30,7 @@ const BOOT_LIMIT_US = 120_000_000;
 const RUN_LIMIT_US = 600_000_000;
 const FAILOVER_US = 370_000_000;
 /** A user solves the first problems first, and often the others with them. */
-const MOST_PROBLEMS = 20;
+const MAX_PROBLEMS = 20;
 
 /** Receives the printed lines. Tests collect them. */
 export interface Output {
@@ -197,8 +197,8 @@ function problemLines(cluster: Cluster, objects: readonly KubeObject[]): readonl
     const found = cluster.why([plural, ...(namespace === undefined ? [] : [namespace]), name].join('/'));
     return found?.isProblem === true ? [found] : [];
   });
-  const rest = problems.length - MOST_PROBLEMS;
-  return [...problems.slice(0, MOST_PROBLEMS).flatMap(whyLines), ...(rest > 0 ? [`${rest} more objects have problems`] : [])];
+  const rest = problems.length - MAX_PROBLEMS;
+  return [...problems.slice(0, MAX_PROBLEMS).flatMap(whyLines), ...(rest > 0 ? [`${rest} more objects have problems`] : [])];
 }
 
 function writeTrace(cluster: Cluster, path: string, output: Output): boolean {

@@ -101,7 +101,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     let clusters = 0;
     const newLines = createServiceLines();
     let etcdPorts: EtcdPorts | undefined;
-    const lab = new Lab({
+    const lab = new LabInProcess({
       // Programs read the line of JSON from the standard output, so these lines go to the other one.
       onServices: (ports) => {
         for (const line of newLines(ports)) output.err(line);
@@ -204,7 +204,7 @@ interface Listeners {
 }
 
 /** Runs the cluster in this process. */
-class Lab {
+class LabInProcess {
   readonly #calls: LabCalls;
   #cluster: Cluster | undefined;
 

@@ -3,7 +3,7 @@ import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
 import { DEFAULT_PRESET, presets } from '../index.ts';
 
 /** About 16 nodes become ready in a virtual second, and a cluster must start within 120. */
-export const MOST_NODES = 1900;
+export const MAX_NODES = 1900;
 
 export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
 
@@ -41,7 +41,7 @@ FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for
                      put a namespace other than default before the name: pod/shop/web-0:deleted
   --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
   --seed N           another seed gives another history; the same seed gives the same one (default 1)
-  --nodes N          number of worker nodes, 1 to ${MOST_NODES} (default 3)
+  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
   --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them)
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
@@ -64,7 +64,7 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
   --kubeconfig FILE  add this cluster to FILE, for example ~/.kube/config, and make it the current context. The other
                      entries stay. At the end the command removes its own entries and leaves no context current
                      (default: a separate file, whose path is in the line of JSON)
-  --nodes N          number of worker nodes, 1 to ${MOST_NODES} (default 3, or as saved in the data directory)
+  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or as saved in the data directory)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
                      needed for 10 minutes (default: the number of nodes stays the same)
   --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them, or as saved

@@ -2,9 +2,9 @@
 import type { Cluster, ClusterOptions, LoggedInput, Micros, ReplayEnd, SavedState } from '../index.ts';
 import type { BookmarkRow } from './lab-messages.ts';
 
-const MOST_NAMED = 100;
+const MAX_NAMED = 100;
 /** A fork drops the oldest of its own bookmarks beyond this number, and so does a restart. */
-const MOST_FORKS = 30;
+const MAX_FORKS = 30;
 
 export interface Bookmark extends BookmarkRow {
   /** Absent, like the two fields below, while the bookmark is only on disk. */
@@ -30,7 +30,7 @@ export class Bookmarks {
 
   /** How many more bookmarks users can set. */
   get room(): number {
-    return Math.max(0, MOST_NAMED - this.#all.filter(({ isFork }) => !isFork).length);
+    return Math.max(0, MAX_NAMED - this.#all.filter(({ isFork }) => !isFork).length);
   }
 
   /** Throws an error if there is no such bookmark. */
@@ -42,8 +42,8 @@ export class Bookmarks {
 
   add(fields: Omit<Bookmark, 'id' | 'isExact'>): BookmarkRow {
     const alike = this.#all.filter(({ isFork, isRestart }) => isFork === fields.isFork && isRestart !== true);
-    if (!fields.isFork && this.room === 0) throw new Error(`there are ${MOST_NAMED} bookmarks already: remove one first`);
-    const dropped = fields.isFork && alike.length >= MOST_FORKS ? alike[0] : undefined;
+    if (!fields.isFork && this.room === 0) throw new Error(`there are ${MAX_NAMED} bookmarks already: remove one first`);
+    const dropped = fields.isFork && alike.length >= MAX_FORKS ? alike[0] : undefined;
     const bookmark = { ...fields, id: this.#nextId++, isExact: fields.recording !== undefined };
     this.#set([...this.#all.filter((other) => other !== dropped), bookmark]);
     this.onAdd?.(bookmark);
@@ -52,7 +52,7 @@ export class Bookmarks {
 
   /** Takes the bookmarks that are on disk, for a cluster that continues at `startUs`. */
   adopt(kept: readonly Omit<Bookmark, 'isHere'>[], startUs: Micros): void {
-    const dropped = kept.filter(({ isFork, isRestart }) => isFork && isRestart === true).slice(0, -MOST_FORKS);
+    const dropped = kept.filter(({ isFork, isRestart }) => isFork && isRestart === true).slice(0, -MAX_FORKS);
     this.#nextId = Math.max(this.#nextId - 1, ...kept.map(({ id }) => id)) + 1;
     const all = kept.filter((each) => !dropped.includes(each));
     this.#set(all.map((each) => ({ ...each, isHere: false, leftUs: Math.min(each.timeUs, startUs) })));

@@ -39,7 +39,7 @@ class FakePlatform implements Platform {
   }
 }
 
-class Lab {
+class Setup {
   readonly platform = new FakePlatform();
   state: LabState | undefined;
   #answer: unknown;
@@ -95,8 +95,8 @@ class Lab {
   }
 }
 
-async function startedLab(options: { readonly paused?: boolean; readonly speed?: number } = {}): Promise<Lab> {
-  const lab = new Lab();
+async function startedLab(options: { readonly paused?: boolean; readonly speed?: number } = {}): Promise<Setup> {
+  const lab = new Setup();
   const state = await lab.call('start', { seed: 1, ...options });
   expect(state.phase).toBe('running');
   return lab;
@@ -183,7 +183,7 @@ describe('the gateway', () => {
   });
 
   test('a rewind to an instant after the first dropped input is rejected with the latest possible time', async () => {
-    const lab = new Lab({ historyLimits: { inputLimit: { count: 2, bytes: 1e6 } } });
+    const lab = new Setup({ historyLimits: { inputLimit: { count: 2, bytes: 1e6 } } });
     await lab.call('start', { seed: 1 });
     for (const name of ['one', 'two', 'three', 'four']) expect(lab.send(create(name))).toMatchObject({ code: 201 });
     const { timeUs } = await lab.call('skip', { ms: 65_000 });
@@ -200,7 +200,7 @@ describe('the gateway', () => {
   });
 
   test('a rewind is rejected if the cluster logs no inputs', async () => {
-    const lab = new Lab({ historyLimits: { inputLimit: { count: 0, bytes: 0 } } });
+    const lab = new Setup({ historyLimits: { inputLimit: { count: 0, bytes: 0 } } });
     await lab.call('start', { seed: 1 });
     lab.send(create('one'));
     await expect(lab.call('rewind', { timeUs: 1e9 })).rejects.toThrow('time cannot go back: this cluster does not log its inputs');
@@ -213,7 +213,7 @@ describe('the gateway', () => {
     expect(lab.send(read(CONFIG_MAPS))).toBe('refused');
     await lab.call('pause', null);
     expect(lab.send(read(CONFIG_MAPS))).toBe('refused');
-    expect(new Lab().send(read(CONFIG_MAPS))).toBe('refused');
+    expect(new Setup().send(read(CONFIG_MAPS))).toBe('refused');
   });
 });
 
@@ -232,9 +232,9 @@ class SlowSaver implements Saver {
 }
 
 describe('the gateway of a cluster that is saved', () => {
-  async function savedLab(): Promise<{ readonly lab: Lab; readonly saver: SlowSaver }> {
+  async function savedLab(): Promise<{ readonly lab: Setup; readonly saver: SlowSaver }> {
     const saver = new SlowSaver();
-    const lab = new Lab({ saver });
+    const lab = new Setup({ saver });
     await lab.call('start', { seed: 1 });
     return { lab, saver };
   }
@@ -287,7 +287,7 @@ describe('the gateway of a cluster that is saved', () => {
     const first = bootedCluster({ seed: 1, workers: 1 });
     first.runUntil(600_000_000);
     const resume = first.save();
-    const lab = new Lab(resume === undefined ? {} : { resume });
+    const lab = new Setup(resume === undefined ? {} : { resume });
     expect(await lab.call('start', { seed: 1, workers: 1 })).toMatchObject({ phase: 'running', failure: '' });
   });
 });

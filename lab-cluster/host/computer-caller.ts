@@ -27,7 +27,7 @@ export interface CallerOwner {
 }
 
 /** A file cannot flood the user with questions. The error of each refused call still names its port. */
-const MOST_REPORTED_PORTS = 5;
+const MAX_REPORTED_PORTS = 5;
 
 export class ComputerCaller {
   readonly #owner: CallerOwner;
@@ -92,7 +92,7 @@ export class ComputerCaller {
   }
 
   #refuse(port: number): string {
-    if (!this.#reported.has(port) && this.#reported.size < MOST_REPORTED_PORTS) {
+    if (!this.#reported.has(port) && this.#reported.size < MAX_REPORTED_PORTS) {
       this.#reported.add(port);
       this.#owner.onRefused(port);
     }

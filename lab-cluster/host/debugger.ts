@@ -37,7 +37,7 @@ export interface Stop {
 /** A step forwards gives up after this virtual time. */
 const STEP_LIMIT_MS = 600_000;
 /** The texts of unfinished steps need a replay. A longer history would make the user wait for seconds. */
-const MOST_REPLAYED_EVENTS = 400_000;
+const MAX_REPLAYED_EVENTS = 400_000;
 
 export class Debugger {
   readonly #lab: DebuggedLab;
@@ -123,7 +123,7 @@ export class Debugger {
     const hits = write === undefined ? [] : this.#hits(write);
     const frames = write === undefined ? framesOfNewestStep(cluster) : framesOfWrite(cluster, write);
     const { eventCount, nowUs: atUs, inputs, inputsEndUs } = cluster;
-    const canReplay = inputsEndUs === undefined && eventCount <= MOST_REPLAYED_EVENTS;
+    const canReplay = inputsEndUs === undefined && eventCount <= MAX_REPLAYED_EVENTS;
     if (!finish || !canReplay || frames.every(({ isEnded }) => isEnded)) return { hits, frames };
     const copy = await time.replay(options, [...inputs], { eventCount, atUs });
     return { hits, frames: finishFrames(copy.cluster, frames) };

@@ -16,7 +16,7 @@ export interface Platform {
 const SLICE_MS = 8;
 /** The timer fires this much later than the next event is due, so that a burst of events runs in one slice. */
 const BURST_MS = 15;
-const LONGEST_SLEEP_MS = 60_000;
+const MAX_SLEEP_MS = 60_000;
 /** A wake-up that is later than this was missed: the computer slept, or the thread was busy. */
 const MISSED_MS = 1_000;
 /** How far the clock may run ahead of real time while a client waits. */
@@ -128,7 +128,7 @@ export class Pace {
     // At full speed, heartbeats alone would keep a processor busy. So an idle cluster waits for the next input.
     if (this.#speed === 'max') return this.#cluster.idle ? undefined : this.#schedule(0);
     const dueMs = (next - this.#anchorUs) / 1000 / this.#speed - (this.#platform.nowMs() - this.#anchorRealMs);
-    this.#schedule(Math.min(Math.max(dueMs, 0) + BURST_MS, LONGEST_SLEEP_MS));
+    this.#schedule(Math.min(Math.max(dueMs, 0) + BURST_MS, MAX_SLEEP_MS));
   }
 
   /** Ends a fast run early, and resolves its promise. */

@@ -3,7 +3,7 @@ import type { Cluster, PacketWalk } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
 import type { Platform } from './pace.ts';
 
-const SHORTEST_PAUSE_MS = 250;
+const MIN_PAUSE_MS = 250;
 
 export class PacketFeed {
   readonly #post: (message: LabMessage) => void;
@@ -31,6 +31,6 @@ export class PacketFeed {
     if (walk === undefined) return;
     this.#newest = undefined;
     this.#post({ event: 'packet', walk });
-    this.#platform.after(SHORTEST_PAUSE_MS, () => this.#send());
+    this.#platform.after(MIN_PAUSE_MS, () => this.#send());
   }
 }

@@ -5,7 +5,7 @@ import type { LabMessage, ServicePort } from './lab-messages.ts';
 import type { Platform } from './pace.ts';
 
 /** The largest number of ports that are opened. Further Services get none. */
-const MOST_PORTS = 200;
+const MAX_PORTS = 200;
 const CHECK_EVERY_MS = 100;
 /** Only administrators may listen on lower ports. Port 80 becomes 8080, and 443 becomes 8443. */
 const FIRST_FREE_PORT = 1024;
@@ -86,7 +86,7 @@ export class ServicePorts {
   }
 
   #listen(key: string, visit: Visit, scheme: Scheme): void {
-    if (this.#open.size >= MOST_PORTS) return;
+    if (this.#open.size >= MAX_PORTS) return;
     const port: OpenPort = { visit, scheme, local: undefined };
     this.#open.set(key, port);
     const connect = (receiver: SessionReceiver): SessionLink => this.#options.visit(port.visit, receiver);

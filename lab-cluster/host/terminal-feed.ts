@@ -15,10 +15,10 @@ export interface TerminalsOwner extends LinkedLab {
 }
 
 const SLICE_MS = 8;
-const MOST_TURNS = 200;
+const MAX_TURNS = 200;
 /** The editor gets the output of a program that prints without end at this interval. */
 const FLOOD_MS = 10;
-const LONGEST_WAIT_MS = 60_000;
+const MAX_WAIT_MS = 60_000;
 /** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
 
@@ -105,7 +105,7 @@ export class TerminalFeed {
     if (current !== undefined) computer.follow(current.cluster);
     const endMs = platform.nowMs() + SLICE_MS;
     let turns = 0;
-    const needs = computer.run(() => ++turns >= MOST_TURNS || platform.nowMs() >= endMs);
+    const needs = computer.run(() => ++turns >= MAX_TURNS || platform.nowMs() >= endMs);
     if (current?.pace.paused === true && !current.pace.runsFast && current.cluster.waiting.length > 0) computer.notePause();
     return needs;
   }
@@ -113,7 +113,7 @@ export class TerminalFeed {
   /** The cluster wakes only for its own events. */
   #wait(waitUs: number, { cluster, pace }: { readonly cluster: Cluster; readonly pace: Pace }): void {
     if (pace.paused || pace.runsFast) return;
-    if (pace.speed !== 'max') return this.#schedule(Math.min(Math.ceil(waitUs / 1000 / pace.speed), LONGEST_WAIT_MS), false);
+    if (pace.speed !== 'max') return this.#schedule(Math.min(Math.ceil(waitUs / 1000 / pace.speed), MAX_WAIT_MS), false);
     const runOn = (): void => void (cluster.idle && pace.runFast(cluster.nowUs + Math.min(waitUs, IDLE_STEP.us), () => false));
     this.#schedule(IDLE_STEP.everyMs, false, runOn);
   }

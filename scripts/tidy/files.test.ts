@@ -58,6 +58,12 @@ describe('files', () => {
     expect(odd.map(({ file }) => file)).toEqual([]);
   });
 
+  test('limits are named MAX_ and MIN_, and private members begin with #', () => {
+    // The language has no # for constructors, and Lit's decorators do not work with it.
+    const other = /(?<![.\w])(?:MOST|LONGEST|LARGEST|LEAST|SHORTEST)_[A-Z]|^\s*private (?!constructor\()/m;
+    expect(sources.filter(({ text }) => other.test(codeOnly(text))).map(({ file }) => file)).toEqual([]);
+  });
+
   test('no file is longer than 600 lines, and 90 % are shorter than 400', () => {
     const long = sources.filter(({ text }) => lines(text) > 600);
     expect(long.map(({ file, text }) => `${file}: ${lines(text)}`)).toEqual([]);

@@ -50,9 +50,9 @@ type Inputs = readonly [Operand, Operand, Operand];
 type Rule = (inputs: Inputs, overload: Overload) => Estimate | undefined;
 
 const AUTHORIZATION_COST = 350_000;
-const LONGEST_ADDRESS = 16;
-const LONGEST_FORMAT_NAME = 64;
-const LONGEST_FORMAT_PATTERN = 128;
+const MAX_ADDRESS = 16;
+const MAX_FORMAT_NAME = 64;
+const MAX_FORMAT_PATTERN = 128;
 const FIXED_SIZE_TYPES = /^(?:net\.(?:IP|CIDR)|kubernetes\.(?:Quantity|Semver|authorization\.\w+))$/;
 
 const reads: Rule = ([text]) => ({ cost: characters(text.size.max) });
@@ -67,7 +67,7 @@ const equals: Rule = (inputs, overload) => {
   const [left, right] = inputs;
   const name = sameType(left.type, right.type) ? left.type.name : '';
   if (FIXED_SIZE_TYPES.test(name)) return { cost: 1 };
-  if (name === 'kubernetes.NamedFormat') return { cost: characters(LONGEST_FORMAT_NAME) };
+  if (name === 'kubernetes.NamedFormat') return { cost: characters(MAX_FORMAT_NAME) };
   if (name === 'kubernetes.URL') return { cost: characters(right.size === UNKNOWN ? 1 : right.size.max) };
   return compares(inputs, overload);
 };
@@ -107,7 +107,7 @@ const joins: Rule = (inputs) => {
 
 function containsAddress(more: number): Rule {
   return ([, other], overload) => ({
-    cost: characters(2 * LONGEST_ADDRESS) + more + (takesText(overload, 1) ? characters(other.size.max) : 0),
+    cost: characters(2 * MAX_ADDRESS) + more + (takesText(overload, 1) ? characters(other.size.max) : 0),
   });
 }
 
@@ -140,8 +140,8 @@ const BY_NAMES: Readonly<Record<string, Rule>> = {
   ip: (inputs, overload) => (overload.isMember ? undefined : reads(inputs, overload)),
   'ip.isCanonical': ([text]) => ({ cost: characters(text.size.max * 2) }),
   containsIP: containsAddress(0),
-  containsCIDR: containsAddress(characters(LONGEST_ADDRESS) + 1),
-  validate: ([, text]) => ({ cost: characters(text.size.max) * (LONGEST_FORMAT_PATTERN / 4) }),
+  containsCIDR: containsAddress(characters(MAX_ADDRESS) + 1),
+  validate: ([, text]) => ({ cost: characters(text.size.max) * (MAX_FORMAT_PATTERN / 4) }),
   'sets.contains sets.intersects': comparesSets(1),
   'sets.equivalent': comparesSets(2),
   check: () => ({ cost: AUTHORIZATION_COST }),

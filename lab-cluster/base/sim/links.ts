@@ -16,7 +16,7 @@ export interface LinkDefect {
 /** TCP sends a lost packet again after this time, and doubles it for each further attempt. */
 const RETRANSMISSION_US = 200_000;
 /** Simplified: the attempt after these always arrives, 25 s late. */
-const MOST_RETRANSMISSIONS = 7;
+const MAX_RETRANSMISSIONS = 7;
 /** After this time, the connections over a link that is cut in one direction have ended, and no handshake succeeds. */
 const ONE_WAY_US = 45_000_000;
 
@@ -58,7 +58,7 @@ export class Links {
   lateUs(a: string, b: string, rng: Rng): Micros {
     let lateUs = this.#between(a, b).reduce((sum, { delayUs = 0 }) => sum + delayUs, 0);
     const loss = this.loss(a, b);
-    for (let lost = 0; loss > 0 && lost < MOST_RETRANSMISSIONS && rng.unit() < loss; lost++) lateUs += RETRANSMISSION_US << lost;
+    for (let lost = 0; loss > 0 && lost < MAX_RETRANSMISSIONS && rng.unit() < loss; lost++) lateUs += RETRANSMISSION_US << lost;
     return lateUs;
   }
 

@@ -52,7 +52,7 @@ const FIRST_PORT = 1024;
 const PORT_COUNT = 65536 - FIRST_PORT;
 
 /** Limit for nested jumps. Deeper nesting means that the rules jump in a circle, which is a bug in the component that wrote them. */
-const DEEPEST = 32;
+const MAX_DEPTH = 32;
 
 /** Runs the packet through a built-in chain. A missing chain accepts it. */
 export function evaluate(ruleset: Ruleset, table: TableName, chain: string, packet: Packet, host: RuleHost): TableVerdict {
@@ -75,7 +75,7 @@ class TableWalk {
 
   /** Returns 'return' when the packet reached the end of the chain or a RETURN rule. */
   chain(name: string, depth: number): 'accept' | 'drop' | 'reject' | 'return' {
-    if (depth > DEEPEST) throw new Error(`packet rules jump in a circle through ${name}`);
+    if (depth > MAX_DEPTH) throw new Error(`packet rules jump in a circle through ${name}`);
     for (const rule of this.#chains.get(name)?.rules ?? []) {
       if (!this.#try(name, rule) || rule.target === undefined) continue;
       const end = this.#act(this.#chosen(rule.target), depth);

@@ -35,13 +35,13 @@ export function parseYaml(text: string): YamlDocument {
 }
 
 /** No useful document has more tokens than this. Parsing them takes half a second. */
-const MOST_TOKENS = 100_000;
+const MAX_TOKENS = 100_000;
 
 /** True if a document has so many tokens that reading it would take too long. A long text alone is only one token. */
 export function isTooDense(text: string): boolean {
-  if (text.length <= MOST_TOKENS) return false;
+  if (text.length <= MAX_TOKENS) return false;
   let tokens = 0;
-  for (const _ of new Lexer().lex(text)) if (++tokens > MOST_TOKENS) return true;
+  for (const _ of new Lexer().lex(text)) if (++tokens > MAX_TOKENS) return true;
   return false;
 }
 

@@ -4,16 +4,16 @@ import path from 'node:path';
 import { type FileRole, roleOf } from './file-role.ts';
 
 /** Public install manifests have up to 4 MB. */
-const MOST_FILE_BYTES = 32_000_000;
+const MAX_FILE_BYTES = 32_000_000;
 
 /** `-` is standard input. Throws if the file is too large, without reading all of it. */
 export function readText(file: string): string {
   const descriptor = file === '-' ? 0 : openSync(file, 'r');
   try {
     const facts = fstatSync(descriptor);
-    const bytes = !facts.isFile() ? readStream(descriptor) : facts.size > MOST_FILE_BYTES ? undefined : readFileSync(descriptor);
+    const bytes = !facts.isFile() ? readStream(descriptor) : facts.size > MAX_FILE_BYTES ? undefined : readFileSync(descriptor);
     if (bytes === undefined)
-      throw new Error(`it is larger than the limit of ${MOST_FILE_BYTES / 1_000_000} MB. Split it into several files`);
+      throw new Error(`it is larger than the limit of ${MAX_FILE_BYTES / 1_000_000} MB. Split it into several files`);
     return decodeText(bytes);
   } finally {
     if (file !== '-') closeSync(descriptor);
@@ -22,7 +22,7 @@ export function readText(file: string): string {
 
 /** Reads a pipe or device, whose size is not known. Undefined if it is too large. */
 function readStream(descriptor: number): Uint8Array | undefined {
-  const bytes = Buffer.allocUnsafe(MOST_FILE_BYTES + 1);
+  const bytes = Buffer.allocUnsafe(MAX_FILE_BYTES + 1);
   for (let length = 0; length < bytes.length; ) {
     const count = readPart(descriptor, bytes.subarray(length));
     if (count === 0) return bytes.subarray(0, length);

@@ -19,7 +19,7 @@ export interface Backup {
 export const BACKUPS = 'etcd backups';
 
 const SLOT = 'backups';
-const MOST_BACKUPS = 50;
+const MAX_BACKUPS = 50;
 const LAST_KEY = '\uffff';
 
 export function backupsOf({ kernel }: Pick<World, 'kernel'>): readonly Backup[] {
@@ -40,7 +40,7 @@ export function backupProblem(world: World, name: string): string | undefined {
   const backups = backupsOf(world);
   if (!/^\w[\w.-]{0,62}$/.test(name)) return `the name of a backup has up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
   if (backups.some((backup) => backup.name === name)) return `a backup is named "${name}" already`;
-  if (backups.length >= MOST_BACKUPS) return `the cluster has ${MOST_BACKUPS} backups, which is the limit`;
+  if (backups.length >= MAX_BACKUPS) return `the cluster has ${MAX_BACKUPS} backups, which is the limit`;
   return instancesOf(world, 'etcd').some(({ up }) => up) ? undefined : 'no member of etcd runs, so none can give a backup';
 }
 

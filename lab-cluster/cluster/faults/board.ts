@@ -41,7 +41,7 @@ const MACHINE_FAULTS: Readonly<Partial<Record<MachineChange, string>>> = {
 };
 const MACHINE_REPAIRS: typeof MACHINE_FAULTS = { switchOn: 'switch-off', plugIn: 'unplug', freeDisk: 'fill-disk' };
 /** Older faults that are over lose their report. */
-const MOST_RECORDS = 200;
+const MAX_RECORDS = 200;
 
 export class FaultBoard {
   readonly world: World;
@@ -149,7 +149,7 @@ export class FaultBoard {
   #begin(planned: Planned, ctx: Context): true {
     const { kernel, switches } = this.world;
     const record = { ...planned, id: ++this.#count, beganUs: kernel.nowUs, forecast: forecastOf(planned), endedUs: undefined };
-    const oldest = this.#records.length < MOST_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
+    const oldest = this.#records.length < MAX_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
     this.#records = [...this.#records.filter((each) => each !== oldest), record];
     this.#reverses.set(record, planned.plan.begin(ctx));
     switches.lifeCount++;

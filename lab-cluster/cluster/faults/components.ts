@@ -12,7 +12,7 @@ export interface ComponentOutcome {
   readonly isSupervised: boolean;
 }
 
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 /** Throws an error if the process does not exist, or cannot be started. */
 export function setComponent(
@@ -46,5 +46,5 @@ function suggestion(process: string, names: readonly string[]): string {
   if (instances.length > 1) return `Name one of its instances: ${instances.join(', ')}`;
   const near = names.find((name) => name.startsWith(`${process}/`) || name === `kube-${process}`) ?? nearestName(process, names);
   if (near !== undefined) return `Did you mean ${near}?`;
-  return `The cluster has ${names.slice(0, MOST_LISTED).join(', ')}${names.length > MOST_LISTED ? ' and more' : ''}`;
+  return `The cluster has ${names.slice(0, MAX_LISTED).join(', ')}${names.length > MAX_LISTED ? ' and more' : ''}`;
 }

@@ -20,7 +20,7 @@ export interface Planned {
   readonly plan: Plan;
 }
 
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 /** Returns a sentence if the order has an error, or if the fault is impossible now. */
 export function planOrder(world: World, order: FaultOrder, active: readonly (Planned & { readonly id: number })[]): Planned | string {
@@ -29,7 +29,7 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   const targets = kind.targets(world);
   const target = order.target?.replace(/^(?:no|nodes?)\//, '') ?? (targets.length === 1 ? targets[0] : undefined);
   if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
-  if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MOST_LISTED)}`;
+  if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MAX_LISTED)}`;
   if (!targets.includes(target)) return `"${target}" is no target of ${kind.name}. ${suggestion(target, targets)}`;
   const values = valuesOf(world, kind, target, order.parameters ?? {});
   if (typeof values === 'string') return values;
@@ -60,12 +60,12 @@ function valuesOf(world: World, kind: FaultKind, target: string, given: Values):
   for (const { name, rule, choices } of parameters) {
     const value = given[name];
     if (value === undefined || (rule?.holds(value) ?? choices(world, target).includes(value))) continue;
-    return `"${name}" of ${kind.name} must be ${rule?.words ?? `one of ${listed(choices(world, target), MOST_LISTED)}`}, not "${value}"`;
+    return `"${name}" of ${kind.name} must be ${rule?.words ?? `one of ${listed(choices(world, target), MAX_LISTED)}`}, not "${value}"`;
   }
   return Object.fromEntries(parameters.map((parameter) => [parameter.name, given[parameter.name] ?? parameter.default]));
 }
 
 function suggestion(name: string, names: readonly string[]): string {
   const near = names.find((each) => each.startsWith(`${name}/`) || each === `kube-${name}`) ?? nearestName(name, names);
-  return `${near === undefined ? '' : `Did you mean ${near}? `}Its targets are ${listed(names, MOST_LISTED)}`;
+  return `${near === undefined ? '' : `Did you mean ${near}? `}Its targets are ${listed(names, MAX_LISTED)}`;
 }

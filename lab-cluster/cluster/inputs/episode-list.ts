@@ -5,7 +5,7 @@ import type { SentFile } from '../view/file-episode.ts';
 import { NewestEntries } from '../newest-entries.ts';
 
 /** No view shows more episodes, and the trace has dropped most of the older ones. */
-const MOST_EPISODES = 5_000;
+const MAX_EPISODES = 5_000;
 
 export interface ListedEpisode {
   readonly root: SpanId;
@@ -14,7 +14,7 @@ export interface ListedEpisode {
 }
 
 export class EpisodeList {
-  readonly #entries = new NewestEntries<ListedEpisode>(MOST_EPISODES);
+  readonly #entries = new NewestEntries<ListedEpisode>(MAX_EPISODES);
   #newestFile: { readonly entry: ListedEpisode; readonly id: number; readonly roots: SpanId[] } | undefined;
 
   push(root: SpanId, file?: FileMark): void {

@@ -15,7 +15,7 @@ export const ADMIN: UserInfo = { name: 'kubernetes-admin', groups: ['kubeadm:clu
 const SERVER = 'kube-apiserver:6443';
 
 /** The name in a longer JSON text is not worth the time to find it. */
-const LONGEST_NAMED_BODY = 16_384;
+const MAX_NAMED_BODY = 16_384;
 
 const VERBS = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' } as const;
 
@@ -183,7 +183,7 @@ export function describeRequest({ method, path, headers }: ApiRequest): string {
 }
 
 function nameIn(body: unknown): string[] {
-  if (typeof body === 'string') return body.length <= LONGEST_NAMED_BODY && body.startsWith('{') ? nameIn(parsed(body)) : [];
+  if (typeof body === 'string') return body.length <= MAX_NAMED_BODY && body.startsWith('{') ? nameIn(parsed(body)) : [];
   const metadata = (body as { readonly metadata?: { readonly name?: unknown; readonly generateName?: unknown } } | undefined)?.metadata;
   if (typeof metadata?.name === 'string') return [metadata.name];
   return typeof metadata?.generateName === 'string' ? [`${metadata.generateName}*`] : [];

@@ -10,7 +10,7 @@ export interface KeptRevision {
   readonly timeUs: Micros;
 }
 
-const MOST_KEYFRAMES = 256;
+const MAX_KEYFRAMES = 256;
 /** Each thinning turns this part of the complete revisions into this many keyframes. */
 const THINNED_PART = 1 / 3;
 const NEW_KEYFRAMES = 32;
@@ -114,7 +114,7 @@ export class ArchiveSegment {
     const step = Math.ceil(thinned / NEW_KEYFRAMES);
     const places: number[] = [];
     for (let at = 0; at < firstComplete; at += at < this.#keyframes ? 1 : step) places.push(at);
-    let bytes = this.#keep(this.#spread(places, complete === 0 ? places.length >> 1 : MOST_KEYFRAMES), firstComplete);
+    let bytes = this.#keep(this.#spread(places, complete === 0 ? places.length >> 1 : MAX_KEYFRAMES), firstComplete);
     while (bytes > keyframeBytes && this.#keyframes > 0) {
       const all = Array.from({ length: this.#keyframes }, (_, at) => at);
       bytes = this.#keep(this.#spread(all, Math.floor(all.length * Math.max(0.5, (0.9 * keyframeBytes) / bytes))), this.#keyframes);

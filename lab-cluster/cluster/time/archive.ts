@@ -7,7 +7,7 @@ import { ArchiveSegment, type KeptRevision } from './archive-segment.ts';
 
 /** The range of all keys that observers and the API server use. */
 export const ALL_KEYS = ['\0', '\u{ffff}'] as const;
-const MOST_SEGMENTS = 32;
+const MAX_SEGMENTS = 32;
 const KEYFRAME_SHARE = 1 / 3;
 /** A thinning visits every version. So it frees a good part of the budget. */
 const SHARE_AFTER_THINNING = 0.85;
@@ -91,7 +91,7 @@ export class Archive {
     this.#generation = store.generation;
     const timeUs = isFirst ? (store.timeOf(revision) ?? nowUs) : nowUs;
     this.#segments.push(new ArchiveSegment(range.value.items, { revision, timeUs }));
-    if (this.#segments.length > MOST_SEGMENTS) this.#segments.shift();
+    if (this.#segments.length > MAX_SEGMENTS) this.#segments.shift();
     this.#count();
     this.catchUp();
   }

@@ -7,14 +7,14 @@ const DEFAULT_MEGABYTES = 256;
 /** The archive has the older ones. Without this limit, etcd would hold the versions that the archive has dropped. */
 const ETCD_REVISIONS = 10_000;
 /** Even the smallest input takes some memory. */
-const LEAST_INPUT_BYTES = 256;
+const MIN_INPUT_BYTES = 256;
 
 type HistoryLimits = Pick<ClusterOptions, 'inputLimit' | 'archiveBytes' | 'etcdHistoryLimit' | 'compactionIntervalMs'>;
 
 export function historyLimits(megabytes = DEFAULT_MEGABYTES): HistoryLimits {
   const bytes = (megabytes * 1024 * 1024) / 2;
   return {
-    inputLimit: { count: Math.floor(bytes / LEAST_INPUT_BYTES), bytes },
+    inputLimit: { count: Math.floor(bytes / MIN_INPUT_BYTES), bytes },
     archiveBytes: bytes,
     etcdHistoryLimit: ETCD_REVISIONS,
     compactionIntervalMs: COMPACTION_INTERVAL_MS,

@@ -37,8 +37,8 @@ export interface ImportPlan {
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicationcontrollers', 'jobs', 'cronjobs', 'pods'];
 /** These could reject objects that the other cluster admitted before it had them. */
 const RESTRICTIONS = ['resourcequotas', 'limitranges', 'validatingadmissionpolicybindings'];
-const MOST_OWNER_LEVELS = 8;
-const MOST_LIST_LEVELS = 4;
+const MAX_OWNER_LEVELS = 8;
+const MAX_LIST_LEVELS = 4;
 
 /** Throws an error if the text cannot be read, or has no objects. */
 export function planImport(text: string, source: string, store: StoreObserver): ImportPlan {
@@ -97,7 +97,7 @@ function remember(file: Map<string, Source>, source: Source): Source {
 
 /** The items of a PodList from the API have neither kind nor apiVersion. */
 function itemsOf(value: unknown, level: number): readonly unknown[] {
-  if (!isPlainObject(value) || typeof value['kind'] !== 'string' || !value['kind'].endsWith('List') || level > MOST_LIST_LEVELS)
+  if (!isPlainObject(value) || typeof value['kind'] !== 'string' || !value['kind'].endsWith('List') || level > MAX_LIST_LEVELS)
     return [value];
   const type = value['kind'] === 'List' ? {} : { apiVersion: value['apiVersion'], kind: value['kind'].slice(0, -4) };
   const items = Array.isArray(value['items']) ? (value['items'] as unknown[]) : [];
@@ -150,7 +150,7 @@ function wavesOf(planned: readonly PlannedObject[]): readonly (readonly PlannedO
   const byPath = new Map(planned.map((each) => [each.path, each]));
   const known = new Map<PlannedObject, number>();
   const waveOf = (each: PlannedObject, level: number): number => {
-    const owners = level >= MOST_OWNER_LEVELS ? [] : each.owners.flatMap(({ path }) => byPath.get(path) ?? []);
+    const owners = level >= MAX_OWNER_LEVELS ? [] : each.owners.flatMap(({ path }) => byPath.get(path) ?? []);
     if (!known.has(each)) known.set(each, Math.max(ownWave(each), ...owners.map((owner) => waveOf(owner, level + 1) + 1)));
     return known.get(each) as number;
   };

@@ -9,7 +9,7 @@ import { packetAction } from '../inputs/packet-action.ts';
 import type { Place } from './replay.ts';
 import type { SavedState } from '../saved/saved-state.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
-import { MOST_SESSION_BYTES } from './session-limits.ts';
+import { MAX_SESSION_BYTES } from './session-limits.ts';
 import { RELEASE } from '../../base/release.ts';
 
 const FORMAT = 1;
@@ -40,7 +40,7 @@ export interface Recording {
   readonly bookmarks: readonly SessionBookmark[];
 }
 
-export interface Session {
+export interface SessionFile {
   readonly release: string;
   /** The date in the cluster when it was saved. */
   readonly dateMs: number;
@@ -87,16 +87,16 @@ export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: r
     if (fits(text)) return { ...facts, text, inputs: inputs.length };
   }
   const text = textWith(whyNoInputs);
-  if (!fits(text)) throw new Error(`the cluster is too large for a session file, which holds ${MOST_SESSION_BYTES >> 20} MiB`);
+  if (!fits(text)) throw new Error(`the cluster is too large for a session file, which holds ${MAX_SESSION_BYTES >> 20} MiB`);
   return { ...facts, text, inputs: 0, whyNoInputs };
 }
 
 /** Characters outside ASCII take up to three bytes each. */
 function fits(text: string): boolean {
-  if (text.length * 3 <= MOST_SESSION_BYTES) return true;
+  if (text.length * 3 <= MAX_SESSION_BYTES) return true;
   let bytes = text.length;
   for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 127) bytes += 2;
-  return bytes <= MOST_SESSION_BYTES;
+  return bytes <= MAX_SESSION_BYTES;
 }
 
 /** An input as plain data. Undefined if it is code. */
@@ -106,7 +106,7 @@ export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly u
 }
 
 /** Throws an error with a sentence for users. It reads the recording only if this release wrote it. */
-export function readSession(text: string): Session {
+export function readSession(text: string): SessionFile {
   const file = parse(text);
   if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is no session file of kubelab');
   const { format, release, dateMs, options, state, recording } = file;

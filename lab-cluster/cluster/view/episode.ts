@@ -34,7 +34,7 @@ export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: n
 }
 
 /** A longer chain of causes loses its oldest steps. */
-const MOST_CAUSES = 120;
+const MAX_CAUSES = 120;
 
 /**
  * The episode around a step that is no input: the chain of its causes, the step, and all that it caused. Heartbeats may be among the
@@ -48,7 +48,7 @@ export function episodeAround(
   catalog: Catalog,
 ): Episode {
   const causes: SpanRow[] = [];
-  for (let cause = span(step.cause); cause !== undefined && causes.length < MOST_CAUSES; cause = span(cause.cause)) causes.unshift(cause);
+  for (let cause = span(step.cause); cause !== undefined && causes.length < MAX_CAUSES; cause = span(cause.cause)) causes.unshift(cause);
   const effects = collectEpisode(step, asForeground(later), limit, catalog);
   const spans = [...asForeground([...causes, ...effects.spans])];
   const [first = step] = spans;

@@ -8,7 +8,7 @@ import { actorTitle, objectTitle, parseObject } from './titles.ts';
 const ACTOR_WIDTH = 24;
 /** Steps that are further apart have separate lines, so that the lines stay in the order of time. */
 const MERGED_WITHIN_US = 1_000_000;
-const MOST_REVISIONS = 4;
+const MAX_REVISIONS = 4;
 
 interface Line {
   readonly span: SpanRow;
@@ -131,7 +131,7 @@ function routeText({ revisions, isRejected }: Writes): string {
   const last = revisions.at(-1);
   const text = revisions.length === 1 ? `revision ${first}` : `revisions ${first}${rest.join('')} and ${last}`;
   // Other steps wrote revisions in between.
-  return ` → API server → etcd, ${revisions.length > MOST_REVISIONS ? `${revisions.length} revisions from ${first} to ${last}` : text}`;
+  return ` → API server → etcd, ${revisions.length > MAX_REVISIONS ? `${revisions.length} revisions from ${first} to ${last}` : text}`;
 }
 
 /** ` (also on node-1 and node-3)`, or ` (2 more times)` for steps of the same component. */

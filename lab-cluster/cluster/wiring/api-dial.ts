@@ -5,7 +5,7 @@ import {
   type DialRequest,
   hostWithPort,
   isComputer,
-  MOST_ANSWER_BYTES,
+  MAX_ANSWER_BYTES,
   TIMED_OUT,
   TOO_LARGE,
 } from '../../components/apiserver/webhooks/dial.ts';
@@ -60,6 +60,6 @@ function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held
   const length = body === '' ? [] : [['Content-Length', String(body.length)] as const];
   const isUpgrade = request.headers.some(([name]) => name.toLowerCase() === 'upgrade');
   const headers = [...request.headers, ...length, ['Connection', isUpgrade ? 'Upgrade' : 'close'] as const];
-  const answer = yield* proxiedAnswer(sim, connection, { ...request, headers }, ctx, MOST_ANSWER_BYTES + 1);
-  return answer.ok && answer.body.length > MOST_ANSWER_BYTES ? fail(TOO_LARGE) : answer;
+  const answer = yield* proxiedAnswer(sim, connection, { ...request, headers }, ctx, MAX_ANSWER_BYTES + 1);
+  return answer.ok && answer.body.length > MAX_ANSWER_BYTES ? fail(TOO_LARGE) : answer;
 }

@@ -13,8 +13,8 @@ export interface ControlPlaneChange {
 }
 
 /** etcd's documentation advises against more members. */
-const MOST_NODES = 7;
-const NODE_NAMES = Array.from({ length: MOST_NODES }, (_, index) => controlPlaneName(index + 1));
+const MAX_NODES = 7;
+const NODE_NAMES = Array.from({ length: MAX_NODES }, (_, index) => controlPlaneName(index + 1));
 
 /** Begins the change and returns the name of the node. Without `remove`, it adds one. Throws an error with the reason for a refusal. */
 export function changeControlPlane(
@@ -40,7 +40,7 @@ export function refusalOf(sources: NetworkSources, { change, node }: ControlPlan
 function refusalToAdd(sources: NetworkSources, node: string): string | undefined {
   const { etcd, controlPlane } = sources.machines;
   const free = freeNames(sources);
-  if (free.length === 0) return `the cluster has ${MOST_NODES} control-plane nodes, which is the limit`;
+  if (free.length === 0) return `the cluster has ${MAX_NODES} control-plane nodes, which is the limit`;
   if (!free.includes(node)) return `a new control-plane node takes one of the names ${free.join(', ')}`;
   const [absent] = etcd.filter((machine) => !hasMember(sources, machine));
   const lost = quorumProblem(sources, etcd);

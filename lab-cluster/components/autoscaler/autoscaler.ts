@@ -34,7 +34,7 @@ const NEW_POD_US = 2 * SECOND_US;
 /** --scale-down-unneeded-time and --scale-down-delay-after-add */
 const UNNEEDED_US = 600 * SECOND_US;
 /** --max-empty-bulk-delete */
-const MOST_AT_ONCE = 10;
+const MAX_AT_ONCE = 10;
 
 export function startAutoscaler(sim: Sim, limits: GroupLimits): void {
   const transport = createNetTransport(sim);
@@ -169,7 +169,7 @@ class Autoscaler {
     const spare = group.machines.length - this.#parts.limits.minimum;
     const due = unneeded.filter(({ node }) => nowUs - (this.#unneeded.get(node.metadata.name) ?? nowUs) >= UNNEEDED_US);
     const empty = due.filter((each) => each.pods.length === 0);
-    const chosen = empty.length > 0 ? empty.slice(0, Math.min(spare, MOST_AT_ONCE)) : due.slice(0, Math.min(spare, 1));
+    const chosen = empty.length > 0 ? empty.slice(0, Math.min(spare, MAX_AT_ONCE)) : due.slice(0, Math.min(spare, 1));
     for (const each of chosen) {
       const { name } = each.node.metadata;
       this.#removing.add(name);

@@ -5,7 +5,7 @@ import type { Result, Status } from '../../api/shared/errors/status.ts';
 import type { Draft, KubeObject } from '../../api/shared/object/object.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../../api/shared/requests/request.ts';
-import { MOST_RETRIES, throttledMs } from '../../api/shared/requests/throttling.ts';
+import { MAX_RETRIES, throttledMs } from '../../api/shared/requests/throttling.ts';
 import { sleep } from '../../base/sim/task.ts';
 import type { CallResult, Context, NetFault, Sim, SpanEnd, Task } from '../../base/sim/sim.ts';
 import type { Client, DeleteOptions, ListOptions, PatchType, Transport } from './client.ts';
@@ -42,7 +42,7 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
     const sent = yield* transport.send(stamp(request), span);
     const result = resultOf<T>(sent);
     sim.trace.end(span, spanEndOf(sent, result));
-    const waitMs = sent.ok && retries < MOST_RETRIES ? throttledMs(sent.value) : undefined;
+    const waitMs = sent.ok && retries < MAX_RETRIES ? throttledMs(sent.value) : undefined;
     if (waitMs === undefined) return result;
     yield* sleep(sim, waitMs, ctx.background);
     return yield* call(ctx, verb, object, request, retries + 1);

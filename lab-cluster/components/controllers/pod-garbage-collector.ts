@@ -28,7 +28,7 @@ const checkPeriodUs = 20_000_000;
 /** A waiting time, because the node may be created again, or the local copy of the nodes may be stale. */
 const quarantineUs = 40_000_000;
 /** The default of --terminated-pod-gc-threshold. */
-const MOST_FINISHED = 12_500;
+const MAX_FINISHED = 12_500;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 const byNode = 'node';
 /** Keys are names of nodes, and these two, which no node can have. */
@@ -69,7 +69,7 @@ function podHandlers(tools: Tools<Memory>) {
   const { memory, queue } = tools;
   const see = (pod: Pod, previous: Pod | undefined, ctx: Context): void => {
     memory.finishedPods += Number(isPodTerminal(pod)) - Number(previous !== undefined && isPodTerminal(previous));
-    if (memory.finishedPods > MOST_FINISHED) queue.add(FINISHED, ctx);
+    if (memory.finishedPods > MAX_FINISHED) queue.add(FINISHED, ctx);
     const { nodeName } = pod.spec;
     if (nodeName ? isLost(tools, nodeName) : isTerminating(pod) && !isPodTerminal(pod)) queue.add(nodeName || UNSCHEDULED, ctx);
   };
@@ -119,8 +119,8 @@ function garbageOf({ informer }: Tools<Memory>, key: string): Garbage {
   if (key === FINISHED) {
     const finished = [...informer(pods).list()].filter(isPodTerminal).sort(evictedThenOldest);
     return {
-      pods: finished.slice(0, -MOST_FINISHED),
-      saw: `${finished.length} pods have finished, and the cluster keeps ${MOST_FINISHED}`,
+      pods: finished.slice(0, -MAX_FINISHED),
+      saw: `${finished.length} pods have finished, and the cluster keeps ${MAX_FINISHED}`,
     };
   }
   if (key === UNSCHEDULED) {

@@ -13,7 +13,7 @@ const ELECTION_US = 4_000_000;
 const CATCH_UP_US = 250_000;
 
 /** With disks slower than the election timeout, each election causes the next one. */
-const MOST_FOREGROUND_ELECTIONS = 3;
+const MAX_FOREGROUND_ELECTIONS = 3;
 
 const ROLE_NAMES: Readonly<Record<Role, string>> = {
   follower: 'follower',
@@ -110,7 +110,7 @@ export class Elections {
     if (role === 'candidate' && isNew) {
       const isAsked = before.role === 'follower';
       const { span, background } = this.#causeOf(event);
-      const cause = { span, background: ++this.#elections > MOST_FOREGROUND_ELECTIONS || background };
+      const cause = { span, background: ++this.#elections > MAX_FOREGROUND_ELECTIONS || background };
       return this.#step('run for leader', cause, {
         did: `started the election of term ${term}`,
         saw: isAsked ? 'The leader asks this member to take over.' : `At least ${majority} would vote for it.`,

@@ -14,7 +14,7 @@ import { infoOf, isPeerUrl, type Member, nameOf, newMember, type RosterCommand }
 
 type Refusal = ClusterError['reason'];
 
-const MOST_LEARNERS = 1;
+const MAX_LEARNERS = 1;
 /** A learner may vote when it has this share of the leader's entries. */
 const READY_SHARE = 0.9;
 const VERBS = { memberAdd: 'add member', memberRemove: 'remove member', memberPromote: 'promote member' } as const;
@@ -50,7 +50,7 @@ function checkAddition(replica: Replica, data: EtcdData, { peerUrls, isLearner =
   if (!isLearner && voters.length > 1 && !isMajority(voters.filter(hasStarted).length, voters.length + 1)) return 'notEnoughStarted';
   if (!voters.every((voter) => isActive(replica, data, voter))) return 'unhealthy';
   if (peerUrls.some((url) => taken.includes(withoutScheme(url)))) return 'peerUrlExists';
-  if (isLearner && roster.members.length - voters.length >= MOST_LEARNERS) return 'tooManyLearners';
+  if (isLearner && roster.members.length - voters.length >= MAX_LEARNERS) return 'tooManyLearners';
   return newMember(roster, peerUrls, isLearner, replica.node.lastIndex + 1);
 }
 

@@ -10,14 +10,14 @@ import { startEtcdMember } from './member.ts';
 const ADDRESS = 'etcd-0:2379';
 const CTX: Context = { span: 0, background: false };
 
-interface Lab {
+interface Setup {
   readonly kernel: Kernel;
   readonly machine: Machine;
   readonly sim: Sim;
   readonly otherProcess: Sim;
 }
 
-function createLab(historyLimit?: number): Lab {
+function createLab(historyLimit?: number): Setup {
   const kernel = createKernel({ seed: 1 });
   const machine = kernel.machine('control-plane', '10.0.0.10');
   const sims: Sim[] = [];
@@ -34,7 +34,7 @@ function settle(kernel: Kernel): void {
 }
 
 /** Sends the requests at the same time and returns the replies in the order of the requests. */
-function send<T>(lab: Lab, requests: readonly EtcdRequest[], sim = lab.sim): CallResult<EtcdReply<T>>[] {
+function send<T>(lab: Setup, requests: readonly EtcdRequest[], sim = lab.sim): CallResult<EtcdReply<T>>[] {
   const answers: CallResult<EtcdReply<T>>[] = [];
   for (const [index, request] of requests.entries()) {
     sim.spawn(
@@ -49,7 +49,7 @@ function send<T>(lab: Lab, requests: readonly EtcdRequest[], sim = lab.sim): Cal
   return answers;
 }
 
-function ask<T>(lab: Lab, request: EtcdRequest): T {
+function ask<T>(lab: Setup, request: EtcdRequest): T {
   const [answer] = send<T>(lab, [request]);
   if (answer?.ok !== true || !answer.value.ok) throw new Error(JSON.stringify(answer));
   return answer.value.value;
@@ -62,7 +62,7 @@ const put = (key: string, value: unknown, lease: number | string = 0): TxnReques
 });
 
 function watch(
-  lab: Lab,
+  lab: Setup,
   startRevision: number,
 ): { frames: WatchFrame[]; causes: Context[]; events(): KeyValue[]; replies: unknown[]; closed: () => boolean; stream: Stream } {
   const frames: WatchFrame[] = [];

@@ -6,7 +6,7 @@ const wrapped = SortedBTree as unknown as { readonly default?: typeof SortedBTre
 const BTree = wrapped.default ?? SortedBTree;
 
 /** From this many keys on, a first range read sorts a list instead of filling the tree. */
-const LEAST_LISTED = 256;
+const MIN_LISTED = 256;
 
 /**
  * Finds keys by hash. It sorts new keys only when a range is read, because many more keys are added and deleted than ranges are
@@ -79,7 +79,7 @@ export class OrderedMap<V> {
   #sort(): void {
     const [keys, loaded] = [this.#unordered, this.#loaded];
     this.#unordered = [];
-    if (loaded.length === 0 && this.#order.size === 0 && keys.length >= LEAST_LISTED) {
+    if (loaded.length === 0 && this.#order.size === 0 && keys.length >= MIN_LISTED) {
       this.#loaded = [...this.#values.keys()].sort();
       this.#deletions = 0;
       return;

@@ -53,7 +53,7 @@ export interface SavedData {
 }
 
 /** Simplified: if the replaced versions of one save are larger, the oldest of them count as compacted. It keeps a start quick. */
-const MOST_HISTORY_BYTES = 4 * 1024 * 1024;
+const MAX_HISTORY_BYTES = 4 * 1024 * 1024;
 const PAST: Context = Object.freeze({ span: 0, background: true });
 
 /**
@@ -100,7 +100,7 @@ function lastTooOld(store: MvccStore, written: readonly KeyValue[]): number | un
   let bytes = 0;
   return written.findLast((version) => {
     const replaced = store.before(version);
-    return replaced !== undefined && (bytes += versionBytes(replaced)) > MOST_HISTORY_BYTES;
+    return replaced !== undefined && (bytes += versionBytes(replaced)) > MAX_HISTORY_BYTES;
   })?.modRevision;
 }
 

@@ -25,9 +25,9 @@ export interface MemberJournal {
 }
 
 const SLOT = 'etcd journal';
-const MOST_LINES = 200;
-const MOST_ROLES = 500;
-const MOST_PERIODS = 2000;
+const MAX_LINES = 200;
+const MAX_ROLES = 500;
+const MAX_PERIODS = 2000;
 /** `RestartSec` of etcd's systemd unit. */
 const RESTART_US = 5_000_000;
 
@@ -55,13 +55,13 @@ export class ServerLog {
   }
 
   #note(periods: Period[], fromUs: Micros | undefined): void {
-    if (fromUs !== undefined && periods.push({ fromUs, untilUs: this.#sim.clock.nowUs }) > MOST_PERIODS) periods.shift();
+    if (fromUs !== undefined && periods.push({ fromUs, untilUs: this.#sim.clock.nowUs }) > MAX_PERIODS) periods.shift();
   }
 
   write(level: 'info' | 'warn' | 'fatal', msg: string, fields: Readonly<Record<string, unknown>> = {}): void {
     const { calendar, nowUs } = this.#sim.clock;
     const line = JSON.stringify({ level, ts: calendar.microTimestamp(nowUs), msg, ...fields });
-    if (this.#journal.lines.push(line) > MOST_LINES) this.#journal.lines.shift();
+    if (this.#journal.lines.push(line) > MAX_LINES) this.#journal.lines.shift();
     this.#print?.(line);
   }
 
@@ -74,7 +74,7 @@ export class ServerLog {
     const last = roles.at(-1);
     this.#journal.failure = undefined;
     if (last?.role === role && last.term === term) return;
-    if (roles.push({ atUs: this.#sim.clock.nowUs, role, term }) > MOST_ROLES) roles.shift();
+    if (roles.push({ atUs: this.#sim.clock.nowUs, role, term }) > MAX_ROLES) roles.shift();
   }
 
   /** Ends the process. systemd starts it again, or the kubelet if it runs in a static pod. */

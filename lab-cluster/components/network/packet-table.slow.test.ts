@@ -37,13 +37,13 @@ const policies = {
   'internet only': { ingress: [{ from: [{ ipBlock: { cidr: '203.0.113.0/24' } }] }] },
 } as const satisfies Record<string, Partial<NetworkPolicySpec> | undefined>;
 
-interface Lab {
+interface Setup {
   readonly network: ClusterNetwork;
   readonly nodes: readonly Machine[];
 }
 
 /** Pods web-1 and web-2 run on the nodes 1 and 2. Node 3 has none. Each node has a client. */
-function lab({ mode, type, internal, external, affinity, policy }: Setting): Lab {
+function lab({ mode, type, internal, external, affinity, policy }: Setting): Setup {
   const cni = createCni();
   const pods: PolicyPod[] = [];
   const nodes = [1, 2, 3].map((number): Machine => {
@@ -125,11 +125,11 @@ function lab({ mode, type, internal, external, affinity, policy }: Setting): Lab
 type Way = 'pod on node-1' | 'pod on node-3' | 'node port of node-1' | 'node port of node-3' | 'load balancer';
 
 /** The results of many connections: the pods that answered, or how they failed. */
-function send(it: Lab, way: Way): readonly string[] {
+function send(it: Setup, way: Way): readonly string[] {
   return [...new Set(connect(it, way, 24))].sort();
 }
 
-function connect({ network }: Lab, way: Way, connections: number): readonly string[] {
+function connect({ network }: Setup, way: Way, connections: number): readonly string[] {
   const node = way.at(-1);
   const from: PacketSender = way.startsWith('pod') ? { kind: 'pod', pod: `default/client-${node}` } : { kind: 'internet' };
   const [to, port] = way.startsWith('pod') ? [CLUSTER_IP, 80] : way === 'load balancer' ? [BALANCER_IP, 80] : [`10.0.1.${node}`, NODE_PORT];

@@ -4,7 +4,7 @@ import type { RecentLists } from '../../base/sim/netfilter-walk.ts';
 
 const RECENT_SLOT = 'recent-senders';
 /** The kernel's default limit for one list (`ip_list_tot`). The oldest entry is dropped first. */
-const MOST_SENDERS = 100;
+const MAX_SENDERS = 100;
 
 /** List → sender → the time of its last packet, in microseconds. */
 type Lists = Map<string, Map<string, number>>;
@@ -22,7 +22,7 @@ export function recentSenders(machine: Machine, nowUs: number): RecentLists {
       senders.delete(address);
       senders.set(address, nowUs);
       const [oldest] = senders.keys();
-      if (senders.size > MOST_SENDERS && oldest !== undefined) senders.delete(oldest);
+      if (senders.size > MAX_SENDERS && oldest !== undefined) senders.delete(oldest);
     },
   };
 }

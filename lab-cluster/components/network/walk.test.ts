@@ -50,7 +50,7 @@ function machine(name: string, address: string): Machine {
   return { name, address, disk: new Map(), kernel: new Map() };
 }
 
-interface Lab {
+interface Setup {
   readonly network: ClusterNetwork;
   readonly machines: Readonly<Record<string, Machine>>;
   /** Writes the rules of a Service on every node, as kube-proxy does. */
@@ -61,7 +61,7 @@ interface Lab {
 }
 
 /** Three nodes with one web pod each, a load balancer, and rules on every node. */
-function lab(downUs: () => number = () => 0): Lab {
+function lab(downUs: () => number = () => 0): Setup {
   const cni = createCni();
   const nodes = [1, 2, 3].map((i) => machine(`node-${i}`, `10.0.1.${i}`));
   const cloud = machine('cloud', '198.51.100.1');
@@ -95,7 +95,7 @@ function lab(downUs: () => number = () => 0): Lab {
     unchangedUs: ({ name }) => (down.has(name) ? downUs() : Infinity),
     answers: (_, { ip, port, client }) => (listening.has(`${ip}:${port}`) ? { kind: 'open', page: `hello ${client}` } : { kind: 'closed' }),
   };
-  const sync: Lab['sync'] = (service, endpoints) => {
+  const sync: Setup['sync'] = (service, endpoints) => {
     for (const node of nodes) {
       const site = { nodeName: node.name, clusterCidr: '10.244.0.0/16' };
       const blocks = [new ServiceBlock(service, [slice(endpoints)], site), new ServiceBlock(dns, [dnsSlice], site)];
@@ -106,11 +106,11 @@ function lab(downUs: () => number = () => 0): Lab {
   return { network, machines: Object.fromEntries([...nodes, cloud].map((m) => [m.name, m])), sync, pods, down, listening };
 }
 
-function fromInternet({ network }: Lab, seed = 1, to = LB, port = 80): PacketWalk {
+function fromInternet({ network }: Setup, seed = 1, to = LB, port = 80): PacketWalk {
   return walkPacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port, protocol: 'tcp' }, createRng(seed, 'packet'));
 }
 
-function fromPod({ network }: Lab, pod: string, to: string, seed = 1): PacketWalk {
+function fromPod({ network }: Setup, pod: string, to: string, seed = 1): PacketWalk {
   return walkPacket(network, { title: 'GET /', from: { kind: 'pod', pod }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'));
 }
 

@@ -19,7 +19,7 @@ import type { PacketWalk } from './packet-walk-types.ts';
 export const INTERNET_CLIENT = '203.0.113.7';
 
 /** A packet that passes more nodes than this is in a loop. It is dropped, like a packet whose time to live expires. */
-const MOST_NODES = 6;
+const MAX_NODES = 6;
 /** Health checks of the load balancer. Providers have 8 to 30 s and two to six failures. */
 const CHECK_EVERY_US = 10_000_000;
 const CHECKS_UNTIL_UNHEALTHY = 3;
@@ -214,7 +214,7 @@ class Walk {
     if (!this.#network.isUp(machine))
       return notes.end('unroutable', `${machine.name} is down: nothing at ${machine.address} receives the packet.`);
     if (this.#isLostOnTheWayTo(machine)) return;
-    if (this.#passages.length >= MOST_NODES) return notes.end('dropped', 'The packet was sent in circles until its time to live expired.');
+    if (this.#passages.length >= MAX_NODES) return notes.end('dropped', 'The packet was sent in circles until its time to live expired.');
     const passage = passNode({ network: this.#network, rng: this.#rng, notes }, machine, { ...packet, mark: 0 }, isOwn);
     this.#passages.push(passage);
     switch (passage.next) {

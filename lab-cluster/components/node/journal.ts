@@ -14,7 +14,7 @@ export interface Service {
   readonly entries: JournalEntry[];
 }
 
-const MOST_ENTRIES = 1000;
+const MAX_ENTRIES = 1000;
 
 /** The services by name. Their logs survive their processes. */
 export function servicesOf({ kernel }: Machine): Map<string, Service> {
@@ -36,7 +36,7 @@ export function writeJournal(sim: Sim, name: string, level: 'I' | 'W' | 'E', pla
     return `${level}${month}${day} ${time}     ${KUBELET_PID} ${place}] ${message()}`;
   };
   entries.push({ atUs, text });
-  if (entries.length > MOST_ENTRIES) entries.splice(0, entries.length - MOST_ENTRIES);
+  if (entries.length > MAX_ENTRIES) entries.splice(0, entries.length - MAX_ENTRIES);
 }
 
 /** Simplified: processes of the machine itself have no real numbers. */

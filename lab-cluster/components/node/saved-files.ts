@@ -17,7 +17,7 @@ type Entry = readonly [
 export type SavedFiles = readonly Entry[];
 
 /** A disk with more on it is saved without its files, because each change would write all of them again. */
-const MOST_BYTES = 8 * 1024 * 1024;
+const MAX_BYTES = 8 * 1024 * 1024;
 
 const texts = new WeakMap<DiskVolume, { readonly changes: number; readonly text: string | undefined }>();
 
@@ -27,7 +27,7 @@ export function saveFiles(disk: ReadonlyMap<string, unknown>): string | undefine
   if (!(volume instanceof DiskVolume) || volume.changes === 0) return undefined;
   const known = texts.get(volume);
   if (known?.changes === volume.changes) return known.text;
-  const text = volume.usedBytes > MOST_BYTES ? undefined : JSON.stringify(entriesOf(volume));
+  const text = volume.usedBytes > MAX_BYTES ? undefined : JSON.stringify(entriesOf(volume));
   texts.set(volume, { changes: volume.changes, text });
   return text;
 }

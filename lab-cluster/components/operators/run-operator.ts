@@ -42,10 +42,10 @@ interface Subject {
 }
 
 const WORKERS = 4;
-const LONGEST_WAIT_MS = 30_000;
+const MAX_WAIT_MS = 30_000;
 /** A longer wait is background work, so that the cluster can be idle. */
 const FOREGROUND_MS = 4_000;
-const SHORTEST_AGAIN_MS = 1_000;
+const MIN_AGAIN_MS = 1_000;
 /** A rule whose every pass causes another one is slowed down to this rate. */
 const BUSY = { passes: 50, windowUs: 10_000_000 } as const;
 
@@ -73,7 +73,7 @@ class Operator {
     this.#options = options;
     this.#client = createClient(sim, options.transport, { name, user: options.user, userAgent: `${name}/simulated` });
     this.#recorder = createEventRecorder(sim, this.#client, { component: name });
-    this.#queue = createWorkQueue(sim, { firstMs: 50, mostMs: LONGEST_WAIT_MS });
+    this.#queue = createWorkQueue(sim, { firstMs: 50, mostMs: MAX_WAIT_MS });
     this.#objects = new WatchedObjects(sim, this.#client, (kind, key, ctx) => {
       for (const id of [idOf(kind, key), idOf(kind, '*')]) for (const reader of this.#readers.get(id) ?? []) this.#queue.add(reader, ctx);
     });
@@ -101,7 +101,7 @@ class Operator {
   /** Waits until the kind exists and may be listed, and then queues its objects. */
   *#follow(index: number, rule: Rule, name: KindName): Task<void> {
     let reported = '';
-    for (let waitMs = 500; ; waitMs = Math.min(waitMs * 2, LONGEST_WAIT_MS)) {
+    for (let waitMs = 500; ; waitMs = Math.min(waitMs * 2, MAX_WAIT_MS)) {
       const background = waitMs > FOREGROUND_MS;
       const found = yield* this.#watch({ span: this.#sim.startedBy.span, background }, name);
       if (typeof found !== 'string') {
@@ -162,9 +162,9 @@ class Operator {
       objects.forgetRefusals();
       return retry(problem, report);
     }
-    const againMs = Math.min(pass.againMs ?? Infinity, reads.missedKind ? LONGEST_WAIT_MS : Infinity);
+    const againMs = Math.min(pass.againMs ?? Infinity, reads.missedKind ? MAX_WAIT_MS : Infinity);
     if (pass.exitCode !== undefined) this.#options.exit(ctx, pass.exitCode);
-    else if (againMs < Infinity) this.#queue.addAfter(key, Math.max(againMs, SHORTEST_AGAIN_MS), ctx, 'background');
+    else if (againMs < Infinity) this.#queue.addAfter(key, Math.max(againMs, MIN_AGAIN_MS), ctx, 'background');
     return done({ ...report, decided: pass.changes.length === 0 ? 'nothing to change' : 'follow the rules of its image file' });
   }
 

@@ -34,8 +34,8 @@ export interface CycleWatcher {
   scored(node: NodeInfo, plugin: SchedulerPlugin, weighted: number): void;
 }
 
-const LEAST_FEASIBLE = 100;
-const LEAST_PERCENT = 5;
+const MIN_FEASIBLE = 100;
+const MIN_PERCENT = 5;
 const noNodes: readonly NodeInfo[] = [];
 const noState: Prepared<unknown> = { state: undefined };
 
@@ -76,9 +76,9 @@ export function decide(profile: Profile, input: CycleInput, watch?: CycleWatcher
 }
 
 /** How many feasible nodes end the search: all of up to 100, and a falling share of more. Models numFeasibleNodesToFind. */
-function enoughNodes(size: number, percentToScore = Math.max(LEAST_PERCENT, 50 - Math.floor(size / 125))): number {
-  if (size < LEAST_FEASIBLE || percentToScore >= 100) return size;
-  return Math.max(LEAST_FEASIBLE, Math.floor((size * percentToScore) / 100));
+function enoughNodes(size: number, percentToScore = Math.max(MIN_PERCENT, 50 - Math.floor(size / 125))): number {
+  if (size < MIN_FEASIBLE || percentToScore >= 100) return size;
+  return Math.max(MIN_FEASIBLE, Math.floor((size * percentToScore) / 100));
 }
 
 class Outcome {

@@ -91,13 +91,13 @@ export function domainOf(node: NodeInfo, topologyKey: string): string | undefine
 }
 
 const zones = new Map<string, string>();
-const MOST_ZONES = 1024;
+const MAX_ZONES = 1024;
 
 /** Returns the same string for equal zones, which makes them faster keys of maps. */
 function sharedZone(zone: string | undefined): string | undefined {
   if (zone === undefined) return undefined;
   const known = zones.get(zone);
-  if (known === undefined && zones.size < MOST_ZONES) zones.set(zone, zone);
+  if (known === undefined && zones.size < MAX_ZONES) zones.set(zone, zone);
   return known ?? zone;
 }
 

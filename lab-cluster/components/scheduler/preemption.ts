@@ -31,7 +31,7 @@ export type Preemption =
 const UNHELPFUL = 'Preemption is not helpful for scheduling';
 const NO_VICTIMS = 'No preemption victims found for incoming pod';
 /** So many candidates end the search, or a tenth of the nodes if that is more. */
-const LEAST_CANDIDATES = 100;
+const MIN_CANDIDATES = 100;
 /** Makes all priorities positive, so that few pods with a negative priority count less than many. */
 const PRIORITY_OFFSET = 2 ** 31;
 
@@ -52,7 +52,7 @@ export function findVictims(
   const { resolvable } = decision;
   const reasons = new Map<string, number>();
   const candidates: Candidate[] = [];
-  const enough = Math.max(LEAST_CANDIDATES, Math.floor(resolvable.length / 10));
+  const enough = Math.max(MIN_CANDIDATES, Math.floor(resolvable.length / 10));
   const offset = Math.floor(input.draw * resolvable.length);
   for (let i = 0; i < resolvable.length && !isEnough(candidates, enough); i++) {
     const node = resolvable[(offset + i) % resolvable.length] as NodeInfo;

@@ -14,9 +14,9 @@ export interface FeasibleNodes {
 }
 
 /** In smaller clusters, a decision is fast enough. */
-const LEAST_NODES = 100;
+const MIN_NODES = 100;
 /** Limits the memory. Pods of many Deployments have equal needs. */
-const MOST_TEMPLATES = 8;
+const MAX_TEMPLATES = 8;
 
 /** Arrays by the node's index in the snapshot, because a loop over thousands of objects would be slower. */
 export class TemplateMemo {
@@ -70,14 +70,13 @@ export class TemplateMemos {
 
   /** Undefined if the decision must look at every node anew. */
   memoFor({ schedulerName }: Profile, { snapshot, pod }: CycleInput): TemplateMemo | undefined {
-    if (snapshot.size < LEAST_NODES || snapshot.nominated.size > 0 || pod.hostPorts.length > 0 || pod.others !== undefined)
-      return undefined;
+    if (snapshot.size < MIN_NODES || snapshot.nominated.size > 0 || pod.hostPorts.length > 0 || pod.others !== undefined) return undefined;
     const key = `${schedulerName} ${needsOf(pod)}`;
     let memo = this.#memos.get(key);
     if (memo !== undefined) return memo;
     memo = new TemplateMemo();
     const [oldest] = this.#memos.keys();
-    if (this.#memos.size >= MOST_TEMPLATES && oldest !== undefined) this.#memos.delete(oldest);
+    if (this.#memos.size >= MAX_TEMPLATES && oldest !== undefined) this.#memos.delete(oldest);
     this.#memos.set(key, memo);
     return memo;
   }

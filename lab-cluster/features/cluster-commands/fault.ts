@@ -3,7 +3,7 @@ import type { FaultKindRow, FaultRequest, FaultRow } from '../../cluster/faults/
 import type { FaultArguments } from './arguments.ts';
 import { type Asking, call, type Printed } from './questions.ts';
 
-const MOST_TARGETS = 30;
+const MAX_TARGETS = 30;
 
 export function* fault({ request }: FaultArguments): Asking<Printed> {
   const { kinds, faults, backup, note, staying } = yield* call('setFault', request);
@@ -62,7 +62,7 @@ function listLines(
 
 function kindLines({ name, summary, targets, parameters }: FaultKindRow): readonly string[] {
   const some = (names: readonly string[]): string =>
-    `${names.slice(0, MOST_TARGETS).join(', ')}${names.length > MOST_TARGETS ? ' and more' : ''}`;
+    `${names.slice(0, MAX_TARGETS).join(', ')}${names.length > MAX_TARGETS ? ' and more' : ''}`;
   return [
     `${name}: ${summary}`,
     `  Targets: ${some(targets) || 'none'}`,

@@ -11,7 +11,7 @@ const WEB_CLIENTS = new Set(['curl', 'wget', 'nc']);
 const CLUSTER_CLIENTS = new Set(['kubectl', 'kubelab', 'ssh', 'crictl', 'etcdctl', 'etcdutl']);
 /** With these arguments, kubectl prints what a file of the user says. */
 const PRINTS_FILE = /^(?:--dry-run|--local|config$|kustomize$)|-file(?:=|$)/;
-const MOST_INPUT_BYTES = 4096;
+const MAX_INPUT_BYTES = 4096;
 
 /** A client of the cluster also reports what it prints, wherever that goes. Other tools stay as they are. */
 export function reportingAnswers(tool: Tool, link: ComputerLink): Tool {
@@ -60,7 +60,7 @@ function listenTo(process: Process, program: string, link: ComputerLink): void {
   };
   process.read = function* (maxBytes) {
     const bytes = yield* read(maxBytes);
-    input = (input + bytes).slice(-MOST_INPUT_BYTES);
+    input = (input + bytes).slice(-MAX_INPUT_BYTES);
     tell('', 'output');
     return bytes;
   };
@@ -72,7 +72,7 @@ function isForwarding({ system }: Process): boolean {
 }
 
 function commandOf(process: Process | undefined): string {
-  return toText(`${process?.argv.slice(1).join(' ').slice(0, MOST_INPUT_BYTES) ?? ''}\n`);
+  return toText(`${process?.argv.slice(1).join(' ').slice(0, MAX_INPUT_BYTES) ?? ''}\n`);
 }
 
 function report(link: ComputerLink, answer: Answer): void {

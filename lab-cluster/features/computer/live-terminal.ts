@@ -21,7 +21,7 @@ export interface TerminalOwner {
 }
 
 /** A program that has printed this much waits until it is sent. */
-const MOST_UNSENT_BYTES = 16_384;
+const MAX_UNSENT_BYTES = 16_384;
 const ROOT_USER = { uid: 0, gid: 0, groups: [] } as const;
 const CTRL_C = '\x03';
 /** Ctrl-E and Ctrl-U: they erase what the user has begun to type. */
@@ -64,7 +64,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   }
 
   get isFull(): boolean {
-    return this.#screen.unsent.length > MOST_UNSENT_BYTES;
+    return this.#screen.unsent.length > MAX_UNSENT_BYTES;
   }
 
   override *write(bytes: Bytes): Task<Attempt<number>> {

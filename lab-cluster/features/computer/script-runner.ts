@@ -37,7 +37,7 @@ export interface ScriptRunnerOptions {
 const WORKSPACE = '/workspace';
 const TIMED_OUT = 124;
 const LIMIT_MS = 1_800_000;
-const MOST_OUTPUT_BYTES = 8_000_000;
+const MAX_OUTPUT_BYTES = 8_000_000;
 
 export class ScriptRunner {
   readonly #cluster: Cluster;
@@ -110,7 +110,7 @@ export class ScriptRunner {
     const endUs = this.#cluster.nowUs + limitMs * 1000;
     let reason: string | undefined;
     while (exitCode === undefined && reason === undefined) {
-      reason = written.output.length > MOST_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
+      reason = written.output.length > MAX_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
       if (reason === undefined && !this.#step(endUs)) reason = `ran for ${limitMs / 1000} simulated seconds`;
     }
     if (exitCode === undefined) {

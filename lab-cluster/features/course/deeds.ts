@@ -20,25 +20,25 @@ type Done =
 export type Deed = Done & { readonly eventCount: number };
 
 /** Older deeds of a task are forgotten. */
-const MOST_DEEDS = 2_000;
+const MAX_DEEDS = 2_000;
 /** Of output, of answers and of sent objects, each. */
-const MOST_TEXT = 64 * 1024;
-const LONGEST_BODY = 4096;
+const MAX_TEXT = 64 * 1024;
+const MAX_BODY = 4096;
 
 /** The deeds after one more. Text that continues the last deed joins it, so that a long output displaces no requests. */
 export function withDeed(deeds: readonly Deed[], deed: Deed): readonly Deed[] {
   const last = deeds.at(-1);
   const isJoined = 'text' in deed && last !== undefined && 'text' in last && headOf(last) === headOf(deed);
   const text = 'text' in deed ? (isJoined ? last.text : '') + deed.text.replaceAll('\r\n', '\n') : '';
-  const kept = deeds.slice(-MOST_DEEDS, isJoined ? -1 : undefined);
+  const kept = deeds.slice(-MAX_DEEDS, isJoined ? -1 : undefined);
   let length = 0;
-  const tooOld = kept.findLastIndex((each) => each.type === deed.type && lengthOf(each) > 0 && (length += lengthOf(each)) > MOST_TEXT);
+  const tooOld = kept.findLastIndex((each) => each.type === deed.type && lengthOf(each) > 0 && (length += lengthOf(each)) > MAX_TEXT);
   const isOld = (each: Deed, index: number): boolean => index <= tooOld && each.type === deed.type && lengthOf(each) > 0;
   const withoutText = (each: Deed): Deed | undefined => (each.type === 'request' ? { ...each, body: '' } : undefined);
   const newer =
     tooOld < 0 ? kept : kept.map((each, index) => (isOld(each, index) ? withoutText(each) : each)).filter((each) => each !== undefined);
-  if (deed.type === 'request') return [...newer, { ...deed, body: deed.body?.slice(0, LONGEST_BODY) ?? '' }];
-  return [...newer, 'text' in deed ? { ...deed, text: text.slice(-MOST_TEXT) } : deed];
+  if (deed.type === 'request') return [...newer, { ...deed, body: deed.body?.slice(0, MAX_BODY) ?? '' }];
+  return [...newer, 'text' in deed ? { ...deed, text: text.slice(-MAX_TEXT) } : deed];
 }
 
 function headOf(deed: Deed): string {

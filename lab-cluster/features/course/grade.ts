@@ -26,7 +26,7 @@ interface TaskResult {
   readonly isLeftOut: boolean;
 }
 
-const MOST_OUTPUT = 20_000;
+const MAX_OUTPUT = 20_000;
 /** How long a learner watches after each step. */
 const WATCHING_MS = 20_000;
 const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no manifest.';
@@ -118,7 +118,7 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
     if (progress.current === index) progress.skip(index);
     if (isOpen && hasOnlyManifests && script === '' && !budget.isExceeded) output = 'No file of the submission belongs to this task.\n';
-    return { output: output.slice(-MOST_OUTPUT), goals, isLeftOut: isCommand && isOpen };
+    return { output: output.slice(-MAX_OUTPUT), goals, isLeftOut: isCommand && isOpen };
   });
 }
 

@@ -2,7 +2,7 @@
 import { goRegex } from '../../api/cel/regex.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 
-const MOST_MATCHES = 100;
+const MAX_MATCHES = 100;
 
 export function readPattern(reader: FieldReader, field: string): string | undefined {
   const pattern = reader.text(field);
@@ -16,7 +16,7 @@ export function matchesOf(pattern: string, text: string): readonly { readonly st
   const compiled = goRegex(`(?m)${pattern}`);
   if (typeof compiled === 'string') return [];
   const [matcher, found] = [compiled.matcher(text), [] as { start: number; text: string }[]];
-  while (found.length < MOST_MATCHES && matcher.find()) found.push({ start: matcher.start(), text: matcher.group() ?? '' });
+  while (found.length < MAX_MATCHES && matcher.find()) found.push({ start: matcher.start(), text: matcher.group() ?? '' });
   return found;
 }
 

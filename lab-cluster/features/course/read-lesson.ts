@@ -15,8 +15,8 @@ export type ReadLesson = { readonly lesson: Lesson } | { readonly problems: read
 
 export const LESSON_FILE = 'lesson.yaml';
 export const FOLDER_LIMITS = { files: 200, characters: 2_000_000 } as const;
-const MOST_TASKS = 50;
-const MOST_WORKERS = 20;
+const MAX_TASKS = 50;
+const MAX_WORKERS = 20;
 
 export function readLesson(given: LessonFolder): ReadLesson {
   const folder = withPlainLines(given);
@@ -69,7 +69,7 @@ function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
     setup: below(folder, 'setup'),
     images: below(folder, 'images'),
   };
-  if (lesson.tasks.length === 0 || lesson.tasks.length > MOST_TASKS) file.addProblem('tasks', `must have 1 to ${MOST_TASKS} tasks`);
+  if (lesson.tasks.length === 0 || lesson.tasks.length > MAX_TASKS) file.addProblem('tasks', `must have 1 to ${MAX_TASKS} tasks`);
   if (lesson.kind === 'drill' && lesson.tasks.length > 1) file.addProblem('tasks', 'a drill must have one task; give it several goals');
   file.rejectUnknownFields();
   return lesson;
@@ -80,8 +80,8 @@ function clusterOf(cluster: FieldReader): LessonCluster {
     'preset',
     presets.map(({ name }) => name),
   );
-  const workers = wholeNumber(cluster, 'workers', 1, MOST_WORKERS);
-  const maxWorkers = wholeNumber(cluster, 'maxWorkers', workers ?? 3, MOST_WORKERS);
+  const workers = wholeNumber(cluster, 'workers', 1, MAX_WORKERS);
+  const maxWorkers = wholeNumber(cluster, 'maxWorkers', workers ?? 3, MAX_WORKERS);
   if (maxWorkers !== undefined && !(presetNamed(preset) ?? DEFAULT_PRESET).hasCloud)
     cluster.addProblem('maxWorkers', `needs a cloud provider, which the preset ${preset} does not have`);
   const [runtime, standby] = [cluster.choice('runtime', runtimeNames), cluster.flag('standby')];

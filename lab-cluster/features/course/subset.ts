@@ -6,7 +6,7 @@ import { compareQuantities, isQuantity } from '../../api/shared/quantities/quant
 const QUANTITIES = /(?:^|\.)(?:requests|limits|hard|used|capacity|allocatable|max|min|default|defaultRequest|sizeLimit)(?:\.|$)/;
 /** Fields that tell the items of a list apart. */
 const IDENTITIES = ['name', 'host'];
-const LONGEST_VALUE = 60;
+const MAX_VALUE = 60;
 
 /** Returns the first difference, to follow "has": `spec.replicas 2, not 3`. Undefined if `actual` contains `wanted`. */
 export function differenceOf(actual: unknown, wanted: unknown, path = ''): string | undefined {
@@ -58,5 +58,5 @@ function isSame(actual: unknown, wanted: unknown, path: string): boolean {
 
 function shown(value: unknown): string {
   const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
-  return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
+  return text.length > MAX_VALUE ? `${text.slice(0, MAX_VALUE)}…` : text;
 }

@@ -12,9 +12,9 @@ import type { TraceStep } from './lesson-state.ts';
 import { pathOf, selected } from './selection.ts';
 
 /** A longer chain keeps its first step and its last ones. */
-const MOST_STEPS = 7;
+const MAX_STEPS = 7;
 /** Each object needs a search through the trace. */
-const MOST_COMPARED = 12;
+const MAX_COMPARED = 12;
 const ACTING = new Set(['reconcile', 'decide', 'sync']);
 
 /** Oldest first. Empty if the task names no objects, or they do not exist. */
@@ -51,7 +51,7 @@ function firstOfRequest(
   catalog: Catalog,
 ): readonly TraceStep[] {
   const startOf = (step: TraceStep | undefined): number => storedRow(trace, step?.span ?? 0)?.startUs ?? 0;
-  return objects.slice(0, MOST_COMPARED).reduce((first, object) => {
+  return objects.slice(0, MAX_COMPARED).reduce((first, object) => {
     const write = newestWrite(trace, catalog, object);
     const steps = write === undefined ? [] : stepsTo(write, trace, catalog, 'You');
     const fork = steps.findIndex(({ span }, at) => span !== first[at]?.span);
@@ -82,8 +82,8 @@ function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, user: str
     reporter = row.did === '' ? row.component : undefined;
     steps.unshift({ text, span: row.id });
   }
-  if (steps.length <= MOST_STEPS) return steps;
-  const last = steps.slice(1 - MOST_STEPS).map((step, at) => (at === 0 ? { ...step, text: `Some steps later: ${step.text}` } : step));
+  if (steps.length <= MAX_STEPS) return steps;
+  const last = steps.slice(1 - MAX_STEPS).map((step, at) => (at === 0 ? { ...step, text: `Some steps later: ${step.text}` } : step));
   return [...steps.slice(0, 1), ...last];
 }
 

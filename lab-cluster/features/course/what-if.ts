@@ -10,7 +10,7 @@ import type { Progress } from './progress.ts';
 /** These change all the time, or only repeat other changes. */
 const NOISE = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'controllerrevisions']);
 const AFTERWARDS_MS = 15_000;
-const MOST_CHANGES = 200;
+const MAX_CHANGES = 200;
 
 /** `options`: those with which the cluster was created. */
 export function whatIf(progress: Progress, options: ClusterOptions, script: string, files: Readonly<Record<string, string>>): WhatIf {
@@ -36,7 +36,7 @@ function changesOf(original: Cluster, copy: Cluster, revision: number): WhatIf['
     const isRenewal = after.kind === 'Node' && before !== undefined && objectTexts(before).state === state && isSameSpec(before, after);
     return isRenewal ? [] : [{ object, change: before === undefined ? 'created' : 'changed', state }];
   });
-  return changes.slice(0, MOST_CHANGES);
+  return changes.slice(0, MAX_CHANGES);
 }
 
 function isSameSpec(...nodes: readonly { readonly spec?: unknown; readonly metadata: { readonly labels?: unknown } }[]): boolean {

@@ -2,7 +2,7 @@
 import type { Progress } from './progress.ts';
 
 /** For one script, and for the wait after it. */
-const LEAST_STEPS = 40_000;
+const MIN_STEPS = 40_000;
 /** A heavy lesson gets this multiple of what its own solutions need. */
 const TIMES_THE_SOLUTION = 3;
 /** The whole submission gets this many full budgets. */
@@ -77,6 +77,6 @@ export class WorkBudget {
   }
 
   #isBeyond(steps: number): boolean {
-    return steps > LEAST_STEPS && steps > TIMES_THE_SOLUTION * this.#solutionSteps();
+    return steps > MIN_STEPS && steps > TIMES_THE_SOLUTION * this.#solutionSteps();
   }
 }

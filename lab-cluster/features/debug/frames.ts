@@ -25,8 +25,8 @@ export interface Frame {
   readonly changes: readonly FieldChange[];
 }
 
-const MOST_CAUSES = 400;
-const MOST_CHANGES = 200;
+const MAX_CAUSES = 400;
+const MAX_CHANGES = 200;
 /** These steps only carry a request or a change from one component to the next. */
 const TRANSPORT: ReadonlySet<SpanKind> = new Set(['request', 'serve', 'watch', 'replicate']);
 
@@ -48,8 +48,7 @@ export function framesOfNewestStep(cluster: Cluster): readonly Frame[] {
 function chainOf(cluster: Cluster, span: SpanId): readonly SpanRow[] {
   const { trace } = cluster.parts.kernel;
   const chain: SpanRow[] = [];
-  for (let row = storedRow(trace, span); row !== undefined && chain.length < MOST_CAUSES; row = storedRow(trace, row.cause))
-    chain.push(row);
+  for (let row = storedRow(trace, span); row !== undefined && chain.length < MAX_CAUSES; row = storedRow(trace, row.cause)) chain.push(row);
   return chain;
 }
 
@@ -70,7 +69,7 @@ function writeFrame(write: Write, causes: readonly SpanRow[], timeUs: Micros): F
   const step = decision?.kind === 'commit' ? undefined : decision;
   const component = step?.kind === 'input' ? 'You' : sender === undefined ? 'A component' : actorTitle(sender.component);
   const verb = after === undefined ? 'deleted' : before === undefined ? 'created' : 'changed';
-  const changes = changedFields(before, after).slice(0, MOST_CHANGES);
+  const changes = changedFields(before, after).slice(0, MAX_CHANGES);
   const title = `${component} ${verb} ${objectTitle(name)} (revision ${revision})`;
   return { ...textsOf(step), title, component, timeUs, name, object: after ?? before, changes };
 }

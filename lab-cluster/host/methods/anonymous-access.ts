@@ -5,7 +5,7 @@ import { oneLine } from '../../cluster/time/session-format.ts';
 import { defineMethod } from './method.ts';
 
 const ANONYMOUS: ReadonlySet<string> = new Set(['system:anonymous', 'system:unauthenticated']);
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
 export const anonymousAccess = defineMethod({
   name: 'anonymousAccess',
@@ -22,7 +22,7 @@ export const anonymousAccess = defineMethod({
       .filter((binding) => binding.subjects?.some(({ name }) => ANONYMOUS.has(name)) === true && reachesObjects(binding))
       .map(({ kind, metadata }) => oneLine(`${kind} ${metadata.namespace === undefined ? '' : `${metadata.namespace}/`}${metadata.name}`));
     if (names.length === 0) return null;
-    const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
-    return `every user of this computer has rights in the cluster without credentials, through ${names.slice(0, MOST_NAMES).join(', ')}${more}`;
+    const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+    return `every user of this computer has rights in the cluster without credentials, through ${names.slice(0, MAX_NAMES).join(', ')}${more}`;
   },
 });

@@ -2,8 +2,8 @@
 import type { ApiRequest } from '../../index.ts';
 import type { Cursor, Speed } from '../lab-messages.ts';
 
-const LONGEST_RUN_MS = 86_400_000;
-const MOST_WORKERS = 5000;
+const MAX_RUN_MS = 86_400_000;
+const MAX_WORKERS = 5000;
 
 export interface Check<T> {
   /** What the value must be. It completes an error message: "seed must be a whole number". */
@@ -54,7 +54,7 @@ export const flag = check<boolean>('true or false', (value) => typeof value === 
 export const number = check<number>('a number', Number.isFinite);
 export const whole = check<number>('a whole number', Number.isSafeInteger);
 export const amount = check<number>('a number of 0 or more', (value) => isNumber(value, 0, Number.POSITIVE_INFINITY));
-export const duration = check<number>('between 0 and 86,400,000', (value) => isNumber(value, 0, LONGEST_RUN_MS));
+export const duration = check<number>('between 0 and 86,400,000', (value) => isNumber(value, 0, MAX_RUN_MS));
 
 export function numberFrom(least: number, most: number, words: string): Check<number> {
   return check(words, (value) => isNumber(value, least, most));
@@ -65,7 +65,7 @@ export function wholeFrom(least: number, most: number, words: string): Check<num
 }
 
 export const speed = check<Speed>('between 0.01 and 1000 or max', (value) => value === 'max' || isNumber(value, 0.01, 1000));
-export const workers = wholeFrom(1, MOST_WORKERS, `a whole number from 1 to ${MOST_WORKERS}`);
+export const workers = wholeFrom(1, MAX_WORKERS, `a whole number from 1 to ${MAX_WORKERS}`);
 export const cursor = check<Cursor>(
   'live, or past with an instant',
   (value) => isMap(value) && (value['at'] === 'live' || (value['at'] === 'past' && number.holds(value['timeUs']))),

@@ -1,7 +1,7 @@
 // Lists the objects whose deletion is in the kept history, newest first.
 import { defineMethod } from './method.ts';
 
-const MOST = 500;
+const MAX_OBJECTS = 500;
 
 export const deletedObjects = defineMethod({
   name: 'deletedObjects',
@@ -14,7 +14,7 @@ export const deletedObjects = defineMethod({
       if (next === undefined) deletions.set(object, revision);
     }
     return [...deletions]
-      .slice(-MOST)
+      .slice(-MAX_OBJECTS)
       .reverse()
       .map(([object, revision]) => ({ object, revision }));
   },

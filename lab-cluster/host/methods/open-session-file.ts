@@ -2,7 +2,7 @@
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
 import type { ClusterOptions } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
-import { hostOptionsOf, oneLine, type Recording, readSession, type Session } from '../../cluster/time/session-format.ts';
+import { hostOptionsOf, oneLine, type Recording, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
 import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
@@ -60,13 +60,13 @@ export const openSessionFile = defineMethod({
 
 type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text'> & { readonly arrival: Arrival };
 
-function optionsOf({ options }: Session): ClusterOptions {
+function optionsOf({ options }: SessionFile): ClusterOptions {
   const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
   for (const [name, { holds, words }] of known) if (!holds(options[name])) throw new Error(`its option ${name} must be ${words}`);
   return Object.fromEntries(known.map(([name]) => [name, options[name]]));
 }
 
-async function open(lab: Lab, session: Session, options: ClusterOptions): Promise<Opened> {
+async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Promise<Opened> {
   const { recording } = session;
   if (typeof recording === 'string') return openState(lab, session, options, { outcome: 'stored', reason: recording });
   const { start, inputs, end, hash } = recording;
@@ -86,7 +86,7 @@ async function open(lab: Lab, session: Session, options: ClusterOptions): Promis
 
 async function openState(
   lab: Lab,
-  { state, dateMs }: Session,
+  { state, dateMs }: SessionFile,
   { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
   { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
 ): Promise<Opened> {

@@ -7,7 +7,7 @@ import type { Caller, Connection, ConnectionRequest } from '../oracle/oracle-pro
 import type { ReceivedResponse, ReceivedWatch } from '../oracle/protocol-compare.ts';
 
 const STEP_MS = 10;
-const LONGEST_WATCH_MS = 10_000;
+const MAX_WATCH_MS = 10_000;
 
 const USERS: Readonly<Record<Caller, ApiRequest['user']>> = { admin: ADMIN, bob: { name: 'bob', groups: [] }, nobody: undefined };
 
@@ -68,7 +68,7 @@ function watch(lab: ApiLab, request: ConnectionRequest, meanwhile: readonly Conn
   const lines: { atMs: number; line: unknown }[] = [];
   const elapsed = (): number => Math.round((lab.kernel.nowUs - began) / 1000);
   let pending = meanwhile;
-  while (!stream.closed && elapsed() < LONGEST_WATCH_MS) {
+  while (!stream.closed && elapsed() < MAX_WATCH_MS) {
     if (pending.length > 0 && elapsed() >= afterMs) {
       for (const write of pending) ask(lab, write);
       pending = [];

@@ -22,7 +22,7 @@ const OPENING_MS = 150;
 /** The recorded answers have this number instead of a placeholder. */
 const RECORDED_AGGREGATED_PORT = 28_444;
 const UNTIL_MS = 15_000;
-const LONGEST_RETRY_MS = 1_000;
+const MAX_RETRY_MS = 1_000;
 const CLOSING_TOLERANCE_MS = 400;
 
 export class GroupPlayer {
@@ -84,7 +84,7 @@ export class GroupPlayer {
     const { until = {}, pick } = entry;
     let answer = await this.#target.send(request);
     for (let waitedMs = 0; !isMet(until, answer) && waitedMs < (until.maxMs ?? UNTIL_MS); ) {
-      const ms = Math.min(LONGEST_RETRY_MS, Math.max(20, waitedMs));
+      const ms = Math.min(MAX_RETRY_MS, Math.max(20, waitedMs));
       await this.#target.wait(ms);
       waitedMs += ms;
       answer = await this.#target.send(request);

@@ -19,7 +19,7 @@ const USERS = { admin: ADMIN, bob: { name: 'bob', groups: [] }, nobody: undefine
 const NO_ANSWER: Answer = { status: 0, headers: {}, text: '' };
 const CALL_MS = 2;
 /** Longer than the API server's own limit for a request. */
-const LONGEST_MS = 70_000;
+const MAX_MS = 70_000;
 
 export class SimulatedTarget implements Target {
   readonly servers: Target['servers'];
@@ -71,7 +71,7 @@ export class SimulatedTarget implements Target {
     this.#runner ??= new ScriptRunner(this.#cluster, { link: linkOfAdmin(this.#cluster) });
     this.#runner.writeFile('stdin', stdin);
     const quoted = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
-    const { exitCode, stdout, stderr } = this.#runner.run(`kubectl ${quoted.join(' ')} < stdin`, LONGEST_MS);
+    const { exitCode, stdout, stderr } = this.#runner.run(`kubectl ${quoted.join(' ')} < stdin`, MAX_MS);
     return Promise.resolve({ exit: exitCode, stdout, stderr });
   }
 
@@ -110,7 +110,7 @@ export class SimulatedTarget implements Target {
   }
 
   #runUntil(isDone: () => boolean): void {
-    const endUs = this.#cluster.nowUs + LONGEST_MS * 1000;
+    const endUs = this.#cluster.nowUs + MAX_MS * 1000;
     while (!isDone() && this.#cluster.nowUs < endUs && this.#cluster.step());
   }
 }

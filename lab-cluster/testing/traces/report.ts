@@ -17,7 +17,7 @@ export interface TraceReportOptions {
   readonly keepIn?: string;
 }
 
-const LONGEST_LINE = 400;
+const MAX_LINE = 400;
 
 export async function reportTraces({ folder, only, shown, print, keepIn }: TraceReportOptions): Promise<void> {
   const names = readdirSync(folder)
@@ -48,7 +48,7 @@ export async function reportTraces({ folder, only, shown, print, keepIn }: Trace
 }
 
 function short(line: string): string {
-  return line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)} …` : line;
+  return line.length > MAX_LINE ? `${line.slice(0, MAX_LINE)} …` : line;
 }
 
 function percent(part: number, whole: number): string {

@@ -8,7 +8,7 @@ import type { LabMessage } from '../../host/protocol.ts';
 import type { KubeObject, ObjectList } from '../../index.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
-const MOST_LARGE_WRITES = 100;
+const MAX_LARGE_WRITES = 100;
 
 export async function rewindWhileWriting(bundle: string, dir: string): Promise<void> {
   const written: string[] = [];
@@ -35,7 +35,7 @@ export async function rewindWhileWriting(bundle: string, dir: string): Promise<v
     const fileId = (): bigint => statSync(path.join(dir, 'state.jsonl'), { bigint: true }).ino;
     const before = fileId();
     for (let count = 0; fileId() === before; count++) {
-      assert.ok(count < MOST_LARGE_WRITES, 'the state file was never rewritten');
+      assert.ok(count < MAX_LARGE_WRITES, 'the state file was never rewritten');
       await write('large', 'x'.repeat(500_000));
       await call('api', { method: 'DELETE', path: `${CONFIG_MAPS}/large` });
     }

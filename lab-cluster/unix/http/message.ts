@@ -12,8 +12,8 @@ export interface Head {
   readonly text: Bytes;
 }
 
-const MOST_HEAD_BYTES = 64 * 1024;
-const MOST_BODY_BYTES = 256 * 1024 * 1024;
+const MAX_HEAD_BYTES = 64 * 1024;
+const MAX_BODY_BYTES = 256 * 1024 * 1024;
 
 export function headerOf(headers: Headers, name: string): Bytes | undefined {
   return headers.find(([each]) => each.toLowerCase() === name)?.[1];
@@ -45,7 +45,7 @@ export class MessageReader {
         return { startLine, headers: lines.map(parseHeader), text: text.slice(0, length) };
       }
       const isOther = text.slice(0, start.length) !== start.slice(0, text.length);
-      if (isOther || text.length > MOST_HEAD_BYTES || /^[^A-Za-z]/.test(text) || !(yield* this.#receive())) return undefined;
+      if (isOther || text.length > MAX_HEAD_BYTES || /^[^A-Za-z]/.test(text) || !(yield* this.#receive())) return undefined;
     }
   }
 
@@ -56,7 +56,7 @@ export class MessageReader {
   /** `isResponse`: without a length, the body ends with the connection. Reading stops after `mostBytes`. */
   *body(
     headers: Headers,
-    { isResponse, mostBytes = MOST_BODY_BYTES }: { readonly isResponse: boolean; readonly mostBytes?: number | undefined },
+    { isResponse, mostBytes = MAX_BODY_BYTES }: { readonly isResponse: boolean; readonly mostBytes?: number | undefined },
   ): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
     if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return yield* this.#chunks(mostBytes);
     const length = headerOf(headers, 'content-length');

@@ -24,7 +24,7 @@ export interface HttpProbe {
 /** Opens a connection from the node to a port of the pod. */
 export type Connect = (port: number) => Task<Attempt<Connection>>;
 
-const MOST_REDIRECTS = 10;
+const MAX_REDIRECTS = 10;
 const VERSION = '1.34';
 
 export function* probeTcp(connect: Connect, address: string, port: number): Task<ProbeResult> {
@@ -47,7 +47,7 @@ export function* probeHttp(connect: Connect, { scheme, host, port, path, headers
       const next = resolveLocation(url, location);
       // A redirect to another host is not followed, and counts as success with a warning.
       if (parseUrl(next)?.host !== host.toLowerCase()) return { success: true, output: `Probe terminated redirects, Response body: ` };
-      if (redirects >= MOST_REDIRECTS) return { success: false, output: `Get "${next}": stopped after 10 redirects` };
+      if (redirects >= MAX_REDIRECTS) return { success: false, output: `Get "${next}": stopped after 10 redirects` };
       text = next;
       continue;
     }

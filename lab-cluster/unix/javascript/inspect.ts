@@ -4,8 +4,8 @@ import { JsArray, JsBuffer, JsCollection, JsDate, JsFunction, JsObject, JsPatter
 const LINE = 80;
 /** An object with fewer levels of others in it is printed on one line if it fits. */
 const COMPACT = 3;
-const MOST_DEPTH = 2;
-const MOST_ITEMS = 100;
+const MAX_DEPTH = 2;
+const MAX_ITEMS = 100;
 
 interface Printing {
   indent: number;
@@ -76,13 +76,13 @@ function printObject(value: JsObject, printing: Printing, level: number): string
       : '';
   const size = value instanceof JsCollection ? `(${value.entries.size})` : isList && own !== '' ? `(${value.items.length})` : '';
   const prefix = base === '' && own !== '' ? `${own}${size} ` : '';
-  if (level > MOST_DEPTH) return isList ? '[Array]' : `[${own === '' ? 'Object' : own}]`;
+  if (level > MAX_DEPTH) return isList ? '[Array]' : `[${own === '' ? 'Object' : own}]`;
   printing.around.push(value);
   printing.level = level;
   printing.indent += 2;
   const inner = (item: Value): string => print(item, printing, level + 1);
-  const output = isList ? value.items.slice(0, MOST_ITEMS).map(inner) : [];
-  if (isList && value.items.length > MOST_ITEMS) output.push(`... ${value.items.length - MOST_ITEMS} more items`);
+  const output = isList ? value.items.slice(0, MAX_ITEMS).map(inner) : [];
+  if (isList && value.items.length > MAX_ITEMS) output.push(`... ${value.items.length - MAX_ITEMS} more items`);
   if (value instanceof JsCollection) {
     for (const [key, item] of value.entries) output.push(value.kind === 'Map' ? `${inner(key)} => ${inner(item)}` : inner(key));
   }
@@ -131,7 +131,7 @@ function layOut(output: readonly string[], { open, close, base, count, printing,
 
 /** Puts the items of a long list into columns. Models groupArrayElements. */
 function group(output: readonly string[], list: JsArray, indent: number): readonly string[] {
-  const count = list.items.length > MOST_ITEMS ? output.length - 1 : output.length;
+  const count = list.items.length > MAX_ITEMS ? output.length - 1 : output.length;
   const lengths = output.slice(0, count).map((text) => text.length);
   const total = lengths.reduce((sum, length) => sum + length + 2, 0);
   const most = Math.max(...lengths) + 2;

@@ -122,11 +122,11 @@ const NUMBERS: Readonly<Record<string, (a: number, b: number) => number | boolea
   '>=': (a, b) => a >= b,
 };
 
-const MOST_BITS = 100_000n;
+const MAX_BITS = 100_000n;
 
 function ofBigInts(realm: Realm, operator: string, a: bigint, b: bigint): Value {
   if (b === 0n && (operator === '/' || operator === '%')) throw realm.error('RangeError', 'Division by zero');
-  if ((operator === '**' || operator === '<<') && b > MOST_BITS) throw realm.error('RangeError', 'Maximum BigInt size exceeded');
+  if ((operator === '**' || operator === '<<') && b > MAX_BITS) throw realm.error('RangeError', 'Maximum BigInt size exceeded');
   const results: Readonly<Record<string, () => Value>> = {
     '+': () => a + b,
     '-': () => a - b,

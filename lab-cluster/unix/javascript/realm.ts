@@ -26,12 +26,12 @@ const PROTOTYPES = [
 export type PrototypeName = (typeof PROTOTYPES)[number];
 
 const STEPS_AT_ONCE = 32;
-const MOST_STEPS_AT_ONCE = 200_000;
+const MAX_STEPS_AT_ONCE = 200_000;
 const MEGABYTE = 1024 * 1024;
 /** What Node itself takes. */
 const OWN_MEMORY = 38 * MEGABYTE;
 /** Simplified: 10,000 in reality. Each call needs much of JavaScript's stack. */
-const MOST_CALLS = 250;
+const MAX_CALLS = 250;
 
 export class Realm {
   readonly process: Process;
@@ -78,7 +78,7 @@ export class Realm {
     this.#steps = 0;
     if (this.#now === 0) return yield* this.process.work(steps);
     this.#stepsNow += steps;
-    if (this.#stepsNow > MOST_STEPS_AT_ONCE) throw new NotSimulated('getters that compute for so long');
+    if (this.#stepsNow > MAX_STEPS_AT_ONCE) throw new NotSimulated('getters that compute for so long');
   }
 
   /** Says that the program has taken memory. Simplified: only buffers and long texts count, and they stay. */
@@ -127,7 +127,7 @@ export class Realm {
 
   *call(callee: Value, self: Value, given: readonly Value[]): Task<Value> {
     if (!(callee instanceof JsFunction)) throw this.error('TypeError', `${typeof callee} is not a function`);
-    if (this.#depth >= MOST_CALLS) throw this.error('RangeError', 'Maximum call stack size exceeded');
+    if (this.#depth >= MAX_CALLS) throw this.error('RangeError', 'Maximum call stack size exceeded');
     if (this.isDue()) yield* this.work();
     this.#depth++;
     try {

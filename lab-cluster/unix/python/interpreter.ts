@@ -50,15 +50,15 @@ export type RunBody = (run: Interpreter, body: readonly Statement[], frame: Fram
 const NO_NAMES: Named = new Map();
 const START: Span = { line: 1, column: 0, endLine: 1, endColumn: 0 };
 /** Simplified: 1000 in reality. Each call needs much of JavaScript's stack. */
-const MOST_CALLS = 250;
+const MAX_CALLS = 250;
 const STEPS_AT_ONCE = 32;
 /** What a function may do that must not wait. */
-const MOST_STEPS_AT_ONCE = 200_000;
+const MAX_STEPS_AT_ONCE = 200_000;
 const MEGABYTE = 1024 * 1024;
 /** What the interpreter itself takes. */
 const OWN_MEMORY = 7 * MEGABYTE;
 const OUTPUT_BUFFER = 8192;
-const MOST_VALUES_COUNTED = 2_000_000;
+const MAX_VALUES_COUNTED = 2_000_000;
 
 export class Interpreter implements Runtime {
   /** That of the thread which runs now. */
@@ -109,7 +109,7 @@ export class Interpreter implements Runtime {
     this.#steps = 0;
     if (this.#now > 0) {
       this.#stepsNow += steps;
-      if (this.#stepsNow > MOST_STEPS_AT_ONCE) throw new NotSimulated('special methods that compute for so long');
+      if (this.#stepsNow > MAX_STEPS_AT_ONCE) throw new NotSimulated('special methods that compute for so long');
       return;
     }
     if (this.#grown > Math.max(MEGABYTE, this.#held / 4)) yield* this.#measure();
@@ -149,7 +149,7 @@ export class Interpreter implements Runtime {
     const waiting: Value[] = [...this.modules.values()];
     for (const { scope } of this.#frames) waiting.push(...scope.names.values());
     let bytes = 0;
-    for (let value = waiting.pop(); value !== undefined && seen.size < MOST_VALUES_COUNTED; value = waiting.pop()) {
+    for (let value = waiting.pop(); value !== undefined && seen.size < MAX_VALUES_COUNTED; value = waiting.pop()) {
       bytes += 8;
       if (typeof value === 'string') bytes += 49 + value.length;
       if (typeof value !== 'object' || value === null || seen.has(value)) continue;
@@ -232,7 +232,7 @@ export class Interpreter implements Runtime {
     bindArguments(callee, scope.names, given, named);
     const frame = this.frame(scope, file, qualifiedName);
     if (syntax.isGenerator) return this.generator('generator', frame, this.runFrame(syntax.body, frame));
-    if (this.#depth >= MOST_CALLS) raise('RecursionError', 'maximum recursion depth exceeded');
+    if (this.#depth >= MAX_CALLS) raise('RecursionError', 'maximum recursion depth exceeded');
     if (this.isDue()) yield* this.work();
     this.#depth++;
     try {

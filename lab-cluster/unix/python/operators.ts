@@ -22,8 +22,8 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '>>': 'rshift',
 };
 /** Larger numbers would keep JavaScript busy for too long. */
-const MOST_BITS = 1_000_000;
-const MOST_ITEMS = 20_000_000;
+const MAX_BITS = 1_000_000;
+const MAX_ITEMS = 20_000_000;
 const ITEM_BYTES = 8;
 
 export function truthOf(run: Runtime, value: Value): boolean {
@@ -96,7 +96,7 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
       return ((a % b) + b) % b;
     case '**':
       if (b < 0n) return Number(a) ** Number(b);
-      if (a > 1n && b * BigInt(bitsOf(a)) > MOST_BITS) throw new NotSimulated('numbers with more than a million bits');
+      if (a > 1n && b * BigInt(bitsOf(a)) > MAX_BITS) throw new NotSimulated('numbers with more than a million bits');
       return a ** b;
     case '&':
       return a & b;
@@ -105,7 +105,7 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
     case '^':
       return a ^ b;
     case '<<':
-      if (b > MOST_BITS) throw new NotSimulated('numbers with more than a million bits');
+      if (b > MAX_BITS) throw new NotSimulated('numbers with more than a million bits');
       return a << b;
     case '>>':
       return a >> b;
@@ -173,7 +173,7 @@ function repeat(run: Runtime, value: Value, times: number): Value | undefined {
   const items = Array.isArray(value) ? value : value instanceof Tuple ? value.items : undefined;
   if (items === undefined) return undefined;
   run.hold(items.length * count * ITEM_BYTES);
-  if (items.length * count > MOST_ITEMS) throw new NotSimulated(`lists of ${items.length * count} items`);
+  if (items.length * count > MAX_ITEMS) throw new NotSimulated(`lists of ${items.length * count} items`);
   const made: Value[] = [];
   for (let i = 0; i < count; i++) for (const item of items) made.push(item);
   return Array.isArray(value) ? made : new Tuple(made);

@@ -29,7 +29,7 @@ export interface Runtime {
   hold(bytes: number): void;
 }
 
-const MOST_DEPTH = 50;
+const MAX_DEPTH = 50;
 
 /** Calls a special method of an object, such as `__len__`. Undefined: it has none. */
 export function special(run: Runtime, value: Value, name: string, ...given: readonly Value[]): Value | undefined {
@@ -70,7 +70,7 @@ export function repr(run: Runtime, value: Value, depth = 0): string {
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value === 'bigint') return String(value);
   if (typeof value === 'number') return floatText(value);
-  if (depth > MOST_DEPTH) return '...';
+  if (depth > MAX_DEPTH) return '...';
   const items = (values: Iterable<Value>): string => [...values].map((item) => repr(run, item, depth + 1)).join(', ');
   if (Array.isArray(value)) return `[${items(value)}]`;
   if (value instanceof Tuple) return value.items.length === 1 ? `(${items(value.items)},)` : `(${items(value.items)})`;

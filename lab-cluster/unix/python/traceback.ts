@@ -9,7 +9,7 @@ export type Sources = ReadonlyMap<string, string>;
 
 const CAUSE = '\nThe above exception was the direct cause of the following exception:\n\n';
 const CONTEXT = '\nDuring handling of the above exception, another exception occurred:\n\n';
-const MOST_LINES = 30;
+const MAX_LINES = 30;
 
 export function describeError(run: Runtime, error: PyError, sources: Sources): string {
   return describe(run, error.value, error.places, sources);
@@ -24,7 +24,7 @@ function describe(run: Runtime, value: Instance, places: readonly Place[], sourc
       : '';
   const lines = places.map((place) => describePlace(place, sources));
   const shown =
-    lines.length <= MOST_LINES
+    lines.length <= MAX_LINES
       ? lines
       : [...lines.slice(0, 3), `  [Previous line repeated ${lines.length - 6} more times]\n`, ...lines.slice(-3)];
   return `${first}Traceback (most recent call last):\n${shown.join('')}${lastLine(run, value)}`;

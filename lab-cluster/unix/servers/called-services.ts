@@ -13,7 +13,7 @@ export interface CalledService {
   readonly result: Bytes;
 }
 
-const MOST_SERVICES = 30;
+const MAX_SERVICES = 30;
 const TIMEOUT_MS = 1000;
 
 const PORT_OF_SCHEME: Readonly<Record<string, number>> = {
@@ -49,7 +49,7 @@ function namedServices(environment: ReadonlyMap<Bytes, Bytes>): readonly (readon
     const port = Number(given ?? pair ?? PORT_OF_SCHEME[scheme] ?? 0);
     if (host !== '' && port > 0 && port < 65_536) found.set(`${host}:${port}`, [host, port]);
   }
-  return [...found.values()].slice(0, MOST_SERVICES);
+  return [...found.values()].slice(0, MAX_SERVICES);
 }
 
 function* tryService(worker: Process, host: Bytes, port: number): Task<Bytes> {

@@ -6,7 +6,7 @@ import { optionValue } from './option-values.ts';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, Ki: 1024, M: 1e6, Mi: 1024 ** 2, G: 1e9, Gi: 1024 ** 3 };
 /** It reports its memory to the kernel this often. */
-const MOST_PARTS = 100;
+const MAX_PARTS = 100;
 
 export const goStress = defineServer({
   names: ['go-stress'],
@@ -26,7 +26,7 @@ export const goStress = defineServer({
       yield* process.complain('Spawning a thread to consume CPU\n');
       process.fork(cpuHog());
     }
-    const step = Math.max(partBytes, totalBytes / MOST_PARTS);
+    const step = Math.max(partBytes, totalBytes / MAX_PARTS);
     for (let used = step; used <= totalBytes; used += step) {
       yield* process.sleep((step / partBytes) * pauseMs);
       yield* process.useMemory(used);

@@ -20,7 +20,7 @@ export interface Variable {
 }
 
 /** Longer chains of references count as circles. */
-const MOST_REFERENCES = 8;
+const MAX_REFERENCES = 8;
 const PLAIN: Variable = { value: undefined, isExported: false, isReadOnly: false, isInteger: false, letterCase: undefined };
 
 export class Variables {
@@ -161,7 +161,7 @@ export class Variables {
   #resolve(name: Bytes): Bytes {
     if (!this.#hasReferences) return name;
     let last = name;
-    for (let count = 0; count < MOST_REFERENCES; count++) last = this.#variables.get(last)?.target ?? last;
+    for (let count = 0; count < MAX_REFERENCES; count++) last = this.#variables.get(last)?.target ?? last;
     return last;
   }
 

@@ -6,7 +6,7 @@ import type { Attempt, Bytes } from '../open-file.ts';
 import type { ConnectionEnd } from './connection.ts';
 
 /** A server that does not accept connections has at most this many waiting, as `net.core.somaxconn` limits it. */
-const MOST_WAITING = 4096;
+const MAX_WAITING = 4096;
 
 export class ListeningSocket implements Listener {
   readonly isTerminal = false;
@@ -27,7 +27,7 @@ export class ListeningSocket implements Listener {
 
   /** False: too many connections wait. */
   offer(connection: ConnectionEnd): boolean {
-    if (this.isClosed || this.#waiting.length >= MOST_WAITING) return false;
+    if (this.isClosed || this.#waiting.length >= MAX_WAITING) return false;
     this.#waiting.push(connection);
     this.#arrived.wake();
     return true;

@@ -18,9 +18,9 @@ const SLOW_US = 3_000_000;
 /** The share of the limit that a container may always use without counting as busy. */
 const FREE_SHARE = 0.05;
 /** Later processes of the same instant wait for the CPU first. Otherwise processes that only start others would stop the clock. */
-const MOST_STARTS_AT_ONCE = 4096;
+const MAX_STARTS_AT_ONCE = 4096;
 /** As for a container without a request. */
-const LEAST_WEIGHT = 2;
+const MIN_WEIGHT = 2;
 
 export interface CpuOptions {
   readonly limit: number;
@@ -46,10 +46,10 @@ export class Cpu implements CpuUser {
   #recentAtUs = 0;
   #starts = { atUs: 0, count: 0 };
 
-  constructor(clock: Clock, { limit, background, weight = LEAST_WEIGHT, pool = new CpuPool(limit) }: CpuOptions) {
+  constructor(clock: Clock, { limit, background, weight = MIN_WEIGHT, pool = new CpuPool(limit) }: CpuOptions) {
     this.#clock = clock;
     this.limit = limit;
-    this.weight = Math.max(weight, LEAST_WEIGHT);
+    this.weight = Math.max(weight, MIN_WEIGHT);
     this.#background = background;
     this.#pool = pool;
   }
@@ -67,7 +67,7 @@ export class Cpu implements CpuUser {
   startUs(): number {
     if (this.#starts.atUs !== this.#clock.nowUs) this.#starts = { atUs: this.#clock.nowUs, count: 0 };
     const us = this.#price(START_US);
-    return ++this.#starts.count > MOST_STARTS_AT_ONCE ? SLICE_US : us;
+    return ++this.#starts.count > MAX_STARTS_AT_ONCE ? SLICE_US : us;
   }
 
   /** Counts CPU time for which no process waits. */

@@ -55,7 +55,7 @@ const THREAD_US = 50;
 const COMPUTE_US = 500_000;
 const EXEC_STEPS = 50;
 /** A year. The simulation has no infinite time. */
-const LONGEST_SLEEP_MS = 31_536_000_000;
+const MAX_SLEEP_MS = 31_536_000_000;
 
 /** A wait without an end, for a program that must not continue. */
 export const NEVER: Wait = () => {};
@@ -491,6 +491,6 @@ class ChildHandle implements Child {
 
 /** A tool may compute `ms` from an option that is no number. The clock accepts only whole microseconds. */
 function sleepUs(ms: number): Micros {
-  const allowedMs = Number.isNaN(ms) ? 1_000 : Math.min(ms, LONGEST_SLEEP_MS);
+  const allowedMs = Number.isNaN(ms) ? 1_000 : Math.min(ms, MAX_SLEEP_MS);
   return Math.max(1, Math.round(allowedMs * 1000));
 }

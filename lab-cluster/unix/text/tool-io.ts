@@ -19,14 +19,14 @@ export class ToolIo {
   readonly isGnu: boolean;
   /** True after an input file could not be read. */
   hasFailed = false;
-  private pending: Bytes[] = [];
-  private pendingLength = 0;
+  #pending: Bytes[] = [];
+  #pendingLength = 0;
 
   /** What the tool says about a folder that it should read. Without it, a folder counts as an empty file. */
-  private readonly folderError: string | undefined;
+  readonly #folderError: string | undefined;
 
   constructor(process: Process, folderError?: string) {
-    this.folderError = folderError;
+    this.#folderError = folderError;
     this.process = process;
     this.isGnu = process.toolkit === 'gnu';
     this.name = (process.argv[0] ?? '').replace(/^.*\//, '');
@@ -37,20 +37,20 @@ export class ToolIo {
    * Simplified: real tools write to pipes only in blocks of 4096 bytes.
    */
   print(text: Bytes): void {
-    this.pending.push(text);
-    this.pendingLength += text.length;
+    this.#pending.push(text);
+    this.#pendingLength += text.length;
   }
 
   /** For loops that print without reading. */
   get isFull(): boolean {
-    return this.pendingLength >= FULL;
+    return this.#pendingLength >= FULL;
   }
 
   *flush(): Task<void> {
-    if (this.pendingLength === 0) return;
-    const text = this.pending.join('');
-    this.pending = [];
-    this.pendingLength = 0;
+    if (this.#pendingLength === 0) return;
+    const text = this.#pending.join('');
+    this.#pending = [];
+    this.#pendingLength = 0;
     const error = yield* this.process.print(text);
     if (error !== undefined) throw new ToolFailure(`standard output: ${errorText(error)}`);
   }
@@ -74,10 +74,10 @@ export class ToolIo {
   *openOrReport(path: Bytes): Task<OpenFile | undefined> {
     const file = this.open(path);
     if (file.ok) {
-      const facts = this.folderError === undefined || path === '-' ? undefined : this.process.files.facts(path);
+      const facts = this.#folderError === undefined || path === '-' ? undefined : this.process.files.facts(path);
       if (facts?.ok !== true || facts.value.type !== 'folder') return file.value;
       this.hasFailed = true;
-      yield* this.complain(this.folderError?.replace('%s', path) ?? '');
+      yield* this.complain(this.#folderError?.replace('%s', path) ?? '');
       return file.value;
     }
     this.hasFailed = true;

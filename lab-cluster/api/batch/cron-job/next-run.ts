@@ -5,14 +5,14 @@ import type { CronFields, Schedule } from './schedule.ts';
 const MINUTE = 60;
 const HOUR = 3600;
 /** A schedule such as 31 February never runs. */
-const MOST_YEARS = 5;
+const MAX_YEARS = 5;
 
 /** The first date of the schedule after `after`. Both are in seconds since 1970. Undefined if there is none in five years. */
 export function nextRun(schedule: Schedule, after: number): number | undefined {
   const second = Math.floor(after);
   if ('everySeconds' in schedule) return second + schedule.everySeconds;
   let at = Math.ceil((second + 1) / MINUTE) * MINUTE;
-  const lastYear = wallTime(schedule.zone, at).year + MOST_YEARS;
+  const lastYear = wallTime(schedule.zone, at).year + MAX_YEARS;
   for (;;) {
     const wall = wallTime(schedule.zone, at);
     if (wall.year > lastYear) return undefined;

@@ -3,7 +3,7 @@
 import { parseDuration } from '../../cel/functions/time.ts';
 import { CelDuration } from '../../cel/values.ts';
 
-const LONGEST_GO_DURATION = 100;
+const MAX_GO_DURATION = 100;
 const SECOND = 1_000_000_000n;
 const UNITS: readonly (readonly [RegExp, bigint])[] = [
   [/^(?:ns$|nano)/, 1n],
@@ -17,7 +17,7 @@ const UNITS: readonly (readonly [RegExp, bigint])[] = [
 ];
 
 export function durationNanos(text: string): bigint | undefined {
-  const plain = text.length > LONGEST_GO_DURATION ? undefined : parseDuration(text);
+  const plain = text.length > MAX_GO_DURATION ? undefined : parseDuration(text);
   if (plain instanceof CelDuration) return plain.nanos;
   let nanos: bigint | undefined;
   for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-z\u00b5]+)/g)) {

@@ -9,7 +9,7 @@ const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const;
 const NANO = 1_000_000_000n;
 const MILLI_IN_NANOS = 1_000_000n;
 /** The largest binary amount. */
-const LARGEST_BINARY = 2n ** 63n - 1n;
+const MAX_BINARY = 2n ** 63n - 1n;
 
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 
@@ -45,7 +45,7 @@ export function parseQuantity(text: string | number): Quantity | QuantityProblem
   else if (scale.exponent >= 0) numerator *= 10n ** BigInt(scale.exponent);
   else denominator *= 10n ** BigInt(-scale.exponent);
   const exact = (numerator + denominator - 1n) / denominator;
-  const magnitude = scale.format === 'BinarySI' && exact > LARGEST_BINARY * NANO ? LARGEST_BINARY * NANO : exact;
+  const magnitude = scale.format === 'BinarySI' && exact > MAX_BINARY * NANO ? MAX_BINARY * NANO : exact;
   return { nanos: sign === '-' ? -magnitude : magnitude, format: scale.format };
 }
 

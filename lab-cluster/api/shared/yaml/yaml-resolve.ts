@@ -9,7 +9,7 @@ const NAMED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ...['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF'].map((text) => [text, Number.POSITIVE_INFINITY] as const),
   ...['-.inf', '-.Inf', '-.INF'].map((text) => [text, Number.NEGATIVE_INFINITY] as const),
 ]);
-const LONGEST_NAME = 5;
+const MAX_NAME = 5;
 const DATE = /^\d{4}-\d\d?-\d\d?(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)|\s\d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/;
 const FLOAT = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
 const WHOLE = /^[-+]?(?:0|[1-9][0-9]*)$/;
@@ -17,7 +17,7 @@ const WHOLE = /^[-+]?(?:0|[1-9][0-9]*)$/;
 const BASED = /^([-+]?)0(?:([xX])([0-9a-fA-F]+)|([bB])([01]+)|[oO]?([0-7]+))$/;
 
 export function resolvePlain(text: string): unknown {
-  if (text.length <= LONGEST_NAME) {
+  if (text.length <= MAX_NAME) {
     const named = NAMED.get(text);
     if (named !== undefined) return named;
   }

@@ -97,7 +97,7 @@ function validateStorageClass(storageClass: StorageClass): readonly FieldError[]
 }
 
 /** Stops at this number, because a response has no room for more. */
-const MOST_DUPLICATES = 20_000;
+const MAX_DUPLICATES = 20_000;
 
 function validateTopologies(errors: Errors, topologies: NonNullable<StorageClass['allowedTopologies']>): void {
   // Upstream compares each term with all entries of a list that it fills on the way. An empty term equals entries that are not yet filled.
@@ -118,7 +118,7 @@ function validateTopologies(errors: Errors, topologies: NonNullable<StorageClass
       terms.set(key, [...different].sort());
     }
     const all = JSON.stringify([...terms].sort(([left], [right]) => (left < right ? -1 : 1)));
-    const equal = Math.min(places.get(all) ?? 0, MOST_DUPLICATES - errors.length);
+    const equal = Math.min(places.get(all) ?? 0, MAX_DUPLICATES - errors.length);
     for (let count = 0; count < equal; count++) errors.push(duplicate(`${at}.matchLabelExpressions`, ''));
     places.set('[]', (places.get('[]') ?? 0) - 1);
     places.set(all, (places.get(all) ?? 0) + 1);

@@ -7,7 +7,7 @@ import type { ApiRequest, ApiResponse, StreamFrame } from '../../../api/shared/r
 import type { ServerMessage } from '../../../api/shared/requests/session.ts';
 import type { NetFault, Task } from '../../../base/sim/sim.ts';
 import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
-import { MOST_RETRIES, throttledMs } from '../../../api/shared/requests/throttling.ts';
+import { MAX_RETRIES, throttledMs } from '../../../api/shared/requests/throttling.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { atExit } from '../../../unix/at-exit.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -198,7 +198,7 @@ export class Context {
     if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
     if (typeof result === 'string') throw faultError(result, server, request);
     if (result.code === TLS_FAILURE) throw connectionError((result.body as Status | undefined)?.message ?? '', server, request);
-    const waitMs = retries < MOST_RETRIES ? throttledMs(result) : undefined;
+    const waitMs = retries < MAX_RETRIES ? throttledMs(result) : undefined;
     if (waitMs !== undefined) {
       const waited = new Promised<void>();
       this.process.system.after(waitMs, () => waited.settle());

@@ -16,7 +16,7 @@ import { createWriter, recordFlag, saveConfigFlag, writeFlags } from '../write/w
 import { qualified } from '../resources.ts';
 
 const KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
-const LONGEST_NAME = 63;
+const MAX_NAME = 63;
 
 const serviceFlags = {
   name: { type: 'string', help: 'The name of the Service. The default is that of the object.' },
@@ -65,7 +65,7 @@ function serviceFor(object: KubeObject, flags: ServiceFlags): JsonMap {
   if (!['', 'None', 'ClientIP'].includes(affinity)) fail(`unknown session affinity: ${affinity}`);
   return {
     metadata: {
-      name: flags.name || object.metadata.name.slice(0, LONGEST_NAME),
+      name: flags.name || object.metadata.name.slice(0, MAX_NAME),
       labels: flags.labels === '' ? object.metadata.labels : labelsOf(flags.labels),
     },
     spec: {

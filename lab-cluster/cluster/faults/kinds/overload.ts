@@ -1,7 +1,7 @@
 // Fills priority levels of the API server with requests. API Priority and Fairness protects the other levels.
 // Simplified: the flood itself is not simulated, and it hits all flows of a level alike. Real queues also keep the flows of one level apart.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { MOST_RETRIES } from '../../../api/shared/requests/throttling.ts';
+import { MAX_RETRIES } from '../../../api/shared/requests/throttling.ts';
 import { classify } from '../../../components/apiserver/flow-control.ts';
 import { listed } from '../../view/why/words.ts';
 import { hinder } from '../certificates.ts';
@@ -77,7 +77,7 @@ function forecast(full: readonly string[], share: number, delay: string): readon
     full.includes(level) ? { text, concerns } : { text: spared };
   return [
     { text: `At the priority levels ${listed(full, 8)}, ${percent(share)} of the requests get 429 with "Retry-After: 1".${others}` },
-    { text: `Clients try ${MOST_RETRIES} more times, so ${percent(share ** (MOST_RETRIES + 1))} of their calls fail in the end.` },
+    { text: `Clients try ${MAX_RETRIES} more times, so ${percent(share ** (MAX_RETRIES + 1))} of their calls fail in the end.` },
     hit(
       'global-default',
       'Your kubectl is hit: kubernetes-admin is at global-default. Only system:masters is exempt.',

@@ -8,7 +8,7 @@ import { observeSteps } from './steps.ts';
 
 /** A report also covers the recovery. Back-offs and the taint of a full disk last up to five minutes. */
 const RECOVERY_US = 360_000_000;
-const MOST_LINES = 30;
+const MAX_LINES = 30;
 
 function windowOf({ kernel: { nowUs } }: World, { beganUs, endedUs = nowUs }: FaultRecord): Window {
   return { beganUs, endedUs, untilUs: Math.min(nowUs, endedUs + RECOVERY_US) };
@@ -34,7 +34,7 @@ export function reportLines({ world, records }: FaultBoard, record: FaultRecord)
   const { untilUs } = windowOf(world, record);
   const observations = observationsOf(world, record);
   const firsts = new Map(forecast.map((prediction) => [prediction, observations.find((each) => fulfils(each, prediction))]));
-  const timed = observations.slice(0, MOST_LINES).map((each) => {
+  const timed = observations.slice(0, MAX_LINES).map((each) => {
     const afterS = forecast.find((prediction) => firsts.get(prediction) === each)?.afterS;
     return { atUs: each.atUs, text: `${each.text}${afterS === undefined ? '' : ` (forecast: ${afterS} s)`}` };
   });
@@ -42,7 +42,7 @@ export function reportLines({ world, records }: FaultBoard, record: FaultRecord)
   const lines = timed
     .sort((a, b) => a.atUs - b.atUs)
     .map(({ atUs, text }) => `${String(Math.round((atUs - beganUs) / 1_000_000)).padStart(5)} s  ${text}`);
-  if (observations.length > MOST_LINES) lines.push(`${observations.length - MOST_LINES} later changes are left out.`);
+  if (observations.length > MAX_LINES) lines.push(`${observations.length - MAX_LINES} later changes are left out.`);
   if (observations.length === 0)
     lines.push(`No node, pod or leader changed and no request failed in ${Math.round((untilUs - beganUs) / 1_000_000)} s.`);
   for (const [{ sign, text }, seen] of firsts) {

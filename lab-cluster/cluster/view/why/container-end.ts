@@ -73,9 +73,9 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
 }
 
 /** A program may print a stack trace in one line. */
-const MOST_CHARACTERS = 160;
+const MAX_CHARACTERS = 160;
 
 function shortened(words: string): string {
   const line = words.split('\n').at(-1) ?? '';
-  return line.length > MOST_CHARACTERS ? `${line.slice(0, MOST_CHARACTERS)}…` : line;
+  return line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line;
 }

@@ -22,7 +22,7 @@ export interface Why {
 }
 
 /** Protects against objects that wait for each other. */
-const DEEPEST = 4;
+const MAX_DEPTH = 4;
 
 export function whyOf(source: WhySource, stored: KubeObject): Why {
   const object = withDistinctKind(stored);
@@ -49,7 +49,7 @@ export function whyOf(source: WhySource, stored: KubeObject): Why {
 
 /** Adds the objects that have a problem to `troubled`. */
 function findingOf(source: WhySource, object: KubeObject, depth: number, troubled: KubeObject[]): Finding | undefined {
-  if (depth > DEEPEST) return undefined;
+  if (depth > MAX_DEPTH) return undefined;
   for (const { kinds, answer } of questions) {
     if (kinds !== undefined && !kinds.includes(object.kind)) continue;
     const finding = answer(object, source, (other) => findingOf(source, other, depth + 1, troubled));

@@ -15,7 +15,7 @@ import { headerOf } from '../encoding/negotiation.ts';
 import type { Call } from '../call.ts';
 import { requestUri } from '../request/request-uri.ts';
 
-const LONGEST_USER_AGENT = 1024;
+const MAX_USER_AGENT = 1024;
 
 /** Resources whose bodies contain keys or tokens. */
 const KINDS_WITH_SECRETS: Readonly<Record<string, KindWithSecrets>> = {
@@ -81,7 +81,7 @@ function auditUser({ name, uid, groups, extra = {} }: UserInfo): AuditUser {
 }
 
 function shortened(userAgent: string): string {
-  return userAgent.length > LONGEST_USER_AGENT ? `${userAgent.slice(0, LONGEST_USER_AGENT)}...TRUNCATED` : userAgent;
+  return userAgent.length > MAX_USER_AGENT ? `${userAgent.slice(0, MAX_USER_AGENT)}...TRUNCATED` : userAgent;
 }
 
 /** The addresses that proxies report in headers, then the address of the sender. Models utilnet.SourceIPs. */

@@ -35,7 +35,7 @@ const OPEN_METADATA = new Set([
 /** Shorter values can occur in other texts by chance. */
 const MIN_SECRET_LENGTH = 4;
 /** Longer values are not also searched for in their encoded and decoded base64 forms. */
-const LONGEST_VARIANT = 64 * 1024;
+const MAX_VARIANT = 64 * 1024;
 
 /** Redacts one event. It remembers the redacted values, to find them in messages too. */
 export class Redaction {
@@ -173,7 +173,7 @@ function remember(hidden: Hidden, value: unknown): void {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   if (hidden.has(text)) return;
   hidden.add(text);
-  if (text.length > LONGEST_VARIANT) return;
+  if (text.length > MAX_VARIANT) return;
   hidden.add(encodeBase64(text));
   if (text !== '' && isBase64(text)) hidden.add(textOf(new Uint8Array(bytesOfBase64(text))));
 }

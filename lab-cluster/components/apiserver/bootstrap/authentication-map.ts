@@ -20,9 +20,9 @@ const NAMED = { name: 'extension-apiserver-authentication', namespace: 'kube-sys
 const EMPTY = { apiVersion: 'v1', kind: 'ConfigMap', metadata: NAMED };
 const HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 const FIRST_WAIT_MS = 100;
-const LONGEST_WAIT_MS = 60_000;
+const MAX_WAIT_MS = 60_000;
 /** A saved cluster gets one more authority each time another server opens it. */
-const MOST_EARLIER_CERTIFICATES = 20;
+const MAX_EARLIER_CERTIFICATES = 20;
 /** A list that stays empty is omitted. */
 const LISTS: Readonly<Record<string, readonly string[]>> = {
   'requestheader-allowed-names': [FRONT_PROXY_CLIENT],
@@ -54,7 +54,7 @@ export function keepAuthenticationMap(server: Server, life: Context): void {
   let isRunning = false;
   function* repair({ span }: Context): Task<void> {
     isRunning = true;
-    for (let waitMs = FIRST_WAIT_MS; isDue; waitMs = Math.min(2 * waitMs, LONGEST_WAIT_MS)) {
+    for (let waitMs = FIRST_WAIT_MS; isDue; waitMs = Math.min(2 * waitMs, MAX_WAIT_MS)) {
       yield* sleep(server.sim, waitMs, true);
       isDue = false;
       if (!(yield* write(server, { span, background: true }))) isDue = true;
@@ -101,7 +101,7 @@ function completed({ clientAuthority, keySecret }: Server, present: Data): Data 
 function joinedBundle(present: string, own: string): string {
   const [known, wanted] = [certificatesIn(present), certificatesIn(own)];
   const missing = wanted.filter((certificate) => !known.includes(certificate));
-  return (missing.length === 0 ? known : [...known.slice(-MOST_EARLIER_CERTIFICATES), ...missing]).join('');
+  return (missing.length === 0 ? known : [...known.slice(-MAX_EARLIER_CERTIFICATES), ...missing]).join('');
 }
 
 function certificatesIn(bundle: string): readonly string[] {

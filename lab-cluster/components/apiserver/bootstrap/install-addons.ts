@@ -22,7 +22,7 @@ export interface InstalledAddon {
 /** The names of the installed add-ons, on the disk of the control plane. It is saved with the cluster. */
 export const ADDON_RECORD = '/etc/kubernetes/addons/installed';
 const RETRY_MS = 500;
-const MOST_TRIES = 40;
+const MAX_TRIES = 40;
 const HEADERS = { 'user-agent': userAgentOf('kubeadm') };
 
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
@@ -45,7 +45,7 @@ export function* installAddons(server: Server, addons: readonly InstalledAddon[]
  * without add-ons. Simplified: kubeadm does not wait.
  */
 function* waitForNodes({ cache, sim }: Server): Task<void> {
-  for (let tries = 0; tries < MOST_TRIES; tries++) {
+  for (let tries = 0; tries < MAX_TRIES; tries++) {
     const all = cache.of(nodes).list(undefined, () => true);
     if (all.length > 0 && all.every(isOpen)) return;
     yield* sleep(sim, RETRY_MS, true);

@@ -9,12 +9,12 @@ export interface Usage {
 }
 
 /** A younger container has no figures yet. Models `freshContainerMinMetricsResolution`. */
-const LEAST_AGE_US = 10_000_000;
+const MIN_AGE_US = 10_000_000;
 
 /** The time over which the usage of a container is averaged. Undefined if that time is too short. */
 export function windowOf({ startedAtUs }: ContainerUsage, { untilUs, windowUs }: KubeletUsage): Micros | undefined {
   const ageUs = untilUs - startedAtUs;
-  return ageUs < LEAST_AGE_US ? undefined : Math.min(ageUs, windowUs);
+  return ageUs < MIN_AGE_US ? undefined : Math.min(ageUs, windowUs);
 }
 
 export function usageOf({ cpuUs, memoryBytes }: ContainerUsage, windowUs: Micros): Usage {

@@ -89,12 +89,12 @@ function structuredCopy(value: unknown): unknown {
 }
 
 /** Longer paths could nest an object deeper than any decoder accepts. */
-const MOST_KEYS = 1000;
+const MAX_KEYS = 1000;
 
 function placeOf({ value }: Document, path: string): Place | undefined {
   const keys = path.split('/').map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
   let parent = value;
-  for (const [at, key] of keys.slice(1, MOST_KEYS).entries()) {
+  for (const [at, key] of keys.slice(1, MAX_KEYS).entries()) {
     if (!Array.isArray(parent) && !isPlainObject(parent)) return undefined;
     const place = { parent, key } as Place;
     if (at === keys.length - 2) return place;

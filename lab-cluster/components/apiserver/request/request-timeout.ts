@@ -23,7 +23,7 @@ const UNIT_US: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 /** Longer timeouts have no effect, because the server's own limit is shorter. Models RequestTimeout of apiserver/pkg/server/config.go. */
-const LONGEST_US = 60_000_000;
+const MAX_US = 60_000_000;
 
 export function timeoutProblem({ query }: ApiRequest, route: Route): Status | undefined {
   const text = queryText(query, 'timeout');
@@ -37,7 +37,7 @@ export function timeoutUs({ query }: ApiRequest, route: Route): Micros | undefin
   const text = queryText(query, 'timeout');
   if (text === '' || isLongRunning(route)) return undefined;
   const duration = readDuration(text);
-  return 'us' in duration && duration.us > 0 && duration.us < LONGEST_US ? Math.ceil(duration.us) : undefined;
+  return 'us' in duration && duration.us > 0 && duration.us < MAX_US ? Math.ceil(duration.us) : undefined;
 }
 
 export function timedOut({ verb }: { readonly verb: string }): Status {

@@ -18,8 +18,8 @@ export interface AddressRange {
   readonly dynamic: number;
 }
 
-const STATIC_LEAST = 16;
-const STATIC_MOST = 256;
+const MIN_STATIC = 16;
+const MAX_STATIC = 256;
 const STATIC_SHARE = 16;
 const IPV4_BITS = 32;
 
@@ -70,7 +70,7 @@ function rangeOf(text: string): AddressRange | undefined {
   const size = 2 ** (IPV4_BITS - cidr.bits);
   const base = Math.floor(numberOf(cidr.ip.bytes) / size) * size;
   const hosts = Math.max(0, size - 2);
-  const reserved = hosts < STATIC_LEAST ? 0 : Math.min(STATIC_MOST, Math.max(STATIC_LEAST, Math.floor(hosts / STATIC_SHARE)));
+  const reserved = hosts < MIN_STATIC ? 0 : Math.min(MAX_STATIC, Math.max(MIN_STATIC, Math.floor(hosts / STATIC_SHARE)));
   return { text: printCidr(cidr), base, first: base + 1, last: base + size - 2, dynamic: base + 1 + reserved };
 }
 

@@ -37,7 +37,7 @@ export const eviction = defineSubresource({
 const BUDGET = { ...podDisruptionBudgets, resource: 'poddisruptionbudget.policy', plural: 'poddisruptionbudget' };
 const ATTEMPTS = 20;
 const PAUSE_MS = 500;
-const DISRUPTED_MOST = 2000;
+const MAX_DISRUPTED = 2000;
 const WOULD_VIOLATE = "Cannot evict pod as it would violate the pod's disruption budget.";
 
 function* evict(call: ResourceCall, server: Server): Task<Answer> {
@@ -159,7 +159,7 @@ function objection({ metadata, status }: PodDisruptionBudget): Status | undefine
   const { name, generation = 0 } = metadata;
   if ((status.observedGeneration ?? 0) < generation) return stillProcessed(name);
   if (status.disruptionsAllowed < 0) return forbiddenStatus(BUDGET, name, 'pdb disruptions allowed is negative');
-  if (Object.keys(status.disruptedPods ?? {}).length > DISRUPTED_MOST)
+  if (Object.keys(status.disruptedPods ?? {}).length > MAX_DISRUPTED)
     return forbiddenStatus(BUDGET, name, 'DisruptedPods map too big - too many evictions not confirmed by PDB controller');
   return status.disruptionsAllowed === 0 ? exhausted(name, status) : undefined;
 }

@@ -8,8 +8,8 @@ export type CallFacts = Pick<WebhookDetail, 'webhook' | 'configuration' | 'type'
   Partial<Pick<WebhookDetail, 'message' | 'patch' | 'warnings' | 'isReinvocation'>>;
 
 /** The trace keeps many spans, and an answer can have megabytes. */
-const MOST_CHARACTERS = 4_000;
-const MOST_WARNINGS = 10;
+const MAX_CHARACTERS = 4_000;
+const MAX_WARNINGS = 10;
 
 const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {
   allowed: 'The webhook allowed the request',
@@ -29,7 +29,7 @@ export function endCallSpan(sim: Sim, span: Context, { service }: ClientConfig, 
     ...(place.type === 'pod' && { pod: place.pod }),
     ...(service !== undefined && { service: `${service.namespace}/${service.name}` }),
     ...(patch !== undefined && { patch: shortened(patch) }),
-    warnings: warnings.slice(0, MOST_WARNINGS).map(shortened),
+    warnings: warnings.slice(0, MAX_WARNINGS).map(shortened),
     durationMs: Math.round(tookMs * 10) / 10,
   };
   const where = place.type === 'pod' ? `in pod ${place.pod}` : place.type === 'computer' ? 'on this computer' : `at ${url}`;
@@ -44,5 +44,5 @@ export function endCallSpan(sim: Sim, span: Context, { service }: ClientConfig, 
 
 /** Copies the characters, because a part of a text keeps the whole text in memory. */
 function shortened(text: string): string {
-  return text.length <= MOST_CHARACTERS ? text : `${text.slice(0, MOST_CHARACTERS).split('').join('')}…`;
+  return text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS).split('').join('')}…`;
 }

@@ -15,7 +15,7 @@ import { jsonTypeName } from '../encoding/json-value.ts';
 import { goTypeOf } from '../patch/patch-problem.ts';
 import type { Server } from '../server-state.ts';
 import { endCallSpan } from './call-span.ts';
-import { MOST_ANSWER_BYTES } from './dial.ts';
+import { MAX_ANSWER_BYTES } from './dial.ts';
 import { postReview } from './post-review.ts';
 import { readReview, type ReviewType, STATUS, struct, typeProblem } from './read-review.ts';
 
@@ -38,7 +38,7 @@ interface Question {
 const GROUP = 'apiextensions.k8s.io';
 const TIMEOUT_MS = 30_000;
 /** Simplified: a long list is converted in parts, so that each answer stays below the limit of size. */
-const PART_CHARACTERS = MOST_ANSWER_BYTES / 8;
+const PART_CHARACTERS = MAX_ANSWER_BYTES / 8;
 
 /** `objects` have other versions than `apiVersion`, and are not changed. Returns private objects in the same order. */
 export function* convertObjects(server: Server, ctx: Context, kind: Kind, objects: Objects, apiVersion: string): Task<Result<Objects>> {

@@ -6,11 +6,11 @@ import type { ClientCertificate } from '../../../base/x509/front-proxy.ts';
 import type { Headers, RestOfAnswer } from '../subresources/outbound.ts';
 
 /** Simplified: upstream reads answers of any size. The largest object has 3 MiB, and its patch 4 MiB in base64. */
-export const MOST_ANSWER_BYTES = 8 * 1024 * 1024;
+export const MAX_ANSWER_BYTES = 8 * 1024 * 1024;
 
 /** Go's error at the end of a request's time. */
 export const TIMED_OUT = 'context deadline exceeded';
-export const TOO_LARGE = `the response is larger than ${MOST_ANSWER_BYTES} bytes`;
+export const TOO_LARGE = `the response is larger than ${MAX_ANSWER_BYTES} bytes`;
 
 export interface DialRequest {
   /** A name or an IP address, without brackets. */

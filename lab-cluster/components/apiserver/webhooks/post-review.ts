@@ -32,8 +32,8 @@ const HEADERS: Headers = [
   ['Accept', 'application/json, */*'],
   ['Content-Type', 'application/json'],
 ];
-const MOST_RETRIES = 10;
-const MOST_REQUESTS = 10;
+const MAX_RETRIES = 10;
+const MAX_REQUESTS = 10;
 const REDIRECTS = [301, 302, 303, 307, 308];
 
 export function* postReview(server: Server, config: ClientConfig, review: string, timeoutMs: number, ctx: Context): Task<Posted> {
@@ -53,9 +53,9 @@ export function* postReview(server: Server, config: ClientConfig, review: string
     const way = { url, place: answer.place, code: answer.ok ? answer.code : 0 };
     if (!answer.ok) return { ...way, tookMs, problem: requestProblem(step, answer.problem) };
     const location = REDIRECTS.includes(answer.code) ? headerOf(answer, 'location') : '';
-    const pauseMs = retries < MOST_RETRIES ? retryPauseMs(answer) : undefined;
+    const pauseMs = retries < MAX_RETRIES ? retryPauseMs(answer) : undefined;
     if (location !== '') {
-      const next = requests++ < MOST_REQUESTS ? redirected(step, answer.code, location) : `stopped after ${MOST_REQUESTS} redirects`;
+      const next = requests++ < MAX_REQUESTS ? redirected(step, answer.code, location) : `stopped after ${MAX_REQUESTS} redirects`;
       if (typeof next === 'string') return { ...way, tookMs, problem: `Post ${goQuote(location)}: ${next}` };
       step = next;
     } else if (pauseMs === undefined) return { ...way, tookMs, ...outcomeOf(answer) };

@@ -112,7 +112,7 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
   503: 'the server is currently unable to handle the request',
   504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
 };
-const MOST_QUOTED = 2048;
+const MAX_QUOTED = 2048;
 
 /** The error for an answer whose HTTP status is no success. Models NewGenericServerResponse. */
 export function statusProblem(code: number, contentType: string, text: string): string {
@@ -120,7 +120,7 @@ export function statusProblem(code: number, contentType: string, text: string): 
   const status = body.ok && isPlainObject(body.value.value) ? body.value.value : {};
   const { kind, apiVersion = 'v1', message = '' } = status;
   if (kind === 'Status' && apiVersion === 'v1' && status['status'] === 'Failure' && typeof message === 'string') return message;
-  const said = contentType === '' || /^text\//i.test(contentType) ? text.slice(0, MOST_QUOTED).trim() : 'unknown';
+  const said = contentType === '' || /^text\//i.test(contentType) ? text.slice(0, MAX_QUOTED).trim() : 'unknown';
   if (code === 406 && (said === '' || said === 'unknown'))
     return 'the server was unable to respond with a content type that the client supports';
   if (code === 403 || code === 406 || code === 415) return said;

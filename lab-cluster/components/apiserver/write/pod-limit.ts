@@ -8,7 +8,7 @@ import { noteStep } from '../pipeline.ts';
 import type { Write } from './write.ts';
 
 /** Simplified: each pod needs about 25 KB of the computer's memory. This leaves room for the rollout of 30,000 pods. */
-const MOST_PODS = 40_000;
+const MAX_PODS = 40_000;
 const LIMIT = 'kubelab simulates at most 40,000 pods in a cluster';
 
 interface Counts {
@@ -41,11 +41,11 @@ export function checkPodLimit({ call, server, storedKind, object, oldObject }: W
 /** A workload that a saved cluster has above the limit can still be changed, as long as it does not grow. */
 export function podLimitProblem(kind: Kind, object: KubeObject, oldObject: KubeObject | undefined, podCount: number): string | undefined {
   if (kind.resource === pods.resource)
-    return oldObject === undefined && podCount >= MOST_PODS
+    return oldObject === undefined && podCount >= MAX_PODS
       ? `${LIMIT}, and this cluster has them. A real cluster has no such limit`
       : undefined;
   const wantedBy = WANTED_PODS.get(kind.resource);
   if (wantedBy === undefined) return undefined;
   const [wanted = 0, before = 0] = [object, oldObject].map((one) => one && wantedBy((one as { readonly spec?: Counts }).spec ?? {}));
-  return wanted > Math.max(MOST_PODS, before) ? `it asks for ${wanted} pods, but ${LIMIT}. A real cluster would accept it` : undefined;
+  return wanted > Math.max(MAX_PODS, before) ? `it asks for ${wanted} pods, but ${LIMIT}. A real cluster would accept it` : undefined;
 }

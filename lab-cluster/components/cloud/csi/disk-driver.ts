@@ -10,7 +10,7 @@ export const DRIVER_ACCOUNT = 'csi-disk-controller';
 export const ZONE = 'topology.kubernetes.io/zone';
 export const REGION = 'topology.kubernetes.io/region';
 /** How many disks the provider attaches to one machine. */
-export const MOST_DISKS = 127;
+export const MAX_DISKS = 127;
 
 /** The provisioners of other providers. Their disks are in one zone. */
 const ZONAL: ReadonlySet<string> = new Set(['ebs.csi.aws.com', 'pd.csi.storage.gke.io', 'disk.csi.azure.com']);

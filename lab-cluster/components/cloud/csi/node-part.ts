@@ -2,11 +2,11 @@
 import type { Machine } from '../../../base/sim/machine.ts';
 import { attachedDisks, type CloudDisk } from '../disks.ts';
 import { REGION_NAME, zoneOfMachine } from '../zones.ts';
-import { DRIVER, MOST_DISKS, REGION, ZONE } from './disk-driver.ts';
+import { DRIVER, MAX_DISKS, REGION, ZONE } from './disk-driver.ts';
 
 export const nodeDriver = {
   name: DRIVER,
-  maxVolumes: MOST_DISKS,
+  maxVolumes: MAX_DISKS,
   topologyKeys: [ZONE],
   find: (machine: Machine, volumeHandle: string): CloudDisk | undefined => attachedDisks(machine).get(volumeHandle),
 };

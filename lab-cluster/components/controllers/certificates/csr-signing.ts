@@ -20,8 +20,8 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
 ]);
 
 /** The default of --cluster-signing-duration. */
-const LONGEST_SECONDS = 365 * 86_400;
-const SHORTEST_SECONDS = 600;
+const MAX_SECONDS = 365 * 86_400;
+const MIN_SECONDS = 600;
 /**
  * Certificates are valid from five minutes ago, because clocks differ. The end is five minutes earlier too, except for short lifetimes.
  */
@@ -67,8 +67,8 @@ function signed(
   authority: Authority,
   instant: number,
 ): CertificateSigningRequest {
-  const { expirationSeconds = LONGEST_SECONDS, usages = [] } = request.spec;
-  const seconds = Math.min(Math.max(expirationSeconds, SHORTEST_SECONDS), LONGEST_SECONDS);
+  const { expirationSeconds = MAX_SECONDS, usages = [] } = request.spec;
+  const seconds = Math.min(Math.max(expirationSeconds, MIN_SECONDS), MAX_SECONDS);
   const end = instant + seconds - (seconds > SHORT_SECONDS ? BACKDATED_SECONDS : 0);
   const times = { notBeforeMs: (instant - BACKDATED_SECONDS) * 1000, notAfterMs: end * 1000 };
   const certificate = encodeBase64(signRequest(authority, { request: parsed, usages, ...times }));

@@ -6,7 +6,7 @@ import type { Micros, Now } from '../../../base/sim/sim.ts';
 import { endedUs, failureCount, IGNORED_FAILURES, INDEX_FAILURES } from './job-pods.ts';
 
 const FIRST_MS = 10_000;
-const MOST_MS = 600_000;
+const MAX_MS = 600_000;
 
 export interface Backoff {
   /** The failures since the last success. */
@@ -36,6 +36,6 @@ export function backoffOfIndex(lastFailed: Pod | undefined, calendar: Calendar):
 /** 0 if pods can be created now. */
 export function remainingMs({ failures, lastFailureUs }: Backoff, { nowUs }: Now): number {
   if (failures === 0) return 0;
-  const waitMs = Math.min(MOST_MS, FIRST_MS * 2 ** (failures - 1));
+  const waitMs = Math.min(MAX_MS, FIRST_MS * 2 ** (failures - 1));
   return Math.max(0, waitMs - (nowUs - lastFailureUs) / 1000);
 }

@@ -15,17 +15,17 @@ import { createSlowly } from '../shared/pod-writes.ts';
 import { counted, listed } from '../shared/trace-texts.ts';
 
 /** The largest number of pods that one pass creates or deletes. */
-const MOST_PODS = 500;
+const MAX_PODS = 500;
 
 /** Either creates or deletes pods. Returns the failed request that ended it, if any. */
 export function* scaleJob(pass: JobPass, survey: JobSurvey): Task<Status | undefined> {
   const { job, counts } = pass;
   if (job.spec.suspend === true) return yield* deletePods(pass, unneededPods(pass, counts.active), 'unneeded', 'the Job is suspended');
   const wanted = wantedPods(job, survey.succeeded, counts.active);
-  const surplus = unneededPods(pass, Math.max(0, counts.active - wanted)).slice(0, MOST_PODS);
+  const surplus = unneededPods(pass, Math.max(0, counts.active - wanted)).slice(0, MAX_PODS);
   if (surplus.length > 0) return yield* deletePods(pass, surplus, 'unneeded', `the Job needs only ${wanted}`);
   const missing = wanted - counts.active - (replacesOnlyEnded(job) ? counts.terminating : 0);
-  return missing > 0 ? yield* createPods(pass, survey, Math.min(missing, MOST_PODS)) : undefined;
+  return missing > 0 ? yield* createPods(pass, survey, Math.min(missing, MAX_PODS)) : undefined;
 }
 
 function wantedPods({ spec }: Job, succeeded: number, active: number): number {

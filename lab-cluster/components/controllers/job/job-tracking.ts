@@ -14,7 +14,7 @@ import type { JobSurvey } from './job-survey.ts';
 import { inParallel } from '../shared/parallel.ts';
 
 /** Limits the length of the lists in the status, and the requests of one pass. */
-const MOST_UNCOUNTED = 500;
+const MAX_UNCOUNTED = 500;
 
 export interface Tracking {
   readonly survey: JobSurvey;
@@ -83,7 +83,7 @@ function listEnded(pass: JobPass, survey: JobSurvey, end: JobEnd | undefined): E
   const newIndexes = new Set<number>();
   const toRelease: Pod[] = [];
   const tracked = pass.pods.filter((pod) => isUncounted(pass, pod) && canRelease(pass, survey, end, pod));
-  const isFull = (): boolean => newIndexes.size + succeeded.size + failed.size >= MOST_UNCOUNTED;
+  const isFull = (): boolean => newIndexes.size + succeeded.size + failed.size >= MAX_UNCOUNTED;
   for (const pod of isIndexed(job) ? tracked.toSorted((one, other) => indexOrder(pass, one) - indexOrder(pass, other)) : tracked) {
     toRelease.push(pod);
     const { uid } = pod.metadata;

@@ -25,7 +25,7 @@ import { indexByController } from '../shared/owner-index.ts';
 import { counted, listed } from '../shared/trace-texts.ts';
 
 const OWN_NAME = 'kubernetes.io/job-controller';
-const RETRY_MOST_MS = 60_000;
+const MAX_RETRY_MS = 60_000;
 /** After this many failures a Job waits in the background, so that the cluster can be idle. */
 const FOREGROUND_FAILURES = 5;
 
@@ -163,7 +163,7 @@ function tryAgain({ tools, ctx, key }: JobPass, problem: Status, report: PassRep
   const { failures } = tools.memory;
   const count = failures.get(key) ?? 0;
   failures.set(key, count + 1);
-  const delayMs = Math.min(RETRY_MOST_MS, BATCH_MS * 2 ** count);
+  const delayMs = Math.min(MAX_RETRY_MS, BATCH_MS * 2 ** count);
   tools.queue.addAfter(key, delayMs, ctx, count < FOREGROUND_FAILURES ? 'foreground' : 'background');
   return done({ ...report, decided: `${report.decided}; try again in ${delayMs / 1000} s, because ${problem.message ?? problem.reason}` });
 }

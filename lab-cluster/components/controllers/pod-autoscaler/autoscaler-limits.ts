@@ -35,7 +35,7 @@ const SECOND = 1_000_000;
 const DOWN_WINDOW_SECONDS = 300;
 /** Without `behavior`, at most this many pods are added at once. */
 const UP_FACTOR = 2;
-const UP_LEAST = 4;
+const MIN_UP = 4;
 
 /** Notes the wish in the history, and returns the number of pods that it allows now. */
 export function limitReplicas(wish: Wish): Limited {
@@ -96,7 +96,7 @@ const tooFastDown = { reason: 'ScaleDownLimit', message: 'the desired replica co
 
 function limitByRules({ spec, current }: Wish, desired: number): Limit {
   const { minReplicas = 1, maxReplicas } = spec;
-  const fastest = Math.max(UP_FACTOR * current, UP_LEAST);
+  const fastest = Math.max(UP_FACTOR * current, MIN_UP);
   const most = Math.min(maxReplicas, fastest);
   if (desired < minReplicas) return { replicas: minReplicas, why: tooFew };
   if (desired > most) return { replicas: most, why: maxReplicas > fastest ? tooFast : tooMany };

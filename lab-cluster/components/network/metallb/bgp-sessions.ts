@@ -8,7 +8,7 @@ import type { MetalLbTools } from './program.ts';
 
 const RETRY_US = 10_000_000;
 
-interface Session {
+interface BgpSession {
   readonly peer: Peer;
   stream: Stream | undefined;
   isOpen: boolean;
@@ -18,7 +18,7 @@ interface Session {
 export class BgpSessions {
   readonly #sim: Sim;
   readonly #log: MetalLbTools['log'];
-  #sessions: readonly Session[] = [];
+  #sessions: readonly BgpSession[] = [];
   #prefixes: readonly string[] = [];
 
   constructor({ sim, log }: Pick<MetalLbTools, 'sim' | 'log'>) {
@@ -35,7 +35,7 @@ export class BgpSessions {
       this.#log('info', { event: 'peerRemoved', peer: session.peer.address, msg: 'peer deconfigured, closing BGP session' });
     }
     const added = peers.filter((peer) => !kept.some((session) => deepEqual(session.peer, peer)));
-    const sessions = added.map((peer): Session => ({ peer, stream: undefined, isOpen: false, isWanted: true }));
+    const sessions = added.map((peer): BgpSession => ({ peer, stream: undefined, isOpen: false, isWanted: true }));
     this.#sessions = [...kept, ...sessions];
     for (const session of sessions) this.#open(session, ctx);
   }
@@ -46,7 +46,7 @@ export class BgpSessions {
     for (const { isOpen, stream } of this.#sessions) if (isOpen) stream?.write({ prefixes } satisfies BgpUpdate, ctx);
   }
 
-  #open(session: Session, ctx: Context): void {
+  #open(session: BgpSession, ctx: Context): void {
     const { peer } = session;
     const { address, port, asn, myAsn, holdSeconds } = peer;
     const failed = (error: string): void => this.#log('error', { op: 'connect', peer: address, error, msg: 'failed to connect to peer' });
@@ -71,7 +71,7 @@ export class BgpSessions {
     });
   }
 
-  *#keepAlive(session: Session, stream: Stream | undefined): Task<void> {
+  *#keepAlive(session: BgpSession, stream: Stream | undefined): Task<void> {
     while (session.isOpen && session.isWanted && session.stream === stream) {
       yield* sleep(this.#sim, (session.peer.holdSeconds * 1000) / 3, true);
       stream?.write({} satisfies BgpUpdate, { span: 0, background: true });

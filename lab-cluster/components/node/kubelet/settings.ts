@@ -123,11 +123,11 @@ export function durationUs(text: string): number {
   return Math.round(us);
 }
 
-const SHORTEST_MS = 1_000;
+const MIN_MS = 1_000;
 /** About a year, which keeps the times of events in whole numbers. */
-const LONGEST_MS = 2 ** 35;
+const MAX_MS = 2 ** 35;
 
 /** The time between two rounds of a loop. Simplified: at least a second, because each round is an event of the simulation. */
 export function periodMs(text: string): number {
-  return Math.min(Math.max(SHORTEST_MS, Math.round(durationUs(text) / 1000)), LONGEST_MS);
+  return Math.min(Math.max(MIN_MS, Math.round(durationUs(text) / 1000)), MAX_MS);
 }

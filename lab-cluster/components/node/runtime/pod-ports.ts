@@ -11,7 +11,7 @@ import { containersAt, isListening } from './container-table.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 
-const MOST_WAITS = 100;
+const MAX_WAITS = 100;
 
 /** Starts the process of a container whose program is computed, because a client wants to talk with it. */
 export function startIdleServers(daemon: Daemon): StartServer {
@@ -20,7 +20,7 @@ export function startIdleServers(daemon: Daemon): StartServer {
     const containers = containersAt(sim.machine, address);
     const container = containers.find((each) => isListening(each, port, sim.clock.nowUs));
     if (container === undefined || openSystem(daemon, container.id) === undefined) return;
-    for (let waits = 0; waits < MOST_WAITS && !isListeningAt(sim.machine, address, port); waits++) yield* sleep(sim, 1, true);
+    for (let waits = 0; waits < MAX_WAITS && !isListeningAt(sim.machine, address, port); waits++) yield* sleep(sim, 1, true);
   };
 }
 

@@ -14,7 +14,7 @@ import { type SessionExchange, SessionStreams } from './session-streams.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 /** Open connections of one client. Further ones are refused. */
-const MOST_CONNECTIONS = 1_000;
+const MAX_CONNECTIONS = 1_000;
 
 type CommandRequest = Exclude<CriSessionRequest, { readonly op: 'PortForward' }>;
 
@@ -105,7 +105,7 @@ function forwardPorts(daemon: Daemon, sandboxId: string, exchange: SessionExchan
   if (sandbox?.state !== 'ready') return refuse(exchange, `sandbox container "${sandboxId}" is not running`);
   exchange.reply({ ok: true, value: undefined } satisfies CriReply<undefined>, exchange.ctx);
   const session = new SessionStreams(exchange, (port, stream) => {
-    if (session.connections > MOST_CONNECTIONS) fail(session, stream, `error forwarding port ${port}: too many connections`);
+    if (session.connections > MAX_CONNECTIONS) fail(session, stream, `error forwarding port ${port}: too many connections`);
     else sim.spawn(connectPort(daemon, sandbox, port, session, stream));
   });
   session.listen();

@@ -2,8 +2,8 @@
 // Models pkg/scheduler/framework/plugins/imagelocality.
 import { definePlugin, MAX_SCORE, SKIP } from '../framework.ts';
 
-const LEAST_BYTES = 23 * 1024 * 1024;
-const MOST_BYTES_PER_CONTAINER = 1000 * 1024 * 1024;
+const MIN_BYTES = 23 * 1024 * 1024;
+const MAX_BYTES_PER_CONTAINER = 1000 * 1024 * 1024;
 
 interface ImageState {
   readonly images: readonly string[];
@@ -29,9 +29,9 @@ export const imageLocality = definePlugin<undefined, ImageState>({
   score({ images, containers, shares }, node) {
     let bytes = 0;
     for (const image of images) bytes += Math.floor((node.images.get(image) ?? 0) * (shares.get(image) ?? 0));
-    const most = MOST_BYTES_PER_CONTAINER * containers;
-    const bounded = Math.min(Math.max(bytes, LEAST_BYTES), most);
-    return Math.floor((MAX_SCORE * (bounded - LEAST_BYTES)) / (most - LEAST_BYTES));
+    const most = MAX_BYTES_PER_CONTAINER * containers;
+    const bounded = Math.min(Math.max(bytes, MIN_BYTES), most);
+    return Math.floor((MAX_SCORE * (bounded - MIN_BYTES)) / (most - MIN_BYTES));
   },
 });
 

@@ -4,15 +4,15 @@ import { viewEtcd } from '../../../cluster/observe/observe-etcd.ts';
 import { counted } from '../../../cluster/view/why/words.ts';
 import { defineCheck } from '../check.ts';
 
-const MOST_MEMBERS = 7;
+const MAX_MEMBERS = 7;
 
 export const etcd = defineCheck({
   key: 'etcd',
   read(reader) {
     const fields = reader.group('etcd', (inner) => ({
       quorum: inner.flag('quorum'),
-      members: inner.number('members', 1, MOST_MEMBERS),
-      available: inner.number('available', 0, MOST_MEMBERS),
+      members: inner.number('members', 1, MAX_MEMBERS),
+      available: inner.number('available', 0, MAX_MEMBERS),
       leader: inner.text('leader'),
       alarm: inner.choice('alarm', ['NOSPACE', 'none']),
       key: inner.text('key'),

@@ -31,7 +31,7 @@ export interface PastFolderOptions {
 }
 
 /** Also with the smallest memory for the past, a few bookmarks are kept. */
-const LEAST_BUDGET_BYTES = 4 * 1024 * 1024;
+const MIN_BUDGET_BYTES = 4 * 1024 * 1024;
 
 export class PastFolder implements KeptPast {
   readonly #dir: string;
@@ -149,7 +149,7 @@ export class PastFolder implements KeptPast {
 
   get #budgetBytes(): number {
     // The archive has half of the setting.
-    return Math.max(LEAST_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0));
+    return Math.max(MIN_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0));
   }
 
   #markRestart({ state, options, calendarMs }: KeptCluster, file: string | undefined, timeline: string | undefined): void {

@@ -2,7 +2,7 @@
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { MOST_IMPORT_BYTES, MOST_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
+import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
 import { errorCode } from './error-code.ts';
 
 const GZIP_START = 0x1f8b;
@@ -24,12 +24,12 @@ export async function writeSessionFile(path: string, text: string): Promise<numb
 
 /** The message of an error continues "cannot open FILE: ". */
 export async function readSessionFile(path: string): Promise<string> {
-  const bytes = await readLimited(path, MOST_SESSION_BYTES);
+  const bytes = await readLimited(path, MAX_SESSION_BYTES);
   if (bytes.length < 2 || bytes.readUInt16BE() !== GZIP_START) throw new Error('it is no session file of kubelab');
   try {
-    return (await promisify(gunzip)(bytes, { maxOutputLength: MOST_SESSION_BYTES })).toString();
+    return (await promisify(gunzip)(bytes, { maxOutputLength: MAX_SESSION_BYTES })).toString();
   } catch (error) {
-    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE') throw new Error(`it holds more than ${MOST_SESSION_BYTES / MIB} MiB`);
+    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE') throw new Error(`it holds more than ${MAX_SESSION_BYTES / MIB} MiB`);
     throw new Error(
       errorCode(error) === 'Z_BUF_ERROR' ? 'it is damaged: its end is missing' : 'it is damaged: its checksum or compression is wrong',
     );
@@ -38,7 +38,7 @@ export async function readSessionFile(path: string): Promise<string> {
 
 /** Reads the YAML or JSON of objects to import. Windows PowerShell redirects output as UTF-16. */
 export async function readImportFile(path: string): Promise<string> {
-  const bytes = await readLimited(path, MOST_IMPORT_BYTES);
+  const bytes = await readLimited(path, MAX_IMPORT_BYTES);
   return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
 }
 

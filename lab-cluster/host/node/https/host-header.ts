@@ -13,7 +13,7 @@ export function hostProblem(host: string | undefined, port: number): string | un
 }
 
 /** A longer head is no ordinary request of a browser. */
-const MOST_HEAD_BYTES = 256 * 1024;
+const MAX_HEAD_BYTES = 256 * 1024;
 
 /**
  * Checks the first bytes of a connection to a program in the cluster. `more`: the head of an HTTP request is not complete. `foreign`: a
@@ -24,7 +24,7 @@ const MOST_HEAD_BYTES = 256 * 1024;
 export function checkFirstBytes(bytes: string, proxyHosts?: ReadonlySet<string>): 'more' | 'http' | 'foreign' | 'other' {
   if (!/^[A-Z]{1,20}(?: |$)/.test(bytes)) return 'other';
   const end = bytes.indexOf('\r\n\r\n');
-  if (end < 0) return bytes.length < MOST_HEAD_BYTES ? 'more' : 'foreign';
+  if (end < 0) return bytes.length < MAX_HEAD_BYTES ? 'more' : 'foreign';
   const head = bytes.slice(0, end);
   if (!/^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/.test(`${head}\r\n`)) return 'other';
   const host = /^host:[ \t]*(.*?)(?::\d+)?[ \t]*$/im.exec(head)?.[1]?.toLowerCase() ?? '';

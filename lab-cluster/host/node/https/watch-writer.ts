@@ -5,7 +5,7 @@ import { type HttpResponse, isGone } from './http-answer.ts';
 import { frameBytes } from './json-text.ts';
 
 /** Limit for unread frames. A list of 10,000 objects arrives as 10,000 frames at once. */
-const MOST_FRAMES_BEHIND = 50_000;
+const MAX_FRAMES_BEHIND = 50_000;
 const STALLED_MS = 10_000;
 const BYTES_A_WRITE = 64 * 1024;
 
@@ -35,7 +35,7 @@ export class WatchWriter {
   write(frame: StreamFrame): void {
     if (this.#ended) return;
     this.#waiting.push(frame);
-    if (this.#waiting.length - this.#next > MOST_FRAMES_BEHIND) return this.#giveUp();
+    if (this.#waiting.length - this.#next > MAX_FRAMES_BEHIND) return this.#giveUp();
     if (this.#blocked || this.#planned) return;
     // Send all frames of one slice of the simulation together, right after it.
     this.#planned = true;

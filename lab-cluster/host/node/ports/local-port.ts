@@ -10,7 +10,7 @@ export type { LocalPort, LocalPortOptions };
 
 const LOOPBACK = '127.0.0.1';
 /** Browsers open about six connections to a server. */
-const MOST_CONNECTIONS = 100;
+const MAX_CONNECTIONS = 100;
 
 export async function listenLocally({ ports, connect, ...others }: LocalPortOptions): Promise<LocalPort> {
   const options = { ...others, connect: withTls(connect) };
@@ -20,7 +20,7 @@ export async function listenLocally({ ports, connect, ...others }: LocalPortOpti
     socket.on('close', () => sockets.delete(socket));
     new LocalConnection(socket, options).begin();
   });
-  server.maxConnections = MOST_CONNECTIONS;
+  server.maxConnections = MAX_CONNECTIONS;
   for (const port of [...ports, 0]) if (!(await isTakenOnAllAddresses(port)) && (await canListen(server, port))) break;
   server.on('error', () => {});
   const { port } = server.address() as AddressInfo;

@@ -8,7 +8,7 @@ import { json } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Webhook } from '../../../api/admissionregistration/webhooks.ts';
-import { type DialRequest, MOST_ANSWER_BYTES, TOO_LARGE } from '../../../index.ts';
+import { type DialRequest, MAX_ANSWER_BYTES, TOO_LARGE } from '../../../index.ts';
 import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { CONFIG_MAPS, configMap, registration, type SentReview } from '../../../testing/fixtures/webhook-lab.ts';
 import { createAuthority, createSigned } from '../https/certificates.ts';
@@ -80,7 +80,7 @@ describe('a call to this computer', () => {
       (bytes: Buffer): RequestListener =>
       (_, response) =>
         response.setHeader('Content-Encoding', 'gzip').end(gzipSync(bytes));
-    expect(await call(await serve(packed(Buffer.alloc(MOST_ANSWER_BYTES + 1))))).toBe(TOO_LARGE);
+    expect(await call(await serve(packed(Buffer.alloc(MAX_ANSWER_BYTES + 1))))).toBe(TOO_LARGE);
     expect(await call(await serve(packed(Buffer.from('small'))))).toBe('small');
   });
 });

@@ -6,7 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { gunzipSync } from 'node:zlib';
 import type { CallLoopback, LoopbackAnswer } from '../../computer-caller.ts';
-import { type DialRequest, hostWithPort, isComputer, MOST_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../../../index.ts';
+import { type DialRequest, hostWithPort, isComputer, MAX_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../../../index.ts';
 import { certificateProblem, connectionProblem } from './loopback-problems.ts';
 
 type Reply = Omit<Extract<LoopbackAnswer, { ok: true }>, 'tookMs'>;
@@ -94,19 +94,19 @@ async function connect(request: DialRequest, sockets: Socket[]): Promise<TLSSock
 }
 
 async function replyOf(response: IncomingMessage): Promise<Reply> {
-  if (Number(response.headers['content-length']) > MOST_ANSWER_BYTES) throw new GoError(TOO_LARGE);
+  if (Number(response.headers['content-length']) > MAX_ANSWER_BYTES) throw new GoError(TOO_LARGE);
   const parts: Buffer[] = [];
   let size = 0;
   try {
     for await (const part of response as AsyncIterable<Buffer>) {
       size += part.length;
-      if (size > MOST_ANSWER_BYTES) break;
+      if (size > MAX_ANSWER_BYTES) break;
       parts.push(part);
     }
   } catch {
     throw new GoError('unexpected EOF');
   }
-  if (size > MOST_ANSWER_BYTES) throw new GoError(TOO_LARGE);
+  if (size > MAX_ANSWER_BYTES) throw new GoError(TOO_LARGE);
   const isPacked = response.headers['content-encoding'] === 'gzip' && size > 0;
   const body = isPacked ? unpacked(Buffer.concat(parts)) : Buffer.concat(parts);
   const headers = headersOf(response).filter(([name]) => !isPacked || !/^content-(?:encoding|length)$/i.test(name));
@@ -122,7 +122,7 @@ function streamOf(response: IncomingMessage): Reply {
       for await (const part of response as AsyncIterable<Buffer>) {
         take(part.toString('latin1'));
         size += part.length;
-        if (size > MOST_ANSWER_BYTES) break;
+        if (size > MAX_ANSWER_BYTES) break;
       }
     } catch {
       // A broken connection ends the stream, too.
@@ -137,7 +137,7 @@ function headersOf({ rawHeaders }: IncomingMessage): Reply['headers'] {
 
 function unpacked(bytes: Buffer): Buffer {
   try {
-    return gunzipSync(bytes, { maxOutputLength: MOST_ANSWER_BYTES });
+    return gunzipSync(bytes, { maxOutputLength: MAX_ANSWER_BYTES });
   } catch (error) {
     throw new GoError(error instanceof RangeError ? TOO_LARGE : 'gzip: invalid header');
   }

@@ -7,7 +7,7 @@ import { namedManifests } from './manifests.ts';
 
 const POLICIES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' } as const;
 /** kubectl waits a week. No object of a recording takes this long. */
-const LONGEST_SECONDS = 60;
+const MAX_SECONDS = 60;
 
 export const deleteCommand = defineCommand({
   names: ['delete'],
@@ -29,7 +29,7 @@ export const deleteCommand = defineCommand({
     });
     if (flagOf(line, 'wait') === 'false') return;
     const isGone = ({ kind, name, uid }: (typeof deleted)[number]): boolean => terminal.peek(kind, name)?.metadata.uid !== uid;
-    terminal.waitUntil(() => deleted.every(isGone), LONGEST_SECONDS);
+    terminal.waitUntil(() => deleted.every(isGone), MAX_SECONDS);
   },
 });
 

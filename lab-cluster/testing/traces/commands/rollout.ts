@@ -13,12 +13,12 @@ import type { Terminal } from '../terminal.ts';
 const REVISION = 'deployment.kubernetes.io/revision';
 const MANAGER = 'kubectl-rollout';
 /** A rollout without a timeout ends within it, or never. */
-const LONGEST_SECONDS = 600;
+const MAX_SECONDS = 600;
 
 export const rolloutStatusCommand = defineCommand({
   names: ['rollout status'],
   run(terminal, line) {
-    const seconds = Number.parseInt(flagOf(line, 'timeout') ?? String(LONGEST_SECONDS), 10);
+    const seconds = Number.parseInt(flagOf(line, 'timeout') ?? String(MAX_SECONDS), 10);
     for (const { kind, name } of targetsOf(terminal, line)) {
       terminal.waitUntil(() => {
         const object = terminal.peek(kind, name);

@@ -11,7 +11,7 @@ import { defineModule } from '../native.ts';
 import { Dict, type Module, PyBytes, Tuple, type Value } from '../values.ts';
 
 const known = new Map<string, RegExp>();
-const MOST_KNOWN = 200;
+const MAX_KNOWN = 200;
 
 function compile(source: string, flags: string): RegExp {
   const key = `${flags}/${source}`;
@@ -25,7 +25,7 @@ function compile(source: string, flags: string): RegExp {
     .replace(/\\Z/g, '(?![^])');
   try {
     const made = new RegExp(own, `${flags}dg`);
-    if (known.size >= MOST_KNOWN) known.clear();
+    if (known.size >= MAX_KNOWN) known.clear();
     known.set(key, made);
     return made;
   } catch {

@@ -14,7 +14,7 @@ export interface Directive {
 export class ConfigurationError extends Error {}
 
 const FOLDER = '/etc/nginx';
-const DEEPEST_INCLUDE = 10;
+const MAX_INCLUDE_DEPTH = 10;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
 export function readConfiguration(files: Files, path: Bytes): readonly Directive[] {
@@ -85,7 +85,7 @@ class FileReader {
   #include({ values, at }: Directive): readonly Directive[] {
     const [value = ''] = values;
     const path = value.startsWith('/') ? value : `${FOLDER}/${value}`;
-    if (this.#depth >= DEEPEST_INCLUDE) throw new ConfigurationError(`too many nested includes in ${at}`);
+    if (this.#depth >= MAX_INCLUDE_DEPTH) throw new ConfigurationError(`too many nested includes in ${at}`);
     const folder = path.slice(0, path.lastIndexOf('/'));
     const pattern = path.slice(folder.length + 1);
     if (!pattern.includes('*')) return new FileReader(this.#files, path, this.#depth + 1).read();

@@ -13,7 +13,7 @@ import { passOn } from './proxy.ts';
 import { capturedBy, findLocation, locationPattern, Scope, toRegExp } from './scope.ts';
 import { fillVariables, nginxVersion } from './variables.ts';
 
-const MOST_REDIRECTS = 10;
+const MAX_REDIRECTS = 10;
 const DEFAULT_ROOT = '/etc/nginx/html';
 /** `add_header` without `always` applies to these. */
 const GOOD = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308]);
@@ -61,7 +61,7 @@ export class RequestHandler {
 
   /** Processes the path in its location, and again when a directive changes it. */
   *#inLocations(): Task<HttpResponse> {
-    for (let redirects = 0; redirects < MOST_REDIRECTS; redirects++) {
+    for (let redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
       const named = this.#named;
       this.#scope = findLocation(this.#server.scope, named ?? this.#path);
       const before = this.#path;

@@ -14,7 +14,7 @@ import { textOf, type TypeKind } from './values.ts';
 
 const NEWEST = '18.0';
 const DEFAULT_PORT = 5432;
-const MOST_FIRST_BYTES = 10_000;
+const MAX_FIRST_BYTES = 10_000;
 const ENCRYPTION_REQUEST = 80_877_103;
 
 export const postgres = defineServer({
@@ -102,7 +102,7 @@ class PostgresSession {
       const length = yield* this.#reader.take(4);
       const size = length === undefined ? 0 : numberOf(length, 'big') - 4;
       // A client of another protocol: its first letters are a large number.
-      const body = size <= 0 || size > MOST_FIRST_BYTES ? undefined : yield* this.#reader.take(size);
+      const body = size <= 0 || size > MAX_FIRST_BYTES ? undefined : yield* this.#reader.take(size);
       if (body === undefined) return undefined;
       if (numberOf(body.slice(0, 4), 'big') === ENCRYPTION_REQUEST) {
         yield* this.#connection.write('N');

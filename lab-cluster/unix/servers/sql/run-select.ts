@@ -9,7 +9,7 @@ import { compareValues, INT, isTrue, numberFrom, type Value } from './values.ts'
 type Row = readonly Value[];
 
 /** Joins and series that make more rows are refused, because they would stop the simulation for seconds. */
-const MOST_ROWS = 200_000;
+const MAX_ROWS = 200_000;
 
 export interface QuerySources extends Pick<Scope, 'dialect' | 'valueOf'> {
   table(source: TableSource): RowSet;
@@ -71,7 +71,7 @@ function join(left: RowSet, source: TableSource, { sources, base }: { readonly s
   const right = source.query === undefined ? tableOf(source, sources, base) : runSelect(source.query, sources, base.outer);
   const named = right.fields.map((field) => ({ ...field, table: source.alias }));
   const fields = [...left.fields, ...named];
-  if (left.rows.length * right.rows.length > MOST_ROWS * 10) throw unsupported(sources.dialect, 'join: it makes too many rows');
+  if (left.rows.length * right.rows.length > MAX_ROWS * 10) throw unsupported(sources.dialect, 'join: it makes too many rows');
   const { on, using = [], join: kind } = source;
   const pairs = using.map((name) => [indexOf(left.fields, name, base), left.fields.length + indexOf(named, name, base)] as const);
   const fits = (row: Row): boolean =>
@@ -104,7 +104,7 @@ function tableOf(source: TableSource, sources: QuerySources, base: Scope): RowSe
   if (table !== 'generate_series') throw unsupported(sources.dialect, `function: ${table}`);
   const [from = 0, to = 0, step = 1] = args.map((each) => numberFrom(evaluate(each, base)));
   const count = Math.floor((to - from) / step) + 1;
-  if (!(count <= MOST_ROWS)) throw unsupported(sources.dialect, 'series: it is too long');
+  if (!(count <= MAX_ROWS)) throw unsupported(sources.dialect, 'series: it is too long');
   const rows = Array.from({ length: Math.max(0, count) }, (_, index) => [from + index * step]);
   return { fields: [{ table, name: source.alias, type: INT }], rows };
 }

@@ -43,34 +43,34 @@ const namedSets: Readonly<Record<string, ByteSet>> = { w: wordBytes, W: compleme
 
 class PatternReader {
   readonly closedGroups = new Set<number>();
-  private readonly pattern: Bytes;
-  private readonly dialect: Dialect;
-  private at = 0;
-  private openedGroups = 0;
+  readonly #pattern: Bytes;
+  readonly #dialect: Dialect;
+  #at = 0;
+  #openedGroups = 0;
   /** True before the first item of an expression, a group or an alternative. */
-  private atStart = true;
+  #atStart = true;
 
   constructor(pattern: Bytes, dialect: Dialect) {
-    this.pattern = pattern;
-    this.dialect = dialect;
+    this.#pattern = pattern;
+    this.#dialect = dialect;
   }
 
   readChoice(depth: number): RegexNode {
     if (depth > MAX_NESTING) throw new RegexSyntaxError('Regular expression too big');
     const options: RegexNode[] = [];
     for (;;) {
-      this.atStart = true;
-      const { items, ended } = this.readSequence(depth);
+      this.#atStart = true;
+      const { items, ended } = this.#readSequence(depth);
       options.push(items.length === 1 && items[0] !== undefined ? items[0] : { kind: 'sequence', items });
       if (ended !== 'or') break;
     }
     return choice(options);
   }
 
-  private readSequence(depth: number): { readonly items: readonly RegexNode[]; readonly ended: 'or' | 'close' | 'end' } {
+  #readSequence(depth: number): { readonly items: readonly RegexNode[]; readonly ended: 'or' | 'close' | 'end' } {
     const items: RegexNode[] = [];
     for (;;) {
-      const token = this.next(depth);
+      const token = this.#next(depth);
       switch (token.kind) {
         case 'end':
           if (depth > 0) throw new RegexSyntaxError('Unmatched ( or \\(');
@@ -79,59 +79,59 @@ class PatternReader {
         case 'or':
           return { items, ended: token.kind };
         case 'open':
-          items.push(this.readGroup(depth));
+          items.push(this.#readGroup(depth));
           break;
         case 'repeat':
-          this.repeatLast(items, token);
+          this.#repeatLast(items, token);
           continue;
         default:
           items.push(token);
       }
-      this.atStart = token.kind === 'position' && token.at === 'start' && !this.dialect.extended;
+      this.#atStart = token.kind === 'position' && token.at === 'start' && !this.#dialect.extended;
     }
   }
 
-  private repeatLast(items: RegexNode[], { literal, min, max }: Extract<Token, { kind: 'repeat' }>): void {
-    const last = this.atStart ? undefined : items.pop();
+  #repeatLast(items: RegexNode[], { literal, min, max }: Extract<Token, { kind: 'repeat' }>): void {
+    const last = this.#atStart ? undefined : items.pop();
     if (last !== undefined) items.push(repeat(last, min, max));
-    else if (!this.dialect.extended || literal.startsWith('{')) {
+    else if (!this.#dialect.extended || literal.startsWith('{')) {
       // An operator that has nothing to repeat is an ordinary character. An extended expression ignores `* + ?` then.
-      for (const byte of literal) items.push(this.one(byte));
-      this.atStart = false;
+      for (const byte of literal) items.push(this.#one(byte));
+      this.#atStart = false;
     }
   }
 
-  private readGroup(depth: number): RegexNode {
-    this.openedGroups += 1;
-    const number = this.openedGroups;
+  #readGroup(depth: number): RegexNode {
+    this.#openedGroups += 1;
+    const number = this.#openedGroups;
     const item = this.readChoice(depth + 1);
     this.closedGroups.add(number);
     return { kind: 'group', item };
   }
 
-  private one(byte: string): Extract<RegexNode, { kind: 'byte' }> {
+  #one(byte: string): Extract<RegexNode, { kind: 'byte' }> {
     const code = byte.charCodeAt(0);
     const set = bytesFrom(code, code);
-    return { kind: 'byte', set: this.dialect.ignoreCase ? ignoringCase(set) : set };
+    return { kind: 'byte', set: this.#dialect.ignoreCase ? ignoringCase(set) : set };
   }
 
-  private next(depth: number): Token {
-    const byte = this.pattern[this.at];
+  #next(depth: number): Token {
+    const byte = this.#pattern[this.#at];
     if (byte === undefined) return { kind: 'end' };
-    this.at += 1;
-    if (byte === '\\') return this.escaped(depth);
-    if (byte === '[') return { kind: 'byte', set: this.readBracket() };
+    this.#at += 1;
+    if (byte === '\\') return this.#escaped(depth);
+    if (byte === '[') return { kind: 'byte', set: this.#readBracket() };
     if (byte === '.') return { kind: 'byte', set: bytesFrom(1, 255) };
     if (byte === '*') return { kind: 'repeat', literal: '*', min: 0, max: Infinity };
-    if (byte === '^' && (this.dialect.extended || this.atStart)) return { kind: 'position', at: 'start' };
-    if (byte === '$' && (this.dialect.extended || this.isBeforeEnd())) return { kind: 'position', at: 'end' };
-    return (this.dialect.extended ? this.operator(byte, depth) : undefined) ?? this.one(byte);
+    if (byte === '^' && (this.#dialect.extended || this.#atStart)) return { kind: 'position', at: 'start' };
+    if (byte === '$' && (this.#dialect.extended || this.#isBeforeEnd())) return { kind: 'position', at: 'end' };
+    return (this.#dialect.extended ? this.#operator(byte, depth) : undefined) ?? this.#one(byte);
   }
 
-  private escaped(depth: number): Token {
-    const byte = this.pattern[this.at];
+  #escaped(depth: number): Token {
+    const byte = this.#pattern[this.#at];
     if (byte === undefined) throw new RegexSyntaxError('Trailing backslash');
-    this.at += 1;
+    this.#at += 1;
     const at = positions[byte];
     if (at !== undefined) return { kind: 'position', at };
     const set = namedSets[byte];
@@ -140,17 +140,17 @@ class PatternReader {
       if (!this.closedGroups.has(Number(byte))) throw new RegexSyntaxError('Invalid back reference');
       return { kind: 'reference', group: Number(byte) };
     }
-    return (this.dialect.extended ? undefined : this.operator(byte, depth)) ?? this.one(byte);
+    return (this.#dialect.extended ? undefined : this.#operator(byte, depth)) ?? this.#one(byte);
   }
 
   /** The operators that need a backslash in basic expressions, and none in extended ones. */
-  private operator(byte: string, depth: number): Token | undefined {
+  #operator(byte: string, depth: number): Token | undefined {
     switch (byte) {
       case '(':
         return { kind: 'open' };
       case ')':
         if (depth > 0) return { kind: 'close' };
-        if (this.dialect.extended) return undefined;
+        if (this.#dialect.extended) return undefined;
         throw new RegexSyntaxError('Unmatched ) or \\)');
       case '|':
         return { kind: 'or' };
@@ -159,66 +159,66 @@ class PatternReader {
       case '?':
         return { kind: 'repeat', literal: '?', min: 0, max: 1 };
       case '{':
-        return this.readInterval();
+        return this.#readInterval();
       default:
         return undefined;
     }
   }
 
-  private readInterval(): Token | undefined {
-    const rest = this.pattern.slice(this.at, this.at + 20);
-    const found = (this.dialect.extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest);
+  #readInterval(): Token | undefined {
+    const rest = this.#pattern.slice(this.#at, this.#at + 20);
+    const found = (this.#dialect.extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest);
     const [whole = '', from = '', comma = '', to = ''] = found ?? [];
     if (found === null || (from === '' && comma === '')) {
-      if (this.dialect.extended) return undefined;
-      throw new RegexSyntaxError(this.pattern.includes('\\}', this.at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
+      if (this.#dialect.extended) return undefined;
+      throw new RegexSyntaxError(this.#pattern.includes('\\}', this.#at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
     }
     const min = Number(from);
     const max = comma === '' ? min : to === '' ? Infinity : Number(to);
     if (min > max) throw new RegexSyntaxError('Invalid content of \\{\\}');
     if (min > MAX_COUNT || (max > MAX_COUNT && max !== Infinity)) throw new RegexSyntaxError('Regular expression too big');
-    this.at += whole.length;
+    this.#at += whole.length;
     return { kind: 'repeat', literal: `{${whole.replace('\\', '')}`, min, max };
   }
 
   /** True if `$` stands where a basic expression or group ends. */
-  private isBeforeEnd(): boolean {
-    return this.at === this.pattern.length || /^\\[)|]/.test(this.pattern.slice(this.at, this.at + 2));
+  #isBeforeEnd(): boolean {
+    return this.#at === this.#pattern.length || /^\\[)|]/.test(this.#pattern.slice(this.#at, this.#at + 2));
   }
 
-  private readBracket(): ByteSet {
-    const isNegated = this.pattern[this.at] === '^';
-    if (isNegated) this.at += 1;
+  #readBracket(): ByteSet {
+    const isNegated = this.#pattern[this.#at] === '^';
+    if (isNegated) this.#at += 1;
     let set: ByteSet = new Uint8Array(256);
-    for (let first = true; first || this.pattern[this.at] !== ']'; first = false) {
-      const isStrayHyphen = !first && this.pattern[this.at] === '-' && this.pattern[this.at + 1] !== ']';
-      const member = this.readMember();
+    for (let first = true; first || this.#pattern[this.#at] !== ']'; first = false) {
+      const isStrayHyphen = !first && this.#pattern[this.#at] === '-' && this.#pattern[this.#at + 1] !== ']';
+      const member = this.#readMember();
       if (isStrayHyphen) throw new RegexSyntaxError('Invalid range end');
       if (typeof member !== 'number') {
         set = union(set, member);
-      } else if (this.pattern[this.at] === '-' && this.pattern[this.at + 1] !== ']' && this.at + 1 < this.pattern.length) {
-        this.at += 1;
-        const to = this.readMember();
+      } else if (this.#pattern[this.#at] === '-' && this.#pattern[this.#at + 1] !== ']' && this.#at + 1 < this.#pattern.length) {
+        this.#at += 1;
+        const to = this.#readMember();
         if (typeof to !== 'number' || to < member) throw new RegexSyntaxError('Invalid range end');
         set.fill(1, member, to + 1);
       } else set[member] = 1;
     }
-    this.at += 1;
-    if (this.dialect.ignoreCase) set = ignoringCase(set);
+    this.#at += 1;
+    if (this.#dialect.ignoreCase) set = ignoringCase(set);
     return isNegated ? complement(set) : set;
   }
 
   /** A byte, or the set of `[:class:]`. */
-  private readMember(): number | ByteSet {
-    const byte = this.pattern.charCodeAt(this.at);
-    if (this.at >= this.pattern.length) throw new RegexSyntaxError('Unmatched [, [^, [:, [., or [=');
-    const special = /^\[([:.=])(.*?)\1\]/s.exec(this.pattern.slice(this.at, this.at + 40));
+  #readMember(): number | ByteSet {
+    const byte = this.#pattern.charCodeAt(this.#at);
+    if (this.#at >= this.#pattern.length) throw new RegexSyntaxError('Unmatched [, [^, [:, [., or [=');
+    const special = /^\[([:.=])(.*?)\1\]/s.exec(this.#pattern.slice(this.#at, this.#at + 40));
     if (special === null) {
-      this.at += 1;
+      this.#at += 1;
       return byte;
     }
     const [whole, type, name = ''] = special;
-    this.at += whole.length;
+    this.#at += whole.length;
     if (type === ':') {
       const set = byteClass(name);
       if (set === undefined) throw new RegexSyntaxError('Invalid character class name');

@@ -16,8 +16,8 @@ import { textTool } from '../../text/tool-io.ts';
 import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
 const EXIT_CODES = { general: 1, file: 3, network: 4, server: 8 } as const;
-const MOST_REDIRECTS = 20;
-const LONGEST_PAUSE_S = 10;
+const MAX_REDIRECTS = 20;
+const MAX_PAUSE_S = 10;
 
 export const runGnuWget = textTool({
   options: {
@@ -47,7 +47,7 @@ class Download {
 
   *run(text: Bytes): Task<number> {
     if (this.#options.has('s')) yield* this.#note('Spider mode enabled. Check if remote file exists.\n');
-    for (let redirects = 0, next = text; redirects <= MOST_REDIRECTS; redirects++) {
+    for (let redirects = 0, next = text; redirects <= MAX_REDIRECTS; redirects++) {
       const url = parseUrl(next);
       if (url === undefined) return yield* this.#report(`${next}: Invalid host name.\n`, EXIT_CODES.general);
       if (!/^https?$/.test(url.scheme)) return yield* this.#report(`${next}: Unsupported scheme '${url.scheme}'.\n`, EXIT_CODES.general);
@@ -58,7 +58,7 @@ class Download {
       yield* this.#note(`Location: ${location} [following]\n`);
       next = resolveLocation(url, location);
     }
-    return yield* this.#report(`${MOST_REDIRECTS} redirections exceeded.\n`, EXIT_CODES.server);
+    return yield* this.#report(`${MAX_REDIRECTS} redirections exceeded.\n`, EXIT_CODES.server);
   }
 
   *#tryAll(url: Url): Task<ClientResponse | undefined> {
@@ -72,7 +72,7 @@ class Download {
       if (outcome !== 'retry') return outcome;
       yield* this.#note(count < tries ? 'Retrying.\n\n' : 'Giving up.\n\n');
       if (count >= tries) return undefined;
-      yield* this.#process.sleep(Math.min(count, LONGEST_PAUSE_S) * 1000);
+      yield* this.#process.sleep(Math.min(count, MAX_PAUSE_S) * 1000);
       yield* this.#note(`--${this.#now}--  (try:${String(count + 1).padStart(2)})  ${textOf(url)}\n`);
     }
   }

@@ -124,7 +124,7 @@ function roundTripMs({ system }: Process, hops: number): number {
   return (hops * hops * 40 + 30 + system.rng.below(40)) / 1000;
 }
 
-const MOST_HOPS = 30;
+const MAX_HOPS = 30;
 
 export const traceroute = defineTool({
   names: ['traceroute'],
@@ -138,7 +138,7 @@ export const traceroute = defineTool({
       if (host === undefined) throw new UsageFailure('');
       const found = yield* resolveHost(process, host);
       if (!found.ok) throw new ToolFailure(`bad address '${host}'`);
-      const most = parseCount(options.value('m') ?? String(MOST_HOPS), 1, 255);
+      const most = parseCount(options.value('m') ?? String(MAX_HOPS), 1, 255);
       const waitMs = parseCount(options.value('w') ?? '3', 2, 86_400) * 1000;
       yield* process.print(`traceroute to ${host} (${found.address}), ${most} hops max, 46 byte packets\n`);
       const route = process.system.network.route(found.address);

@@ -17,7 +17,7 @@ import { hasFullVersion } from './full-version.ts';
 import { runGnuWget } from './gnu-wget.ts';
 import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
-const MOST_REDIRECTS = 5;
+const MAX_REDIRECTS = 5;
 const DEFAULT_TIMEOUT_S = 900;
 
 const run = textTool({
@@ -56,7 +56,7 @@ class Download {
       const response = yield* this.#get(url);
       const location = headerOf(response.headers, 'location');
       if (response.status >= 300 && response.status < 400 && location !== undefined) {
-        if (redirects >= MOST_REDIRECTS) throw new ToolFailure('too many redirections');
+        if (redirects >= MAX_REDIRECTS) throw new ToolFailure('too many redirections');
         url = this.#parse(resolveLocation(url, location));
         continue;
       }

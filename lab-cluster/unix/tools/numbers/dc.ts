@@ -62,15 +62,15 @@ const operators: Readonly<Record<string, (a: Decimal, b: Decimal, scale: number)
 
 class DcRun {
   hasEnded = false;
-  private readonly io: ToolIo;
-  private readonly stack: (Decimal | Bytes)[] = [];
-  private readonly registers = new Map<string, (Decimal | Bytes)[]>();
-  private scale = 0;
-  private inputBase = 10;
-  private outputBase = 10;
+  readonly #io: ToolIo;
+  readonly #stack: (Decimal | Bytes)[] = [];
+  readonly #registers = new Map<string, (Decimal | Bytes)[]>();
+  #scale = 0;
+  #inputBase = 10;
+  #outputBase = 10;
 
   constructor(io: ToolIo) {
-    this.io = io;
+    this.#io = io;
   }
 
   *run(source: Bytes, depth: number): Task<void> {
@@ -78,66 +78,67 @@ class DcRun {
     for (let at = 0; at < source.length && !this.hasEnded; ) {
       if (source[at] === '[') {
         const end = endOfText(source, at);
-        this.stack.push(source.slice(at + 1, end));
+        this.#stack.push(source.slice(at + 1, end));
         at = end + 1;
         continue;
       }
       commands.lastIndex = at;
       const word = commands.exec(source)?.[0] ?? source.charAt(at);
       at += word.length;
-      const macro = this.execute(word);
+      const macro = this.#execute(word);
       if (macro !== undefined) yield* this.run(macro, depth + 1);
-      yield* this.io.process.work(0.1);
-      if (this.io.isFull) yield* this.io.flush();
+      yield* this.#io.process.work(0.1);
+      if (this.#io.isFull) yield* this.#io.flush();
     }
   }
 
   /** Returns a macro that must run next. */
-  private execute(word: string): Bytes | undefined {
+  #execute(word: string): Bytes | undefined {
     if (/^\s|^#/.test(word)) return undefined;
     if (/^_?[\dA-F.]/.test(word)) {
-      const number = parseDecimal(word.replace('_', ''), this.inputBase);
-      this.stack.push(word.startsWith('_') ? negate(number) : number);
+      const number = parseDecimal(word.replace('_', ''), this.#inputBase);
+      this.#stack.push(word.startsWith('_') ? negate(number) : number);
       return undefined;
     }
     const operate = operators[word];
     if (operate !== undefined) {
-      const [b, a] = [this.popNumber(), this.popNumber()];
-      const result = operate(a, b, this.scale);
+      const [b, a] = [this.#popNumber(), this.#popNumber()];
+      const result = operate(a, b, this.#scale);
       if (result === undefined) throw new ToolFailure('divide by zero');
-      this.stack.push(result);
+      this.#stack.push(result);
       return undefined;
     }
-    if (/^!?[<>=]/.test(word)) return this.compareTop(word);
-    if (/^[sSlL]/.test(word)) this.useRegister(word.charAt(0), word.slice(1));
+    if (/^!?[<>=]/.test(word)) return this.#compareTop(word);
+    if (/^[sSlL]/.test(word)) this.#useRegister(word.charAt(0), word.slice(1));
     else if (word === 'x') {
-      const top = this.pop();
+      const top = this.#pop();
       if (typeof top === 'string') return top;
-      this.stack.push(top);
-    } else this.executeSimple(word);
+      this.#stack.push(top);
+    } else this.#executeSimple(word);
     return undefined;
   }
 
-  private executeSimple(word: string): void {
-    const { stack, io } = this;
+  #executeSimple(word: string): void {
+    const stack = this.#stack;
+    const io = this.#io;
     switch (word) {
       case 'p':
-        io.print(`${this.text(stack.at(-1) ?? this.pop())}\n`);
+        io.print(`${this.#text(stack.at(-1) ?? this.#pop())}\n`);
         break;
       case 'n':
-        io.print(`${this.text(this.pop())}\n`);
+        io.print(`${this.#text(this.#pop())}\n`);
         break;
       case 'P':
-        io.print(this.text(this.pop()));
+        io.print(this.#text(this.#pop()));
         break;
       case 'f':
-        for (const value of stack.toReversed()) io.print(`${this.text(value)}\n`);
+        for (const value of stack.toReversed()) io.print(`${this.#text(value)}\n`);
         break;
       case 'd':
-        stack.push(stack.at(-1) ?? this.pop());
+        stack.push(stack.at(-1) ?? this.#pop());
         break;
       case 'r':
-        stack.push(this.pop(), this.pop());
+        stack.push(this.#pop(), this.#pop());
         break;
       case 'c':
         stack.length = 0;
@@ -146,75 +147,75 @@ class DcRun {
         stack.push(whole(stack.length));
         break;
       case 'k':
-        this.scale = toInteger(this.popNumber());
+        this.#scale = toInteger(this.#popNumber());
         break;
       case 'i':
-        this.inputBase = toInteger(this.popNumber());
+        this.#inputBase = toInteger(this.#popNumber());
         break;
       case 'o':
-        this.outputBase = toInteger(this.popNumber());
+        this.#outputBase = toInteger(this.#popNumber());
         break;
       case 'K':
-        stack.push(whole(this.scale));
+        stack.push(whole(this.#scale));
         break;
       case 'q':
         this.hasEnded = true;
         break;
       default:
-        this.calculate(word);
+        this.#calculate(word);
     }
   }
 
-  private calculate(word: string): void {
+  #calculate(word: string): void {
     if (word === 'v') {
-      const root = squareRoot(this.popNumber(), this.scale);
+      const root = squareRoot(this.#popNumber(), this.#scale);
       if (root === undefined) throw new ToolFailure('negative number');
-      this.stack.push(root);
+      this.#stack.push(root);
     } else if (word === '~') {
-      const [b, a] = [this.popNumber(), this.popNumber()];
-      const [quotient, rest] = [divide(a, b, this.scale), remainder(a, b, this.scale)];
+      const [b, a] = [this.#popNumber(), this.#popNumber()];
+      const [quotient, rest] = [divide(a, b, this.#scale), remainder(a, b, this.#scale)];
       if (quotient === undefined || rest === undefined) throw new ToolFailure('divide by zero');
-      this.stack.push(quotient, rest);
+      this.#stack.push(quotient, rest);
     } else if (word === '|') {
-      const [modulus, exponent, base] = [this.popNumber(), this.popNumber(), this.popNumber()];
+      const [modulus, exponent, base] = [this.#popNumber(), this.#popNumber(), this.#popNumber()];
       if (modulus.units === 0n) throw new ToolFailure('divide by zero');
-      this.stack.push(whole(modularPower(base.units, exponent.units, modulus.units)));
+      this.#stack.push(whole(modularPower(base.units, exponent.units, modulus.units)));
     } else throw new ToolFailure(`bad token at '${word}'`);
   }
 
   /** `=a` runs the register a if the two numbers are equal. */
-  private compareTop(word: string): Bytes | undefined {
-    const order = compare(this.popNumber(), this.popNumber());
+  #compareTop(word: string): Bytes | undefined {
+    const order = compare(this.#popNumber(), this.#popNumber());
     const operator = word.replace('!', '').charAt(0);
     const holds = operator === '=' ? order === 0 : operator === '<' ? order < 0 : order > 0;
     if (holds === word.startsWith('!')) return undefined;
-    const macro = this.registers.get(word.slice(-1))?.at(-1);
+    const macro = this.#registers.get(word.slice(-1))?.at(-1);
     if (typeof macro !== 'string') throw new ToolFailure('variable is wrong type');
     return macro;
   }
 
-  private useRegister(action: string, name: string): void {
-    const values = this.registers.get(name) ?? [];
-    this.registers.set(name, values);
+  #useRegister(action: string, name: string): void {
+    const values = this.#registers.get(name) ?? [];
+    this.#registers.set(name, values);
     if (action === 's') values.pop();
-    if (action === 's' || action === 'S') values.push(this.pop());
-    else this.stack.push((action === 'L' ? values.pop() : values.at(-1)) ?? whole(0));
+    if (action === 's' || action === 'S') values.push(this.#pop());
+    else this.#stack.push((action === 'L' ? values.pop() : values.at(-1)) ?? whole(0));
   }
 
-  private pop(): Decimal | Bytes {
-    const top = this.stack.pop();
+  #pop(): Decimal | Bytes {
+    const top = this.#stack.pop();
     if (top === undefined) throw new ToolFailure('stack has too few elements');
     return top;
   }
 
-  private popNumber(): Decimal {
-    const top = this.pop();
+  #popNumber(): Decimal {
+    const top = this.#pop();
     if (typeof top === 'string') throw new ToolFailure('variable is wrong type');
     return top;
   }
 
-  private text(value: Decimal | Bytes): Bytes {
-    return typeof value === 'string' ? value : printDecimal(value, this.outputBase);
+  #text(value: Decimal | Bytes): Bytes {
+    return typeof value === 'string' ? value : printDecimal(value, this.#outputBase);
   }
 }
 

@@ -32,53 +32,53 @@ export const expr = defineTool({
 const levels: readonly (readonly Bytes[])[] = [['|'], ['&'], ['<', '<=', '=', '==', '!=', '>=', '>'], ['+', '-'], ['*', '/', '%'], [':']];
 
 class Expression {
-  private readonly words: readonly Bytes[];
-  private readonly isGnu: boolean;
-  private at = 0;
+  readonly #words: readonly Bytes[];
+  readonly #isGnu: boolean;
+  #at = 0;
 
   constructor(words: readonly Bytes[], isGnu: boolean) {
-    this.words = words;
-    this.isGnu = isGnu;
+    this.#words = words;
+    this.#isGnu = isGnu;
   }
 
   evaluate(): Bytes {
-    const value = this.level(0);
-    if (this.at < this.words.length) throw new ToolFailure('syntax error');
+    const value = this.#level(0);
+    if (this.#at < this.#words.length) throw new ToolFailure('syntax error');
     return value;
   }
 
-  private level(depth: number): Bytes {
+  #level(depth: number): Bytes {
     const operators = levels[depth];
-    if (operators === undefined) return this.operand();
-    let value = this.level(depth + 1);
+    if (operators === undefined) return this.#operand();
+    let value = this.#level(depth + 1);
     for (;;) {
-      const operator = this.words[this.at];
+      const operator = this.#words[this.#at];
       if (operator === undefined || !operators.includes(operator)) return value;
-      this.at += 1;
-      value = apply(operator, value, this.level(depth + 1));
+      this.#at += 1;
+      value = apply(operator, value, this.#level(depth + 1));
     }
   }
 
-  private operand(): Bytes {
-    const word = this.next();
+  #operand(): Bytes {
+    const word = this.#next();
     switch (word) {
       case '(': {
-        const value = this.level(0);
-        if (this.next() !== ')') throw new ToolFailure('syntax error');
+        const value = this.#level(0);
+        if (this.#next() !== ')') throw new ToolFailure('syntax error');
         return value;
       }
       case 'quote':
-        return this.next();
+        return this.#next();
       case 'length':
-        return `${this.operand().length}`;
+        return `${this.#operand().length}`;
       case 'match':
-        return match(this.operand(), this.operand());
+        return match(this.#operand(), this.#operand());
       case 'index': {
-        const [text, bytes] = [this.operand(), this.operand()];
+        const [text, bytes] = [this.#operand(), this.#operand()];
         return `${text.split('').findIndex((byte) => bytes.includes(byte)) + 1}`;
       }
       case 'substr': {
-        const [text, from, length] = [this.operand(), this.operand(), this.operand()];
+        const [text, from, length] = [this.#operand(), this.#operand(), this.#operand()];
         if (!isInteger(from) || !isInteger(length) || Number(from) <= 0 || Number(length) <= 0) return '';
         return text.slice(Number(from) - 1, Number(from) - 1 + Number(length));
       }
@@ -89,11 +89,11 @@ class Expression {
     }
   }
 
-  private next(): Bytes {
-    const word = this.words[this.at];
+  #next(): Bytes {
+    const word = this.#words[this.#at];
     if (word === undefined)
-      throw new ToolFailure(this.isGnu ? `syntax error: missing argument after '${this.words.at(-1)}'` : 'syntax error');
-    this.at += 1;
+      throw new ToolFailure(this.#isGnu ? `syntax error: missing argument after '${this.#words.at(-1)}'` : 'syntax error');
+    this.#at += 1;
     return word;
   }
 }

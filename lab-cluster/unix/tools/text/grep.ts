@@ -66,39 +66,40 @@ export const grep = defineTool({ names: ['grep', 'egrep', 'fgrep'], run });
 
 /** One run of grep over all its files. */
 class Search {
-  private readonly io: ToolIo;
-  private readonly options: Options;
-  private readonly operands: Bytes[];
-  private patterns: readonly LinePattern[] = [];
-  private readonly before: number;
-  private readonly after: number;
-  private readonly limit: number;
-  private readonly hasColors: boolean;
-  private hasMatch = false;
-  private hasError = false;
-  private showsNames = false;
-  private hasPrinted = false;
+  readonly #io: ToolIo;
+  readonly #options: Options;
+  readonly #operands: Bytes[];
+  #patterns: readonly LinePattern[] = [];
+  readonly #before: number;
+  readonly #after: number;
+  readonly #limit: number;
+  readonly #hasColors: boolean;
+  #hasMatch = false;
+  #hasError = false;
+  #showsNames = false;
+  #hasPrinted = false;
 
   constructor(io: ToolIo, options: Options) {
-    this.io = io;
-    this.options = options;
-    this.operands = [...options.operands];
+    this.#io = io;
+    this.#options = options;
+    this.#operands = [...options.operands];
     const count = (letter: string): number | undefined => {
       const value = options.value(letter);
       if (value !== undefined && !/^\d+$/.test(value)) throw new ToolFailure(`invalid number '${value}'`);
       return value === undefined ? undefined : parseCount(value);
     };
     const around = count('C');
-    this.before = around ?? count('B') ?? 0;
-    this.after = around ?? count('A') ?? 0;
-    this.limit = count('m') ?? Infinity;
+    this.#before = around ?? count('B') ?? 0;
+    this.#after = around ?? count('A') ?? 0;
+    this.#limit = count('m') ?? Infinity;
     const colors = options.value('=');
     const isTerminal = io.process.descriptors.get(1)?.isTerminal === true;
-    this.hasColors = io.isGnu && colors !== undefined && (colors === 'always' || (isTerminal && colors !== 'never'));
+    this.#hasColors = io.isGnu && colors !== undefined && (colors === 'always' || (isTerminal && colors !== 'never'));
   }
 
   *readPatterns(): Task<void> {
-    const { io, options } = this;
+    const io = this.#io;
+    const options = this.#options;
     const texts: Bytes[] = [];
     for (const { letter, value } of options.given) {
       if (letter === 'e') texts.push(...value.split('\n'));
@@ -109,7 +110,7 @@ class Search {
       if (content !== '') texts.push(...content.replace(/\n$/, '').split('\n'));
     }
     if (!options.has('e') && !options.has('f')) {
-      const operand = this.operands.shift();
+      const operand = this.#operands.shift();
       if (operand === undefined) throw new UsageFailure('');
       texts.push(...operand.split('\n'));
     }
@@ -117,79 +118,83 @@ class Search {
     const { isGnu } = io;
     const traits = { isGnu, kind, ignoreCase: options.has('i'), wholeWords: options.has('w'), wholeLines: options.has('x') } as const;
     // busybox tries the last pattern first. This decides what -o prints.
-    this.patterns = texts
+    this.#patterns = texts
       .reverse()
       .map((text) => (isGnu && options.has('P') ? perlPattern(text, traits) : createLinePattern(text, traits)));
   }
 
   *run(): Task<number> {
-    const { options, operands } = this;
+    const options = this.#options;
+    const operands = this.#operands;
     const isRecursive = options.has('r') || options.has('R');
-    if (operands.length === 0) operands.push(isRecursive && this.io.isGnu ? '.' : '-');
-    this.showsNames = options.has('H') || (operands.length > 1 && !options.has('h'));
+    if (operands.length === 0) operands.push(isRecursive && this.#io.isGnu ? '.' : '-');
+    this.#showsNames = options.has('H') || (operands.length > 1 && !options.has('h'));
     for (const path of operands) {
-      if (isRecursive && (yield* this.searchFolder(path))) continue;
-      yield* this.searchPath(path);
-      if (this.hasMatch && options.has('q')) return 0;
+      if (isRecursive && (yield* this.#searchFolder(path))) continue;
+      yield* this.#searchPath(path);
+      if (this.#hasMatch && options.has('q')) return 0;
     }
-    if (this.hasError && !(options.has('q') && this.hasMatch)) return 2;
-    return this.hasMatch ? 0 : 1;
+    if (this.#hasError && !(options.has('q') && this.#hasMatch)) return 2;
+    return this.#hasMatch ? 0 : 1;
   }
 
   /** False if the path is no folder. */
-  private *searchFolder(path: Bytes): Task<boolean> {
-    const { files } = this.io.process;
+  *#searchFolder(path: Bytes): Task<boolean> {
+    const { files } = this.#io.process;
     const names = files.list(path);
     if (!names.ok) return false;
-    if (!this.options.has('h')) this.showsNames = true;
+    if (!this.#options.has('h')) this.#showsNames = true;
     for (const name of names.value) {
       const inside = path.endsWith('/') ? `${path}${name}` : `${path}/${name}`;
       const facts = files.linkFacts(inside);
-      if (!this.isIncluded(name, facts.ok && facts.value.type === 'folder')) continue;
-      if (facts.ok && facts.value.type === 'folder') yield* this.searchFolder(inside);
-      else if (facts.ok && (facts.value.type === 'file' || this.options.has('R'))) yield* this.searchPath(inside);
-      if (this.hasMatch && this.options.has('q')) break;
+      if (!this.#isIncluded(name, facts.ok && facts.value.type === 'folder')) continue;
+      if (facts.ok && facts.value.type === 'folder') yield* this.#searchFolder(inside);
+      else if (facts.ok && (facts.value.type === 'file' || this.#options.has('R'))) yield* this.#searchPath(inside);
+      if (this.#hasMatch && this.#options.has('q')) break;
     }
     return true;
   }
 
   /** Whether -r looks at a file or folder: --include, --exclude and --exclude-dir. */
-  private isIncluded(name: Bytes, isFolder: boolean): boolean {
-    const matchesOne = (letter: string): boolean => this.options.values(letter).some((pattern) => matches(compilePattern(pattern), name));
+  #isIncluded(name: Bytes, isFolder: boolean): boolean {
+    const matchesOne = (letter: string): boolean => this.#options.values(letter).some((pattern) => matches(compilePattern(pattern), name));
     if (isFolder) return !matchesOne('3');
-    return !matchesOne('2') && (!this.options.has('1') || matchesOne('1'));
+    return !matchesOne('2') && (!this.#options.has('1') || matchesOne('1'));
   }
 
-  private *searchPath(path: Bytes): Task<void> {
-    const { io, options } = this;
+  *#searchPath(path: Bytes): Task<void> {
+    const io = this.#io;
+    const options = this.#options;
     const facts = io.isGnu && path !== '-' ? io.process.files.facts(path) : undefined;
     if (facts?.ok === true && facts.value.type === 'folder') {
-      this.hasError = true;
+      this.#hasError = true;
       if (!options.has('s')) yield* io.complain(`${path}: Is a directory`);
       return undefined;
     }
     const file = io.open(path);
-    if (file.ok) return yield* this.searchFile(file.value, path === '-' ? '(standard input)' : path);
+    if (file.ok) return yield* this.#searchFile(file.value, path === '-' ? '(standard input)' : path);
     if (file.error === 'EISDIR') return undefined;
-    this.hasError = true;
+    this.#hasError = true;
     if (!options.has('s')) yield* io.complain(`${path}: ${errorText(file.error)}`);
     return undefined;
   }
 
-  private *searchFile(file: OpenFile, name: Bytes): Task<void> {
-    const { io, options, limit } = this;
+  *#searchFile(file: OpenFile, name: Bytes): Task<void> {
+    const io = this.#io;
+    const options = this.#options;
+    const limit = this.#limit;
     const isQuiet = options.has('q') || options.has('l') || options.has('L') || options.has('c');
     const lines = io.lines(file, options.has('z') ? '\0' : '\n');
-    const printer = new ContextPrinter(this.before, this.after, {
-      line: (number, mark, line) => this.printLine(name, number, mark, line),
+    const printer = new ContextPrinter(this.#before, this.#after, {
+      line: (number, mark, line) => this.#printLine(name, number, mark, line),
       gap: () => io.print('--\n'),
     });
-    printer.hasPrinted = this.hasPrinted;
+    printer.hasPrinted = this.#hasPrinted;
     let count = 0;
     for (let number = 1; count < limit; number++) {
       const line = yield* lines.next();
       if (line === undefined) break;
-      const found = this.patterns.find((pattern) => pattern.test(line));
+      const found = this.#patterns.find((pattern) => pattern.test(line));
       if ((found !== undefined) === options.has('v')) {
         if (!isQuiet) printer.other(number, line);
         continue;
@@ -201,16 +206,16 @@ class Search {
         yield* io.complain(`${name}: binary file matches`);
         break;
       }
-      if (options.has('o')) this.printParts(name, number, line, found, printer);
+      if (options.has('o')) this.#printParts(name, number, line, found, printer);
       else printer.match(number, line);
     }
-    if (count === limit && options.has('C') && !isQuiet) yield* this.printRest(lines, printer);
-    this.hasPrinted = printer.hasPrinted;
-    this.summarize(name, count);
+    if (count === limit && options.has('C') && !isQuiet) yield* this.#printRest(lines, printer);
+    this.#hasPrinted = printer.hasPrinted;
+    this.#summarize(name, count);
   }
 
   /** After the last match that -m allows, busybox prints the following lines for -C, and not for -A. */
-  private *printRest(lines: LineReader, printer: ContextPrinter): Task<void> {
+  *#printRest(lines: LineReader, printer: ContextPrinter): Task<void> {
     while (printer.remainingAfter > 0) {
       const line = yield* lines.next();
       if (line === undefined) return;
@@ -219,37 +224,38 @@ class Search {
   }
 
   /** Prints what -c, -l and -L ask for. */
-  private summarize(name: Bytes, count: number): void {
-    const { io, options } = this;
+  #summarize(name: Bytes, count: number): void {
+    const io = this.#io;
+    const options = this.#options;
     const listsOthers = options.has('L');
-    if (listsOthers ? count === 0 : count > 0) this.hasMatch = true;
+    if (listsOthers ? count === 0 : count > 0) this.#hasMatch = true;
     if (options.has('q') && (count > 0 || !options.has('c'))) return;
-    if (options.has('c') && !options.has('l') && !listsOthers) io.print(`${this.showsNames ? `${name}:` : ''}${count}\n`);
+    if (options.has('c') && !options.has('l') && !listsOthers) io.print(`${this.#showsNames ? `${name}:` : ''}${count}\n`);
     if (listsOthers ? count === 0 : options.has('l') && count > 0) io.print(`${name}\n`);
   }
 
-  private printParts(name: Bytes, number: number, line: Bytes, pattern: LinePattern | undefined, printer: ContextPrinter): void {
+  #printParts(name: Bytes, number: number, line: Bytes, pattern: LinePattern | undefined, printer: ContextPrinter): void {
     printer.skipTo(number);
-    for (const part of pattern?.parts(line) ?? []) this.printLine(name, number, ':', this.hasColors ? colored('01;31', part) : part);
+    for (const part of pattern?.parts(line) ?? []) this.#printLine(name, number, ':', this.#hasColors ? colored('01;31', part) : part);
   }
 
-  private printLine(name: Bytes, number: number, mark: ':' | '-', line: Bytes): void {
-    const end = this.options.has('z') ? '\0' : '\n';
-    if (!this.hasColors) {
-      this.io.print(`${this.showsNames ? name + mark : ''}${this.options.has('n') ? number + mark : ''}${line}${end}`);
+  #printLine(name: Bytes, number: number, mark: ':' | '-', line: Bytes): void {
+    const end = this.#options.has('z') ? '\0' : '\n';
+    if (!this.#hasColors) {
+      this.#io.print(`${this.#showsNames ? name + mark : ''}${this.#options.has('n') ? number + mark : ''}${line}${end}`);
       return;
     }
     const colorfulMark = colored('36', mark);
     const place =
-      (this.showsNames ? colored('35', name) + colorfulMark : '') +
-      (this.options.has('n') ? colored('32', `${number}`) + colorfulMark : '');
-    this.io.print(`${place}${mark === ':' && !this.options.has('o') ? this.highlight(line) : line}${end}`);
+      (this.#showsNames ? colored('35', name) + colorfulMark : '') +
+      (this.#options.has('n') ? colored('32', `${number}`) + colorfulMark : '');
+    this.#io.print(`${place}${mark === ':' && !this.#options.has('o') ? this.#highlight(line) : line}${end}`);
   }
 
-  private highlight(line: Bytes): Bytes {
+  #highlight(line: Bytes): Bytes {
     const parts: Bytes[] = [];
     let at = 0;
-    for (const { start, end } of this.patterns.find((pattern) => pattern.test(line))?.ranges(line) ?? []) {
+    for (const { start, end } of this.#patterns.find((pattern) => pattern.test(line))?.ranges(line) ?? []) {
       parts.push(line.slice(at, start), colored('01;31', line.slice(start, end)));
       at = end;
     }
@@ -269,42 +275,42 @@ interface ContextOutput {
 /** Decides which lines around a match are printed, and where `--` separates them. */
 class ContextPrinter {
   hasPrinted = false;
-  private readonly before: number;
-  private readonly after: number;
-  private readonly output: ContextOutput;
-  private readonly waiting: Bytes[] = [];
+  readonly #before: number;
+  readonly #after: number;
+  readonly #output: ContextOutput;
+  readonly #waiting: Bytes[] = [];
   lastPrinted = -1;
   remainingAfter = 0;
 
   constructor(before: number, after: number, output: ContextOutput) {
-    this.before = before;
-    this.after = after;
-    this.output = output;
+    this.#before = before;
+    this.#after = after;
+    this.#output = output;
   }
 
   match(number: number, line: Bytes): void {
     this.skipTo(number);
-    this.output.line(number, ':', line);
+    this.#output.line(number, ':', line);
   }
 
   other(number: number, line: Bytes): void {
     if (this.remainingAfter > 0) {
       this.remainingAfter -= 1;
       this.lastPrinted = number;
-      this.output.line(number, '-', line);
-    } else if (this.before > 0) {
-      this.waiting.push(line);
-      if (this.waiting.length > this.before) this.waiting.shift();
+      this.#output.line(number, '-', line);
+    } else if (this.#before > 0) {
+      this.#waiting.push(line);
+      if (this.#waiting.length > this.#before) this.#waiting.shift();
     }
   }
 
   /** Prints what belongs before the match in line `number`. */
   skipTo(number: number): void {
-    const first = number - this.waiting.length;
-    if (this.hasPrinted && (this.before > 0 || this.after > 0) && first > this.lastPrinted + 1) this.output.gap();
-    for (const [index, line] of this.waiting.entries()) this.output.line(first + index, '-', line);
-    this.waiting.length = 0;
-    this.remainingAfter = this.after;
+    const first = number - this.#waiting.length;
+    if (this.hasPrinted && (this.#before > 0 || this.#after > 0) && first > this.lastPrinted + 1) this.#output.gap();
+    for (const [index, line] of this.#waiting.entries()) this.#output.line(first + index, '-', line);
+    this.#waiting.length = 0;
+    this.remainingAfter = this.#after;
     this.lastPrinted = number;
     this.hasPrinted = true;
   }

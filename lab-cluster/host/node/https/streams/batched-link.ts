@@ -2,7 +2,7 @@
 import type { ByteLink } from './byte-link.ts';
 
 /** More bytes are written at once, so that no large copies are made. */
-const MOST_BATCH_BYTES = 64 * 1024;
+const MAX_BATCH_BYTES = 64 * 1024;
 
 export function batchedLink(link: ByteLink): ByteLink {
   let parts: Buffer[] = [];
@@ -24,7 +24,7 @@ export function batchedLink(link: ByteLink): ByteLink {
       parts.push(bytes);
       length += bytes.length;
       if (written !== undefined) waiting.push(written);
-      if (length >= MOST_BATCH_BYTES) flush();
+      if (length >= MAX_BATCH_BYTES) flush();
     },
     pause: () => link.pause(),
     resume: () => link.resume(),

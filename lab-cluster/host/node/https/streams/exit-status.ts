@@ -19,7 +19,7 @@ export class SizeReader {
       this.#text = this.#text.slice(end + 1);
       const columns = Number(/"width"\s*:\s*(\d+)/i.exec(object)?.[1]);
       const rows = Number(/"height"\s*:\s*(\d+)/i.exec(object)?.[1]);
-      if (columns > 0 && rows > 0 && columns < MOST_CELLS && rows < MOST_CELLS) yield { columns, rows };
+      if (columns > 0 && rows > 0 && columns < MAX_CELLS && rows < MAX_CELLS) yield { columns, rows };
     }
     // No size is this long.
     if (this.#text.length > 1_000) this.#text = '';
@@ -27,4 +27,4 @@ export class SizeReader {
 }
 
 /** Terminals store their size in 16 bits. */
-const MOST_CELLS = 65_536;
+const MAX_CELLS = 65_536;

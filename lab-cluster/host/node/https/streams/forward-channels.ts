@@ -7,13 +7,13 @@ import { Channels } from './exec-channels.ts';
 import type { SessionServer } from './session-server.ts';
 import type { WebSocketConnection } from './websocket.ts';
 
-const MOST_PORTS = 100;
+const MAX_PORTS = 100;
 
 /** The ports of the query, or a sentence about the problem. */
 export function forwardedPorts(query: URLSearchParams): readonly number[] | string {
   const texts = query.getAll('ports').flatMap((text) => text.split(','));
   if (texts.length === 0) return 'query parameter "ports" is required';
-  if (texts.length > MOST_PORTS) return 'too many ports';
+  if (texts.length > MAX_PORTS) return 'too many ports';
   const ports = texts.map(Number);
   const wrong = ports.findIndex((port) => !Number.isInteger(port) || port < 1 || port > 65_535);
   return wrong < 0 ? ports : `unable to parse "${texts[wrong]}" as a port`;

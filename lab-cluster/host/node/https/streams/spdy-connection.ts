@@ -10,8 +10,8 @@ const VERSION = 0x8003;
 const FIN = 1;
 const STATUS = { protocolError: 1, refusedStream: 3, cancel: 5 } as const;
 const HEAD_BYTES = 8;
-const MOST_CONTROL_BYTES = 64 * 1024;
-const MOST_STREAMS = 2_000;
+const MAX_CONTROL_BYTES = 64 * 1024;
+const MAX_STREAMS = 2_000;
 
 export interface SpdyHandlers {
   /** A new stream. False rejects it. */
@@ -100,7 +100,7 @@ export class SpdyConnection {
       return true;
     }
     if (head.readUInt16BE(0) !== VERSION) throw new ProtocolError('another version of SPDY');
-    if (length > MOST_CONTROL_BYTES) throw new ProtocolError('a control frame that is too long');
+    if (length > MAX_CONTROL_BYTES) throw new ProtocolError('a control frame that is too long');
     const type = head.readUInt16BE(2);
     const frame = this.#queue.take(HEAD_BYTES + length);
     if (frame === undefined) return false;
@@ -141,7 +141,7 @@ export class SpdyConnection {
     const headers = this.#headers.read(content.subarray(10));
     if (stream % 2 === 0 || stream <= this.#lastStream) throw new ProtocolError('a stream with an invalid number');
     this.#lastStream = stream;
-    if (this.#streams.size >= MOST_STREAMS) return this.#reset(stream, STATUS.refusedStream);
+    if (this.#streams.size >= MAX_STREAMS) return this.#reset(stream, STATUS.refusedStream);
     this.#streams.set(stream, { receives: true, sends: true });
     if (!handlers.open(stream, headers)) {
       this.#streams.delete(stream);

@@ -31,9 +31,9 @@ function counted(text: string): Buffer {
 /** The first bytes of the zlib stream: two of settings, and the checksum of the dictionary. */
 const PREFIX_BYTES = 6;
 const WINDOW_BYTES = 32 * 1024;
-const MOST_HEADERS = 100;
+const MAX_HEADERS = 100;
 /** The largest header block, decompressed. Clients send a few short headers for each stream. */
-const MOST_BYTES = 64 * 1024;
+const MAX_BYTES = 64 * 1024;
 
 /**
  * Each block ends at a byte boundary. So it can be decompressed alone, if the bytes before it serve as the dictionary. Node has no
@@ -49,7 +49,7 @@ export class HeaderReader {
     this.#isFirst = false;
     let plain: Buffer;
     try {
-      plain = inflateRawSync(compressed, { dictionary: this.#window, finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MOST_BYTES });
+      plain = inflateRawSync(compressed, { dictionary: this.#window, finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_BYTES });
     } catch {
       throw new ProtocolError('headers that cannot be decompressed');
     }
@@ -72,7 +72,7 @@ function parse(plain: Buffer): SpdyHeaders {
     return plain.toString('latin1', at - length, at);
   };
   const count = number();
-  if (count > MOST_HEADERS) throw new ProtocolError('too many headers');
+  if (count > MAX_HEADERS) throw new ProtocolError('too many headers');
   const headers = new Map<string, string>();
   for (let done = 0; done < count; done++) headers.set(text().toLowerCase(), text());
   return headers;

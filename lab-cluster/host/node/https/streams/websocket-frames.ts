@@ -10,8 +10,8 @@ export interface WebSocketMessage {
 }
 
 /** Longer messages end the connection. kubectl sends at most 32 KiB. */
-const MOST_MESSAGE_BYTES = 4 * 1024 * 1024;
-const MOST_CONTROL_BYTES = 125;
+const MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
+const MAX_CONTROL_BYTES = 125;
 const KNOWN_OPCODES: ReadonlySet<number> = new Set(Object.values(OPCODES));
 
 interface FrameHead {
@@ -54,12 +54,12 @@ export class WebSocketReader {
     if ((second & 0x80) === 0) throw new ProtocolError('a frame without a mask');
     const short = second & 127;
     const isFinal = (first & 0x80) !== 0;
-    if (opcode >= OPCODES.close && (!isFinal || short > MOST_CONTROL_BYTES)) throw new ProtocolError('a control frame that is too long');
+    if (opcode >= OPCODES.close && (!isFinal || short > MAX_CONTROL_BYTES)) throw new ProtocolError('a control frame that is too long');
     const lengthBytes = short === 126 ? 2 : short === 127 ? 8 : 0;
     const whole = this.#queue.take(2 + lengthBytes + 4);
     if (whole === undefined) return undefined;
     const length = lengthBytes === 0 ? short : lengthBytes === 2 ? whole.readUInt16BE(2) : Number(whole.readBigUInt64BE(2));
-    if (length + this.#partialBytes() > MOST_MESSAGE_BYTES) throw new ProtocolError('a message that is too long');
+    if (length + this.#partialBytes() > MAX_MESSAGE_BYTES) throw new ProtocolError('a message that is too long');
     return { isFinal, opcode, length, mask: Buffer.from(whole.subarray(-4)) };
   }
 

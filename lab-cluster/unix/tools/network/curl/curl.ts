@@ -11,7 +11,7 @@ import { Transfer, type Transferred } from './transfer.ts';
 import { expandUrl } from './url-patterns.ts';
 import { progressTable, type Summary, writeOut } from './write-out.ts';
 
-const MOST_REDIRECTS = 50;
+const MAX_REDIRECTS = 50;
 const URL_STEPS = 100;
 const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information\n";
@@ -129,7 +129,7 @@ class Download {
       url = { ...url, target: url.target + (url.target.includes('?') ? '&' : '?') + data };
       data = undefined;
     }
-    const most = Number(this.#options.value('κ') ?? MOST_REDIRECTS);
+    const most = Number(this.#options.value('κ') ?? MAX_REDIRECTS);
     const transfer = new Transfer(this.#process, this.#options);
     if (url.scheme === 'telnet') return yield* transfer.talk(url);
     for (;;) {

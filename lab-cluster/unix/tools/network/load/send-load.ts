@@ -40,7 +40,7 @@ export interface LoadResult {
 }
 
 /** Simplified: further threads would only cost memory. */
-const MOST_THREADS = 100;
+const MAX_THREADS = 100;
 /** The CPU time of a request in the client. It bounds the requests in each virtual second. */
 const REQUEST_STEPS = 1000;
 
@@ -73,7 +73,7 @@ export function* sendLoad(process: Process, load: Load): Task<LoadResult> {
     return 0;
   };
   process.onSignal('INT', () => (left = 0));
-  const threads = Array.from({ length: Math.min(load.threads, MOST_THREADS) }, () => process.fork(send, { isThread: true }));
+  const threads = Array.from({ length: Math.min(load.threads, MAX_THREADS) }, () => process.fork(send, { isThread: true }));
   for (const thread of threads) yield* thread.wait();
   result.seconds = Math.max(1, clock.nowUs - startUs) / 1_000_000;
   return result;

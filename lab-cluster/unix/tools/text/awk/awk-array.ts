@@ -21,28 +21,28 @@ const KEYS_PER_BUCKET = 8;
 
 class HashTable {
   readonly capacity: number;
-  private readonly level: number;
-  private readonly buckets: Bytes[][];
+  readonly #level: number;
+  readonly #buckets: Bytes[][];
 
   constructor(level: number) {
     const size = SIZES[level] ?? 65_521;
-    this.level = level;
+    this.#level = level;
     this.capacity = level === SIZES.length - 1 ? Infinity : size * KEYS_PER_BUCKET;
-    this.buckets = Array.from({ length: size }, () => []);
+    this.#buckets = Array.from({ length: size }, () => []);
   }
 
   add(key: Bytes): void {
     let hash = 0;
     for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 63) + ((key.charCodeAt(at) << 24) >> 24)) | 0;
-    this.buckets[(hash >>> 0) % this.buckets.length]?.push(key);
+    this.#buckets[(hash >>> 0) % this.#buckets.length]?.push(key);
   }
 
   keys(): readonly Bytes[] {
-    return this.buckets.flatMap((bucket) => bucket.toReversed());
+    return this.#buckets.flatMap((bucket) => bucket.toReversed());
   }
 
   grow(): HashTable {
-    const larger = new HashTable(this.level + 1);
+    const larger = new HashTable(this.#level + 1);
     for (const key of this.keys()) larger.add(key);
     return larger;
   }

@@ -40,72 +40,72 @@ const stringEscapes: Readonly<Record<string, string>> = {
 
 export class Lexer {
   line = 1;
-  private readonly source: Bytes;
+  readonly #source: Bytes;
   /** The position after the current token. */
-  private at = 0;
-  private start = 0;
+  #at = 0;
+  #start = 0;
 
   constructor(source: Bytes) {
-    this.source = source;
+    this.#source = source;
   }
 
   next(): Token {
-    this.skip(blanks);
-    this.start = this.at;
-    const byte = this.source.charAt(this.at);
+    this.#skip(blanks);
+    this.#start = this.#at;
+    const byte = this.#source.charAt(this.#at);
     if (byte === '') return { kind: 'symbol', text: 'end' };
     if (byte === '\n') {
-      this.at += 1;
+      this.#at += 1;
       this.line += 1;
       return { kind: 'symbol', text: 'newline' };
     }
-    if (byte === '"') return { kind: 'string', text: this.readString() };
+    if (byte === '"') return { kind: 'string', text: this.#readString() };
     if (/[\d.]/.test(byte)) {
-      const text = this.skip(/0[xX][\da-fA-F]+|\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?/y);
+      const text = this.#skip(/0[xX][\da-fA-F]+|\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?/y);
       if (text !== '') return { kind: 'number', value: numberOf(text) };
     }
-    const name = this.skip(/[A-Za-z_]\w*/y);
+    const name = this.#skip(/[A-Za-z_]\w*/y);
     if (name !== '') {
       if (keywords.has(name) || builtinNames.has(name)) return { kind: 'word', text: name };
-      return { kind: 'name', text: name, isCall: this.source[this.at] === '(' };
+      return { kind: 'name', text: name, isCall: this.#source[this.#at] === '(' };
     }
-    const symbol = this.skip(symbols);
+    const symbol = this.#skip(symbols);
     if (symbol === '') throw this.error('Unexpected token');
     return { kind: 'symbol', text: symbol.replace('**', '^') };
   }
 
   /** Reads the regular expression whose first slash was the current token, `/` or `/=`. */
   readRegex(): Bytes {
-    this.at = this.start + 1;
-    const text = this.skip(/(?:\\[^\n]|\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]|[^/\\\n])*/y);
-    if (this.source[this.at] !== '/') throw this.error('Unexpected token');
-    this.at += 1;
+    this.#at = this.#start + 1;
+    const text = this.#skip(/(?:\\[^\n]|\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]|[^/\\\n])*/y);
+    if (this.#source[this.#at] !== '/') throw this.error('Unexpected token');
+    this.#at += 1;
     return text;
   }
 
   /** True if this stands after the current token. */
   isFollowedBy(expression: RegExp): boolean {
-    expression.lastIndex = this.at;
-    return expression.test(this.source);
+    expression.lastIndex = this.#at;
+    return expression.test(this.#source);
   }
 
   error(message: string): ToolFailure {
     return new ToolFailure(`cmd. line:${this.line}: ${message}`);
   }
 
-  private readString(): Bytes {
-    this.at += 1;
-    const text = this.skip(/(?:\\[^]|[^"\\\n])*/y);
-    if (this.source[this.at] !== '"') throw this.error('Unterminated string');
-    this.at += 1;
+  #readString(): Bytes {
+    this.#at += 1;
+    const text = this.#skip(/(?:\\[^]|[^"\\\n])*/y);
+    if (this.#source[this.#at] !== '"') throw this.error('Unterminated string');
+    this.#at += 1;
     this.line += text.split('\n').length - 1;
     return unescapeString(text);
   }
 
-  private skip(expression: RegExp): Bytes {
-    expression.lastIndex = this.at;
-    const found = expression.exec(this.source)?.[0] ?? '';
-    this.at += found.length;
+  #skip(expression: RegExp): Bytes {
+    expression.lastIndex = this.#at;
+    const found = expression.exec(this.#source)?.[0] ?? '';
+    this.#at += found.length;
     this.line += expression === blanks ? found.split('\n').length - 1 : 0;
     return found;
   }

@@ -14,67 +14,67 @@ export interface Separators {
 }
 
 export class AwkRecord {
-  private readonly separators: () => Separators;
+  readonly #separators: () => Separators;
   /** Undefined: a field has changed. */
-  private text: Bytes | undefined = '';
+  #text: Bytes | undefined = '';
   /** Undefined: not split yet. */
-  private fields: Bytes[] | undefined;
+  #fields: Bytes[] | undefined;
   /** The values that the program gave to fields. The other fields have those of the input. */
-  private readonly assigned = new Map<number, Value>();
-  private separator: Bytes = ' ';
+  readonly #assigned = new Map<number, Value>();
+  #separator: Bytes = ' ';
 
   constructor(separators: () => Separators) {
-    this.separators = separators;
+    this.#separators = separators;
   }
 
   get whole(): Bytes {
-    if (this.text === undefined) {
-      this.text = (this.fields ?? []).join(this.separators().outputField);
+    if (this.#text === undefined) {
+      this.#text = (this.#fields ?? []).join(this.#separators().outputField);
     }
-    return this.text;
+    return this.#text;
   }
 
   set whole(text: Bytes) {
-    this.text = text;
-    this.fields = undefined;
-    if (this.assigned.size > 0) this.assigned.clear();
+    this.#text = text;
+    this.#fields = undefined;
+    if (this.#assigned.size > 0) this.#assigned.clear();
     // A later change of FS applies from the next record on.
-    this.separator = this.separators().field;
+    this.#separator = this.#separators().field;
   }
 
   get count(): number {
-    return this.split().length;
+    return this.#split().length;
   }
 
   set count(count: number) {
-    const fields = this.split();
+    const fields = this.#split();
     if (count < 0 || count > MAX_FIELDS) throw new ToolFailure('cmd. line:1: Access to negative field');
     while (fields.length < count) fields.push('');
     fields.length = count;
-    for (const index of this.assigned.keys()) if (index > count) this.assigned.delete(index);
-    this.text = undefined;
+    for (const index of this.#assigned.keys()) if (index > count) this.#assigned.delete(index);
+    this.#text = undefined;
   }
 
   get(index: number): Value {
     if (index === 0) return inputValue(this.whole);
     if (index < 0) throw new ToolFailure('cmd. line:1: Access to negative field');
-    const field = this.split()[index - 1];
-    return this.assigned.get(index) ?? (field === undefined ? unset : inputValue(field));
+    const field = this.#split()[index - 1];
+    return this.#assigned.get(index) ?? (field === undefined ? unset : inputValue(field));
   }
 
   set(index: number, value: Value): void {
     if (index === 0) {
-      this.whole = this.separators().toText(value);
+      this.whole = this.#separators().toText(value);
       return;
     }
     if (index > this.count || index < 0) this.count = index;
-    this.split()[index - 1] = this.separators().toText(value);
-    this.assigned.set(index, value);
-    this.text = undefined;
+    this.#split()[index - 1] = this.#separators().toText(value);
+    this.#assigned.set(index, value);
+    this.#text = undefined;
   }
 
-  private split(): Bytes[] {
-    if (this.fields === undefined) this.fields = [...splitFields(this.whole, this.separator)];
-    return this.fields;
+  #split(): Bytes[] {
+    if (this.#fields === undefined) this.#fields = [...splitFields(this.whole, this.#separator)];
+    return this.#fields;
   }
 }

@@ -34,17 +34,17 @@ class LongJump extends Error {
 }
 
 export class AwkRun {
-  private readonly runtime: Runtime;
-  private readonly functions = new Map<Bytes, CompiledFunction>();
-  private readonly rules: readonly CompiledRule[];
+  readonly #runtime: Runtime;
+  readonly #functions = new Map<Bytes, CompiledFunction>();
+  readonly #rules: readonly CompiledRule[];
 
   constructor(program: AwkProgram, runtime: Runtime) {
-    this.runtime = runtime;
-    const scope: Scope = { runtime, parameters: [], compile: compileExpression, call: (name, parameters) => this.call(name, parameters) };
+    this.#runtime = runtime;
+    const scope: Scope = { runtime, parameters: [], compile: compileExpression, call: (name, parameters) => this.#call(name, parameters) };
     for (const { name, parameters, body } of program.functions.values()) {
-      this.functions.set(name, { parameterCount: parameters.length, body: compileStatement(body, { ...scope, parameters }) });
+      this.#functions.set(name, { parameterCount: parameters.length, body: compileStatement(body, { ...scope, parameters }) });
     }
-    this.rules = program.rules.map(({ pattern, action }) => ({
+    this.#rules = program.rules.map(({ pattern, action }) => ({
       kind: pattern.kind,
       isSelected: compilePattern(pattern, scope),
       action: compileStatement(action ?? { kind: 'print', isFormatted: false, values: [], output: undefined }, scope),
@@ -53,21 +53,22 @@ export class AwkRun {
 
   /** Returns the exit code. */
   *run(): Task<number> {
-    const { runtime, rules } = this;
-    let jump = yield* this.runRules(rules.filter(({ kind }) => kind === 'begin'));
+    const runtime = this.#runtime;
+    const rules = this.#rules;
+    let jump = yield* this.#runRules(rules.filter(({ kind }) => kind === 'begin'));
     const main = rules.filter(({ kind }) => kind !== 'begin' && kind !== 'end');
     const ends = rules.filter(({ kind }) => kind === 'end');
-    if (jump !== 'exit' && main.length + ends.length > 0) jump = yield* this.runRecords(main);
+    if (jump !== 'exit' && main.length + ends.length > 0) jump = yield* this.#runRecords(main);
     // An exit in BEGIN or a rule still runs END.
-    yield* this.runRules(ends);
+    yield* this.#runRules(ends);
     yield* runtime.streams.closeAll();
     return runtime.exitCode;
   }
 
-  private *runRecords(rules: readonly CompiledRule[]): Task<Jump> {
-    const { runtime } = this;
+  *#runRecords(rules: readonly CompiledRule[]): Task<Jump> {
+    const runtime = this.#runtime;
     while (yield* runtime.nextRecord()) {
-      const jump = yield* this.runRules(rules);
+      const jump = yield* this.#runRules(rules);
       if (jump === 'exit') return jump;
       if (jump === 'nextfile') runtime.skipFile();
       if (runtime.io.isFull) yield* runtime.io.flush();
@@ -75,7 +76,7 @@ export class AwkRun {
     return undefined;
   }
 
-  private *runRules(rules: readonly CompiledRule[]): Task<Jump> {
+  *#runRules(rules: readonly CompiledRule[]): Task<Jump> {
     try {
       for (const { isSelected, action } of rules) {
         if (!(isSelected.now === undefined ? yield* isSelected.wait() : isSelected.now())) continue;
@@ -89,9 +90,9 @@ export class AwkRun {
     }
   }
 
-  private *call(name: Bytes, given: readonly Cell[]): Task<Value> {
-    const { runtime } = this;
-    const called = this.functions.get(name);
+  *#call(name: Bytes, given: readonly Cell[]): Task<Value> {
+    const runtime = this.#runtime;
+    const called = this.#functions.get(name);
     if (called === undefined) throw new ToolFailure('cmd. line:1: Call to undefined function');
     const frame = Array.from({ length: called.parameterCount }, (_, index): Cell => given[index] ?? { value: unset });
     const before = runtime.frame;

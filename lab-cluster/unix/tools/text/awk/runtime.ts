@@ -29,26 +29,26 @@ export class Runtime {
   depth = 0;
   returned: Value = unset;
   exitCode = 0;
-  private readonly globals = new Map<Bytes, Cell>();
-  private readonly recordNumber = this.global('NR', 0);
-  private readonly fileRecordNumber = this.global('FNR', 0);
-  private readonly recordSeparator = this.global('RS', '\n');
-  private readonly numberFormat = this.global('CONVFMT', '%.6g');
-  private input: RecordReader | undefined;
-  private argument = 0;
-  private hasOpened = false;
+  readonly #globals = new Map<Bytes, Cell>();
+  readonly #recordNumber = this.global('NR', 0);
+  readonly #fileRecordNumber = this.global('FNR', 0);
+  readonly #recordSeparator = this.global('RS', '\n');
+  readonly #numberFormat = this.global('CONVFMT', '%.6g');
+  #input: RecordReader | undefined;
+  #argument = 0;
+  #hasOpened = false;
 
   constructor(io: ToolIo, operands: readonly Bytes[]) {
     this.io = io;
     this.streams = new AwkStreams(io);
     const [fieldSeparator, outputSeparator] = [this.global('FS', ' '), this.global('OFS', ' ')];
     this.record = new AwkRecord(() => ({
-      field: this.separatorOf(fieldSeparator),
+      field: this.#separatorOf(fieldSeparator),
       outputField: this.text(valueOf(outputSeparator)),
       toText: (value) => this.text(value),
     }));
     const { record } = this;
-    this.globals.set('NF', {
+    this.#globals.set('NF', {
       get value(): number {
         return record.count;
       },
@@ -67,13 +67,13 @@ export class Runtime {
 
   /** The variable of this name. `value` is for the first use. */
   global(name: Bytes, value: Value | AwkArray = unset): Cell {
-    let cell = this.globals.get(name);
-    if (cell === undefined) this.globals.set(name, (cell = { value }));
+    let cell = this.#globals.get(name);
+    if (cell === undefined) this.#globals.set(name, (cell = { value }));
     return cell;
   }
 
   text(value: Value): Bytes {
-    return typeof value === 'string' ? value : toText(value, toText(valueOf(this.numberFormat), '%.6g'));
+    return typeof value === 'string' ? value : toText(value, toText(valueOf(this.#numberFormat), '%.6g'));
   }
 
   /** Numbers are printed in the format of OFMT. */
@@ -103,52 +103,52 @@ export class Runtime {
   /** The next record of the input. Counts it. */
   *readInput(): Task<Bytes | undefined> {
     for (;;) {
-      if (this.input === undefined && !(yield* this.openNext())) return undefined;
-      const text = yield* this.readFrom(this.input);
+      if (this.#input === undefined && !(yield* this.#openNext())) return undefined;
+      const text = yield* this.readFrom(this.#input);
       if (text !== undefined) {
-        for (const number of [this.recordNumber, this.fileRecordNumber]) number.value = toNumber(valueOf(number)) + 1;
+        for (const number of [this.#recordNumber, this.#fileRecordNumber]) number.value = toNumber(valueOf(number)) + 1;
         return text;
       }
-      this.input = undefined;
+      this.#input = undefined;
     }
   }
 
   *readFrom(reader: RecordReader | undefined): Task<Bytes | undefined> {
-    return reader === undefined ? undefined : yield* reader.next(this.text(valueOf(this.recordSeparator)));
+    return reader === undefined ? undefined : yield* reader.next(this.text(valueOf(this.#recordSeparator)));
   }
 
   skipFile(): void {
-    this.input = undefined;
+    this.#input = undefined;
   }
 
   /** Opens the next file among the operands, and makes the assignments before it. Without files, standard input. */
-  private *openNext(): Task<boolean> {
+  *#openNext(): Task<boolean> {
     const words = arrayOf(this.global('ARGV'));
-    while (this.argument + 1 < toNumber(valueOf(this.global('ARGC')))) {
-      this.argument += 1;
-      const word = this.text(words.get(`${this.argument}`) ?? '');
+    while (this.#argument + 1 < toNumber(valueOf(this.global('ARGC')))) {
+      this.#argument += 1;
+      const word = this.text(words.get(`${this.#argument}`) ?? '');
       if (word === '' || this.assign(word)) continue;
-      this.open(word);
+      this.#open(word);
       return true;
     }
-    if (this.hasOpened) return false;
-    this.open('-');
+    if (this.#hasOpened) return false;
+    this.#open('-');
     return true;
   }
 
-  private open(path: Bytes): void {
+  #open(path: Bytes): void {
     const file = this.io.open(path);
     if (!file.ok) throw new ToolFailure(`${path}: ${errorText(file.error)}`);
-    this.hasOpened = true;
-    this.input = new RecordReader(this.io, file.value);
-    this.fileRecordNumber.value = 0;
+    this.#hasOpened = true;
+    this.#input = new RecordReader(this.io, file.value);
+    this.#fileRecordNumber.value = 0;
     this.global('FILENAME').value = path === '-' ? '' : path;
   }
 
   /** `-Ft` means a tab. For paragraphs, a newline separates fields, too. */
-  private separatorOf(cell: Cell): Bytes {
+  #separatorOf(cell: Cell): Bytes {
     const separator = this.text(valueOf(cell));
-    if (valueOf(this.recordSeparator) !== '' || separator === ' ') return separator;
+    if (valueOf(this.#recordSeparator) !== '' || separator === ' ') return separator;
     return separator.length === 1 ? `[${separator === '^' || separator === '\\' ? '\\' : ''}${separator}\n]` : `${separator}|\n`;
   }
 }

@@ -22,46 +22,46 @@ interface InputStream {
 const FULL = 1 << 16;
 
 export class AwkStreams {
-  private readonly io: ToolIo;
-  private readonly outputs = new Map<Bytes, OutputStream>();
-  private readonly inputs = new Map<Bytes, InputStream>();
+  readonly #io: ToolIo;
+  readonly #outputs = new Map<Bytes, OutputStream>();
+  readonly #inputs = new Map<Bytes, InputStream>();
 
   constructor(io: ToolIo) {
-    this.io = io;
+    this.#io = io;
   }
 
   *write(mode: Output['mode'], name: Bytes, text: Bytes): Task<void> {
-    if (mode !== '|' && (name === '/dev/stdout' || name === '-')) return this.io.print(text);
-    if (mode !== '|' && name === '/dev/stderr') return yield* this.io.process.complain(text);
-    let stream = this.outputs.get(name);
-    if (stream === undefined) this.outputs.set(name, (stream = mode === '|' ? this.startWriter(name) : this.openOutput(name, mode)));
+    if (mode !== '|' && (name === '/dev/stdout' || name === '-')) return this.#io.print(text);
+    if (mode !== '|' && name === '/dev/stderr') return yield* this.#io.process.complain(text);
+    let stream = this.#outputs.get(name);
+    if (stream === undefined) this.#outputs.set(name, (stream = mode === '|' ? this.#startWriter(name) : this.#openOutput(name, mode)));
     stream.pending += text;
     if (stream.pending.length >= FULL) yield* flushStream(stream);
   }
 
   /** Undefined: it cannot be opened. */
   reader(kind: 'file' | 'command', name: Bytes): RecordReader | undefined {
-    let stream = this.inputs.get(name);
+    let stream = this.#inputs.get(name);
     if (stream === undefined) {
-      const opened = kind === 'file' ? this.openInput(name) : this.startReader(name);
+      const opened = kind === 'file' ? this.#openInput(name) : this.#startReader(name);
       if (opened === undefined) return undefined;
-      this.inputs.set(name, (stream = opened));
+      this.#inputs.set(name, (stream = opened));
     }
     return stream.reader;
   }
 
   *flush(): Task<void> {
-    yield* this.io.flush();
-    for (const stream of this.outputs.values()) yield* flushStream(stream);
+    yield* this.#io.flush();
+    for (const stream of this.#outputs.values()) yield* flushStream(stream);
   }
 
   /** The exit code of a command, and 0 for a file. */
   *close(name: Bytes): Task<number> {
-    const output = this.outputs.get(name);
-    const input = this.inputs.get(name);
+    const output = this.#outputs.get(name);
+    const input = this.#inputs.get(name);
     if (output !== undefined) yield* flushStream(output);
-    this.outputs.delete(name);
-    this.inputs.delete(name);
+    this.#outputs.delete(name);
+    this.#inputs.delete(name);
     output?.file.release?.();
     input?.file.release?.();
     const child = output?.child ?? input?.child;
@@ -70,41 +70,41 @@ export class AwkStreams {
 
   *closeAll(): Task<void> {
     yield* this.flush();
-    for (const name of [...this.inputs.keys(), ...this.outputs.keys()]) yield* this.close(name);
+    for (const name of [...this.#inputs.keys(), ...this.#outputs.keys()]) yield* this.close(name);
   }
 
   *run(command: Bytes): Task<number> {
     yield* this.flush();
-    const child = this.io.process.start(['/bin/sh', '-c', command]);
+    const child = this.#io.process.start(['/bin/sh', '-c', command]);
     return child.ok ? yield* child.value.wait() : 127;
   }
 
-  private openOutput(path: Bytes, mode: '>' | '>>'): OutputStream {
+  #openOutput(path: Bytes, mode: '>' | '>>'): OutputStream {
     const options = { write: true, create: true, append: mode === '>>', truncate: mode === '>' };
-    const file = this.io.process.files.open(path, options);
+    const file = this.#io.process.files.open(path, options);
     if (!file.ok) throw new ToolFailure(`can't open '${path}': ${errorText(file.error)}`);
     return { file: file.value, child: undefined, pending: '' };
   }
 
-  private startWriter(command: Bytes): OutputStream {
-    const { reader, writer } = this.io.process.system.createPipe();
-    return { file: writer, child: this.startShell(command, 0, reader), pending: '' };
+  #startWriter(command: Bytes): OutputStream {
+    const { reader, writer } = this.#io.process.system.createPipe();
+    return { file: writer, child: this.#startShell(command, 0, reader), pending: '' };
   }
 
-  private startReader(command: Bytes): InputStream {
-    const { reader, writer } = this.io.process.system.createPipe();
-    return { reader: new RecordReader(this.io, reader), file: reader, child: this.startShell(command, 1, writer) };
+  #startReader(command: Bytes): InputStream {
+    const { reader, writer } = this.#io.process.system.createPipe();
+    return { reader: new RecordReader(this.#io, reader), file: reader, child: this.#startShell(command, 1, writer) };
   }
 
-  private startShell(command: Bytes, descriptor: 0 | 1, file: OpenFile): Child {
-    const child = this.io.process.start(['/bin/sh', '-c', command], { descriptors: new Map([[descriptor, file]]) });
+  #startShell(command: Bytes, descriptor: 0 | 1, file: OpenFile): Child {
+    const child = this.#io.process.start(['/bin/sh', '-c', command], { descriptors: new Map([[descriptor, file]]) });
     if (!child.ok) throw new ToolFailure(`can't execute 'sh': ${errorText(child.error)}`);
     return child.value;
   }
 
-  private openInput(path: Bytes): InputStream | undefined {
-    const file = this.io.open(path);
-    return file.ok ? { reader: new RecordReader(this.io, file.value), file: file.value, child: undefined } : undefined;
+  #openInput(path: Bytes): InputStream | undefined {
+    const file = this.#io.open(path);
+    return file.ok ? { reader: new RecordReader(this.#io, file.value), file: file.value, child: undefined } : undefined;
   }
 }
 

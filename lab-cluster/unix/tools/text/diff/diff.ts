@@ -57,43 +57,44 @@ export const diff = defineTool({ names: ['diff'], run });
 
 class Differ {
   exitCode = 0;
-  private readonly io: ToolIo;
-  private readonly options: Options;
-  private readonly comparison: Comparison;
+  readonly #io: ToolIo;
+  readonly #options: Options;
+  readonly #comparison: Comparison;
 
   constructor(io: ToolIo, options: Options) {
-    this.io = io;
-    this.options = options;
-    this.comparison = {
+    this.#io = io;
+    this.#options = options;
+    this.#comparison = {
       context: parseCount(options.value('U') ?? options.value('C') ?? '3'),
-      normalize: (line) => this.normalize(line),
+      normalize: (line) => this.#normalize(line),
       ignoresBlankLines: options.has('B'),
     };
   }
 
   isFolder(path: Bytes): boolean {
     if (path === '-') return false;
-    const facts = this.io.process.files.facts(path);
-    if (!facts.ok && !this.options.has('N')) throw new ToolFailure(`can't stat '${path}': ${errorText(facts.error)}`);
+    const facts = this.#io.process.files.facts(path);
+    if (!facts.ok && !this.#options.has('N')) throw new ToolFailure(`can't stat '${path}': ${errorText(facts.error)}`);
     return facts.ok && facts.value.type === 'folder';
   }
 
   /** GNU's diff names both files if both are missing. */
   *reportMissing(paths: readonly Bytes[]): Task<boolean> {
-    if (this.options.has('N')) return true;
+    if (this.#options.has('N')) return true;
     let isComplete = true;
     for (const path of paths) {
-      const facts = path === '-' ? undefined : this.io.process.files.facts(path);
+      const facts = path === '-' ? undefined : this.#io.process.files.facts(path);
       if (facts?.ok !== false) continue;
       isComplete = false;
-      yield* this.io.complain(`${path}: ${errorText(facts.error)}`);
+      yield* this.#io.complain(`${path}: ${errorText(facts.error)}`);
     }
     return isComplete;
   }
 
   *compareFolders(first: Bytes, second: Bytes): Task<void> {
-    const { io, options } = this;
-    const [left, right] = [this.list(first), this.list(second)];
+    const io = this.#io;
+    const options = this.#options;
+    const [left, right] = [this.#list(first), this.#list(second)];
     for (const name of [...new Set([...left, ...right])].sort()) {
       const [a, b] = [`${first}/${name}`, `${second}/${name}`];
       const only = !left.includes(name) ? second : !right.includes(name) ? first : undefined;
@@ -108,8 +109,9 @@ class Differ {
   }
 
   *compareFiles(first: Bytes, second: Bytes, isInFolder = false): Task<void> {
-    const { io, options } = this;
-    const [before, after] = [yield* this.read(first), yield* this.read(second)];
+    const io = this.#io;
+    const options = this.#options;
+    const [before, after] = [yield* this.#read(first), yield* this.#read(second)];
     const areBinary =
       !options.has('a') &&
       (before ?? '')
@@ -117,9 +119,9 @@ class Differ {
         .concat((after ?? '').slice(0, 4096))
         .includes('\0');
     const isBrief = options.has('q') || areBinary;
-    const compared = compareTexts(areBinary ? '' : (before ?? ''), areBinary ? '' : (after ?? ''), this.comparison);
+    const compared = compareTexts(areBinary ? '' : (before ?? ''), areBinary ? '' : (after ?? ''), this.#comparison);
     if (areBinary ? before === after : compared.edits.length === 0) {
-      if (options.has('y') && !options.has('=')) io.print(this.format(compared));
+      if (options.has('y') && !options.has('=')) io.print(this.#format(compared));
       if (options.has('s') && (io.isGnu || first !== second)) io.print(`Files ${first} and ${second} are identical\n`);
       return;
     }
@@ -127,35 +129,36 @@ class Differ {
     if (isBrief) io.print(`${areBinary && io.isGnu ? 'Binary files' : 'Files'} ${first} and ${second} differ\n`);
     else if (!io.isGnu)
       io.print(
-        this.headers(['---', '+++'], [before === undefined ? '/dev/null' : first, after === undefined ? '/dev/null' : second]) +
-          unifiedDiff(compared, this.comparison.context),
+        this.#headers(['---', '+++'], [before === undefined ? '/dev/null' : first, after === undefined ? '/dev/null' : second]) +
+          unifiedDiff(compared, this.#comparison.context),
       );
     else {
-      if (isInFolder) io.print(`diff ${this.givenOptions()}${first} ${second}\n`);
-      if (this.isUnified) io.print(this.headers(['---', '+++'], [first, second]));
-      else if (this.hasContext) io.print(this.headers(['***', '---'], [first, second]));
-      io.print(this.format(compared));
+      if (isInFolder) io.print(`diff ${this.#givenOptions()}${first} ${second}\n`);
+      if (this.#isUnified) io.print(this.#headers(['---', '+++'], [first, second]));
+      else if (this.#hasContext) io.print(this.#headers(['***', '---'], [first, second]));
+      io.print(this.#format(compared));
     }
   }
 
-  private get isUnified(): boolean {
-    return this.options.has('u') || this.options.has('U');
+  get #isUnified(): boolean {
+    return this.#options.has('u') || this.#options.has('U');
   }
 
-  private get hasContext(): boolean {
-    return this.options.has('c') || this.options.has('C');
+  get #hasContext(): boolean {
+    return this.#options.has('c') || this.#options.has('C');
   }
 
-  private format(texts: ComparedTexts): Bytes {
-    const { options, comparison } = this;
+  #format(texts: ComparedTexts): Bytes {
+    const options = this.#options;
+    const comparison = this.#comparison;
     if (options.has('y')) return sideBySide(texts, parseCount(options.value('W') ?? '130', 1), options.has('='));
-    if (this.isUnified) return unifiedDiff(texts, comparison.context);
-    return this.hasContext ? contextDiff(texts, comparison.context) : normalDiff(texts);
+    if (this.#isUnified) return unifiedDiff(texts, comparison.context);
+    return this.#hasContext ? contextDiff(texts, comparison.context) : normalDiff(texts);
   }
 
   /** The options before the names of two files in folders. */
-  private givenOptions(): Bytes {
-    return this.io.process.argv
+  #givenOptions(): Bytes {
+    return this.#io.process.argv
       .slice(1)
       .filter((word) => word.startsWith('-'))
       .map((word) => `${word} `)
@@ -163,33 +166,33 @@ class Differ {
   }
 
   /** The two lines that name the files, which GNU's diff gives with their times. */
-  private headers(marks: readonly [string, string], paths: readonly [Bytes, Bytes]): Bytes {
-    const labels = this.options.values('L');
-    return paths.map((path, index) => `${marks[index]} ${labels[index] ?? path + this.timeOf(path)}\n`).join('');
+  #headers(marks: readonly [string, string], paths: readonly [Bytes, Bytes]): Bytes {
+    const labels = this.#options.values('L');
+    return paths.map((path, index) => `${marks[index]} ${labels[index] ?? path + this.#timeOf(path)}\n`).join('');
   }
 
-  private timeOf(path: Bytes): Bytes {
-    const { process, isGnu } = this.io;
+  #timeOf(path: Bytes): Bytes {
+    const { process, isGnu } = this.#io;
     if (!isGnu) return '';
     const facts = path === '-' ? undefined : process.files.facts(path);
     const { clock } = process.system;
     const seconds = facts?.ok === true ? facts.value.modifiedAt : facts === undefined ? clock.calendar.dateUs(clock.nowUs) / 1_000_000 : 0;
-    return `\t${formatTime(this.isUnified ? '%Y-%m-%d %H:%M:%S.%N %z' : '%a %b %e %H:%M:%S %Y', seconds)}`;
+    return `\t${formatTime(this.#isUnified ? '%Y-%m-%d %H:%M:%S.%N %z' : '%a %b %e %H:%M:%S %Y', seconds)}`;
   }
 
-  private *read(path: Bytes): Task<Bytes | undefined> {
-    const file = this.io.open(path);
-    if (!file.ok && this.options.has('N')) return undefined;
-    return yield* this.io.readAll(this.io.openOrFail(path, (name, error) => `can't stat '${name}': ${error}`));
+  *#read(path: Bytes): Task<Bytes | undefined> {
+    const file = this.#io.open(path);
+    if (!file.ok && this.#options.has('N')) return undefined;
+    return yield* this.#io.readAll(this.#io.openOrFail(path, (name, error) => `can't stat '${name}': ${error}`));
   }
 
-  private list(path: Bytes): readonly Bytes[] {
-    const names = this.io.process.files.list(path);
+  #list(path: Bytes): readonly Bytes[] {
+    const names = this.#io.process.files.list(path);
     return names.ok ? names.value : [];
   }
 
-  private normalize(line: Bytes): Bytes {
-    const { options } = this;
+  #normalize(line: Bytes): Bytes {
+    const options = this.#options;
     let normal = options.has('i') ? lowerCase(line) : line;
     if (options.has('b')) normal = normal.replace(/\s+/g, ' ').trimEnd();
     return options.has('w') ? normal.replace(/\s+/g, '') : normal;

@@ -10,27 +10,27 @@ const MAX_CALLS = 1500;
 const TOO_MUCH = 5;
 
 export class Budget {
-  private steps = 0;
-  private depth = 0;
+  #steps = 0;
+  #depth = 0;
 
   /** The filter has given a value, so other things could run. */
   renew(): void {
-    this.steps = 0;
+    this.#steps = 0;
   }
 
   use(): void {
-    this.steps += 1;
-    if (this.steps > MAX_STEPS) throw new ToolFailure('error: the filter takes too long', TOO_MUCH);
+    this.#steps += 1;
+    if (this.#steps > MAX_STEPS) throw new ToolFailure('error: the filter takes too long', TOO_MUCH);
   }
 
   /** Simplified: real programs may call functions more deeply. */
   enter(): void {
-    this.depth += 1;
-    if (this.depth > MAX_CALLS) throw new ToolFailure('error: functions call each other too deeply', TOO_MUCH);
+    this.#depth += 1;
+    if (this.#depth > MAX_CALLS) throw new ToolFailure('error: functions call each other too deeply', TOO_MUCH);
   }
 
   leave(): void {
-    this.depth -= 1;
+    this.#depth -= 1;
   }
 }
 
@@ -56,71 +56,72 @@ export class Environment {
   readonly budget: Budget;
   readonly world: World;
   /** For messages. */
-  private readonly source: string;
-  private readonly binding: Binding | undefined;
-  private readonly parent: Environment | undefined;
+  readonly #source: string;
+  readonly #binding: Binding | undefined;
+  readonly #parent: Environment | undefined;
 
   constructor(source: string, budget: Budget, world: World, link?: { readonly binding: Binding; readonly parent: Environment }) {
-    this.source = source;
+    this.#source = source;
     this.budget = budget;
     this.world = world;
-    this.binding = link?.binding;
-    this.parent = link?.parent;
+    this.#binding = link?.binding;
+    this.#parent = link?.parent;
   }
 
   withVariable(name: string, value: Json): Environment {
-    return this.with({ kind: 'variable', name, value });
+    return this.#with({ kind: 'variable', name, value });
   }
 
   withFunction(definition: Definition): Environment {
-    return this.with({ kind: 'function', name: definition.name, definition });
+    return this.#with({ kind: 'function', name: definition.name, definition });
   }
 
   /** A parameter of a function: a filter of the caller. */
   withFilter(name: string, filter: Filter, env: Environment): Environment {
-    return this.with({ kind: 'filter', name, filter, env });
+    return this.#with({ kind: 'filter', name, filter, env });
   }
 
   withLabel(name: string): Environment {
-    return this.with({ kind: 'label', name });
+    return this.#with({ kind: 'label', name });
   }
 
   variable(name: string): Json {
-    const found = this.find((binding) => binding.kind === 'variable' && binding.name === name)?.binding;
-    if (found?.kind !== 'variable') throw compileError(`$${name} is not defined`, this.source);
+    const env = this.#find((binding) => binding.kind === 'variable' && binding.name === name);
+    const found = env && env.#binding;
+    if (found?.kind !== 'variable') throw compileError(`$${name} is not defined`, this.#source);
     return found.value;
   }
 
   label(name: string): Environment {
-    const found = this.find((binding) => binding.kind === 'label' && binding.name === name);
-    if (found === undefined) throw compileError(`$*label-${name.slice(1)} is not defined`, this.source);
+    const found = this.#find((binding) => binding.kind === 'label' && binding.name === name);
+    if (found === undefined) throw compileError(`$*label-${name.slice(1)} is not defined`, this.#source);
     return found;
   }
 
   /** The definition knows itself, so its environment is the one that contains it. */
   function(name: string, count: number): KnownFunction | undefined {
-    const env = this.find((binding) => {
+    const env = this.#find((binding) => {
       if (binding.kind === 'filter') return count === 0 && binding.name === name;
       return binding.kind === 'function' && binding.name === name && binding.definition.parameters.length === count;
     });
-    const binding = env?.binding;
+    const binding = env && env.#binding;
     if (env === undefined || binding === undefined) return undefined;
     if (binding.kind === 'function') return { kind: 'function', definition: binding.definition, env };
     return binding.kind === 'filter' ? binding : undefined;
   }
 
   undefinedFunction(name: string, count: number): ToolFailure {
-    return compileError(`${name}/${count} is not defined`, this.source);
+    return compileError(`${name}/${count} is not defined`, this.#source);
   }
 
-  private with(binding: Binding): Environment {
-    return new Environment(this.source, this.budget, this.world, { binding, parent: this });
+  #with(binding: Binding): Environment {
+    return new Environment(this.#source, this.budget, this.world, { binding, parent: this });
   }
 
-  private find(isWanted: (binding: Binding) => boolean): Environment | undefined {
-    if (this.binding !== undefined && isWanted(this.binding)) return this;
-    let env = this.parent;
-    while (env !== undefined && (env.binding === undefined || !isWanted(env.binding))) env = env.parent;
+  #find(isWanted: (binding: Binding) => boolean): Environment | undefined {
+    if (this.#binding !== undefined && isWanted(this.#binding)) return this;
+    let env = this.#parent;
+    while (env !== undefined && (env.#binding === undefined || !isWanted(env.#binding))) env = env.#parent;
     return env;
   }
 }

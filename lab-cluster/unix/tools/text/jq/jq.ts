@@ -90,48 +90,48 @@ export const jq = defineTool({ names: ['jq'], run });
 
 /** Prints the results of a filter, and remembers how it ended. */
 class Results {
-  private readonly io: ToolIo;
-  private readonly options: Options;
-  private readonly style: JsonStyle;
-  private readonly budget: Budget;
-  private last: Json | undefined;
-  private hasFailed = false;
+  readonly #io: ToolIo;
+  readonly #options: Options;
+  readonly #style: JsonStyle;
+  readonly #budget: Budget;
+  #last: Json | undefined;
+  #hasFailed = false;
 
   constructor(io: ToolIo, options: Options, style: JsonStyle, budget: Budget) {
-    this.budget = budget;
-    this.io = io;
-    this.options = options;
-    this.style = style;
+    this.#budget = budget;
+    this.#io = io;
+    this.#options = options;
+    this.#style = style;
   }
 
   *print(run: () => Iterable<{ readonly value: Json }>, place: string): Task<void> {
     try {
       for (const { value } of run()) {
-        this.last = value;
-        this.budget.renew();
-        this.io.print(this.format(value));
-        yield* this.io.process.work(1);
-        if (this.io.isFull) yield* this.io.flush();
+        this.#last = value;
+        this.#budget.renew();
+        this.#io.print(this.#format(value));
+        yield* this.#io.process.work(1);
+        if (this.#io.isFull) yield* this.#io.flush();
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
-      this.hasFailed = true;
+      this.#hasFailed = true;
       const { value } = error;
       const message = typeof value === 'string' ? `: ${value}` : ` (not a string): ${printJson(value)}`;
-      yield* this.io.complain(toBytes(`error (at ${place})${message}`));
+      yield* this.#io.complain(toBytes(`error (at ${place})${message}`));
     }
   }
 
   exitCode(hasInputFailed: boolean): number {
     if (hasInputFailed) return 2;
-    if (this.hasFailed) return PROGRAM_ERROR;
-    if (!this.options.has('e')) return 0;
-    return this.last === undefined ? 4 : Number(!isTruthy(this.last));
+    if (this.#hasFailed) return PROGRAM_ERROR;
+    if (!this.#options.has('e')) return 0;
+    return this.#last === undefined ? 4 : Number(!isTruthy(this.#last));
   }
 
-  private format(value: Json): Bytes {
-    const isJoined = this.options.has('j');
-    const isPlain = typeof value === 'string' && (isJoined || this.options.has('r'));
-    return toBytes(isPlain ? value : printJson(value, this.style)) + (isJoined ? '' : '\n');
+  #format(value: Json): Bytes {
+    const isJoined = this.#options.has('j');
+    const isPlain = typeof value === 'string' && (isJoined || this.#options.has('r'));
+    return toBytes(isPlain ? value : printJson(value, this.#style)) + (isJoined ? '' : '\n');
   }
 }

@@ -27,7 +27,7 @@ export function parseJq(source: string): Filter {
 }
 
 class JqParser extends Scanner {
-  private depth = 0;
+  #depth = 0;
 
   readProgram(): Filter {
     if (this.isAtEnd()) return identity;
@@ -38,22 +38,22 @@ class JqParser extends Scanner {
 
   /** A filter of operators that bind at least this strongly. */
   readFilter(strength = 1): Filter {
-    this.depth += 1;
-    if (this.depth > MAX_DEPTH) throw new ToolFailure('error: the program is nested too deeply', 3);
-    const filter = this.readOperators(strength);
-    this.depth -= 1;
+    this.#depth += 1;
+    if (this.#depth > MAX_DEPTH) throw new ToolFailure('error: the program is nested too deeply', 3);
+    const filter = this.#readOperators(strength);
+    this.#depth -= 1;
     return filter;
   }
 
-  private readOperators(strength: number): Filter {
+  #readOperators(strength: number): Filter {
     if (this.takeWord('def')) {
-      const definition = this.readDefinition();
+      const definition = this.#readDefinition();
       // Definitions alone are a program, too.
       return { kind: 'define', definition, body: this.isAtEnd() ? identity : this.readFilter(1) };
     }
     let left = this.take('-') ? ({ kind: 'negate', of: this.readPostfix() } as const) : this.readPostfix();
     for (;;) {
-      const found = this.peekOperator();
+      const found = this.#peekOperator();
       if (found === undefined || found.level.strength < strength) return left;
       this.take(found.word);
       const right = this.readFilter(found.level.strength + (found.level.isRight ? 0 : 1));
@@ -61,7 +61,7 @@ class JqParser extends Scanner {
     }
   }
 
-  private peekOperator(): { readonly word: Operator; readonly level: (typeof operators)[number] } | undefined {
+  #peekOperator(): { readonly word: Operator; readonly level: (typeof operators)[number] } | undefined {
     const word = this.peek(/\/\/=|\?\/\/|\/\/|[-+*/%|=!<>]=|(?:and|or)\b|[-+*/%|,=<>]/y);
     for (const level of operators) {
       const known = level.words.find((candidate) => candidate === word);
@@ -70,7 +70,7 @@ class JqParser extends Scanner {
     return undefined;
   }
 
-  private readDefinition(): Definition {
+  #readDefinition(): Definition {
     const name = this.expect(/[A-Za-z_]\w*(?:::\w+)*/y);
     const parameters: string[] = [];
     if (this.take('(')) {
@@ -86,7 +86,7 @@ class JqParser extends Scanner {
 
   /** A term with what follows it: fields, indexes, `?`, and `as`. */
   readPostfix(): Filter {
-    const term = this.readSuffixes(this.readTerm());
+    const term = this.readSuffixes(this.#readTerm());
     if (!this.takeWord('as')) return term;
     const pattern = parsePattern(this);
     this.expectSymbol('|');
@@ -97,20 +97,20 @@ class JqParser extends Scanner {
     let filter = term;
     for (;;) {
       if (this.peek(/\?\/\//y) === '' && this.take('?')) filter = { kind: 'try', body: filter, handler: undefined };
-      else if (this.take('[')) filter = this.readIndex(filter);
+      else if (this.take('[')) filter = this.#readIndex(filter);
       else if (this.peek(/\.(?=["[A-Za-z_])/y) !== '') {
         this.take('.');
-        filter = this.take('[') ? this.readIndex(filter) : { kind: 'index', of: filter, index: this.readFieldName() };
+        filter = this.take('[') ? this.#readIndex(filter) : { kind: 'index', of: filter, index: this.#readFieldName() };
       } else return filter;
     }
   }
 
-  private readFieldName(): Filter {
+  #readFieldName(): Filter {
     const name = this.read(/[A-Za-z_]\w*/y);
-    return name === '' ? this.readText('text') : { kind: 'literal', value: name };
+    return name === '' ? this.#readText('text') : { kind: 'literal', value: name };
   }
 
-  private readIndex(of: Filter): Filter {
+  #readIndex(of: Filter): Filter {
     if (this.take(']')) return { kind: 'iterate', of };
     if (this.take(':')) {
       const to = this.readFilter();
@@ -127,45 +127,45 @@ class JqParser extends Scanner {
     return { kind: 'slice', of, from: index, to };
   }
 
-  private readTerm(): Filter {
+  #readTerm(): Filter {
     const number = this.read(/(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y);
     if (number !== '') return { kind: 'literal', value: Number(number) };
-    if (this.peek(/"/y) !== '') return this.readText('text');
+    if (this.peek(/"/y) !== '') return this.#readText('text');
     if (this.take('..')) return { kind: 'recurse' };
     // A field follows its dot directly. `. and` is not a field.
-    if (this.read(/\.(?=["A-Za-z_])/y) !== '') return { kind: 'index', of: identity, index: this.readFieldName() };
+    if (this.read(/\.(?=["A-Za-z_])/y) !== '') return { kind: 'index', of: identity, index: this.#readFieldName() };
     if (this.take('.')) return identity;
     if (this.take('(')) {
       const filter = this.readFilter();
       this.expectSymbol(')');
       return filter;
     }
-    if (this.take('[')) return this.readArray();
-    if (this.take('{')) return this.readObject();
+    if (this.take('[')) return this.#readArray();
+    if (this.take('{')) return this.#readObject();
     const format = this.read(/@\w+/y);
-    if (format !== '') return this.peek(/"/y) === '' ? { kind: 'format', name: format.slice(1) } : this.readText(format.slice(1));
+    if (format !== '') return this.peek(/"/y) === '' ? { kind: 'format', name: format.slice(1) } : this.#readText(format.slice(1));
     const variable = this.read(/\$[A-Za-z_]\w*/y);
     if (variable !== '') return { kind: 'variable', name: variable.slice(1) };
-    return this.readWord();
+    return this.#readWord();
   }
 
-  private readArray(): Filter {
+  #readArray(): Filter {
     if (this.take(']')) return { kind: 'array', items: undefined };
     const items = this.readFilter();
     this.expectSymbol(']');
     return { kind: 'array', items };
   }
 
-  private readObject(): Filter {
+  #readObject(): Filter {
     const entries: { key: Filter; value: Filter }[] = [];
     while (!this.take('}')) {
-      entries.push(this.readEntry());
+      entries.push(this.#readEntry());
       if (!this.take(',') && this.peek(/\}/y) === '') throw this.unexpected();
     }
     return { kind: 'object', entries };
   }
 
-  private readEntry(): { readonly key: Filter; readonly value: Filter } {
+  #readEntry(): { readonly key: Filter; readonly value: Filter } {
     const variable = this.read(/\$[A-Za-z_]\w*/y).slice(1);
     if (variable !== '') return { key: { kind: 'literal', value: variable }, value: { kind: 'variable', name: variable } };
     const key = this.readKey();
@@ -183,24 +183,24 @@ class JqParser extends Scanner {
     }
     const format = this.read(/@\w+(?=\s*")/y);
     const word = this.read(/[A-Za-z_]\w*|\d+(?:\.\d+)?/y);
-    return word === '' ? this.readText(format === '' ? 'text' : format.slice(1)) : { kind: 'literal', value: word };
+    return word === '' ? this.#readText(format === '' ? 'text' : format.slice(1)) : { kind: 'literal', value: word };
   }
 
-  private readWord(): Filter {
+  #readWord(): Filter {
     const word = this.peek(/[A-Za-z_]\w*(?:::\w+)*/y);
     if (word === '') throw this.unexpected();
-    if (!keywords.test(word)) return this.readCall();
+    if (!keywords.test(word)) return this.#readCall();
     this.takeWord(word);
     switch (word) {
       case 'if':
-        return this.readIf();
+        return this.#readIf();
       case 'try': {
-        const body = this.readSuffixes(this.readTerm());
-        return { kind: 'try', body, handler: this.takeWord('catch') ? this.readSuffixes(this.readTerm()) : undefined };
+        const body = this.readSuffixes(this.#readTerm());
+        return { kind: 'try', body, handler: this.takeWord('catch') ? this.readSuffixes(this.#readTerm()) : undefined };
       }
       case 'reduce':
       case 'foreach':
-        return this.readFold(word);
+        return this.#readFold(word);
       case 'label': {
         const name = this.expect(/\$[A-Za-z_]\w*/y);
         this.expectSymbol('|');
@@ -211,18 +211,18 @@ class JqParser extends Scanner {
     }
   }
 
-  private readIf(): Filter {
+  #readIf(): Filter {
     const test = this.readFilter();
     if (!this.takeWord('then')) throw this.unexpected();
     const yes = this.readFilter();
-    if (this.takeWord('elif')) return { kind: 'if', test, yes, no: this.readIf() };
+    if (this.takeWord('elif')) return { kind: 'if', test, yes, no: this.#readIf() };
     const no = this.takeWord('else') ? this.readFilter() : identity;
     if (!this.takeWord('end')) throw this.unexpected();
     return { kind: 'if', test, yes, no };
   }
 
-  private readFold(word: 'reduce' | 'foreach'): Filter {
-    const source = this.readSuffixes(this.readTerm());
+  #readFold(word: 'reduce' | 'foreach'): Filter {
+    const source = this.readSuffixes(this.#readTerm());
     if (!this.takeWord('as')) throw this.unexpected();
     const pattern = parsePattern(this);
     this.expectSymbol('(');
@@ -236,7 +236,7 @@ class JqParser extends Scanner {
       : { kind: 'foreach', source, pattern, start, update, extract };
   }
 
-  private readCall(): Filter {
+  #readCall(): Filter {
     const name = this.expect(/[A-Za-z_]\w*(?:::\w+)*/y);
     if (name === 'break') return { kind: 'break', name: this.expect(/\$[A-Za-z_]\w*/y) };
     const values: Filter[] = [];
@@ -249,7 +249,7 @@ class JqParser extends Scanner {
   }
 
   /** A string, whose `\(…)` are filters. `format` applies to their results. */
-  private readText(format: string): Filter {
+  #readText(format: string): Filter {
     const parts: (string | Filter)[] = [];
     if (this.read(/"/y) === '') throw this.unexpected();
     for (;;) {

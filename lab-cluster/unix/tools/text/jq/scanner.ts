@@ -4,37 +4,37 @@ import { ToolFailure } from '../../../text/tool-failure.ts';
 const COMPILE_ERROR = 3;
 
 export class Scanner {
-  private readonly source: string;
-  private at = 0;
+  readonly #source: string;
+  #at = 0;
 
   constructor(source: string) {
-    this.source = source;
+    this.#source = source;
   }
 
   /** Reads a match of a sticky expression, after blanks. `''`: it does not match. */
   read(expression: RegExp): string {
     const found = this.peek(expression);
-    this.at += found.length;
+    this.#at += found.length;
     return found;
   }
 
   readRaw(expression: RegExp): string {
-    expression.lastIndex = this.at;
-    const found = expression.exec(this.source)?.[0] ?? '';
-    this.at += found.length;
+    expression.lastIndex = this.#at;
+    const found = expression.exec(this.#source)?.[0] ?? '';
+    this.#at += found.length;
     return found;
   }
 
   peek(expression: RegExp): string {
     this.readRaw(/(?:\s|#[^\n]*)*/y);
-    expression.lastIndex = this.at;
-    return expression.exec(this.source)?.[0] ?? '';
+    expression.lastIndex = this.#at;
+    return expression.exec(this.#source)?.[0] ?? '';
   }
 
   take(symbol: string): boolean {
     this.peek(/$/y);
-    if (!this.source.startsWith(symbol, this.at)) return false;
-    this.at += symbol.length;
+    if (!this.#source.startsWith(symbol, this.#at)) return false;
+    this.#at += symbol.length;
     return true;
   }
 
@@ -55,7 +55,7 @@ export class Scanner {
 
   isAtEnd(): boolean {
     this.peek(/$/y);
-    return this.at >= this.source.length;
+    return this.#at >= this.#source.length;
   }
 
   unescape(text: string): string {
@@ -85,7 +85,7 @@ export class Scanner {
   }
 
   fail(message: string): ToolFailure {
-    return compileError(message, this.source);
+    return compileError(message, this.#source);
   }
 }
 

@@ -12,37 +12,37 @@ export class SedInput {
   /** False if the last line has no newline, so that the output has none either. */
   hadNewline = true;
   hasFailed = false;
-  private readonly separator: Bytes;
-  private readonly io: ToolIo;
-  private readonly paths: Bytes[];
-  private reader: LineReader | undefined;
+  readonly #separator: Bytes;
+  readonly #io: ToolIo;
+  readonly #paths: Bytes[];
+  #reader: LineReader | undefined;
 
   constructor(io: ToolIo, paths: readonly Bytes[], separator: Bytes) {
-    this.separator = separator;
-    this.io = io;
-    this.paths = [...paths];
+    this.#separator = separator;
+    this.#io = io;
+    this.#paths = [...paths];
   }
 
   *next(): Task<Bytes | undefined> {
     if (yield* this.isLast()) return undefined;
-    const line = yield* this.reader?.next() ?? none();
+    const line = yield* this.#reader?.next() ?? none();
     this.line += 1;
-    this.hadNewline = this.reader?.hadSeparator ?? true;
+    this.hadNewline = this.#reader?.hadSeparator ?? true;
     return line;
   }
 
   /** True if no line follows. Opens the next files to find out. */
   *isLast(): Task<boolean> {
-    while (this.reader === undefined || !(yield* this.reader.hasMore())) {
-      const path = this.paths.shift();
+    while (this.#reader === undefined || !(yield* this.#reader.hasMore())) {
+      const path = this.#paths.shift();
       if (path === undefined) return true;
-      const file = this.io.open(path);
+      const file = this.#io.open(path);
       if (file.ok) {
-        this.reader = this.io.lines(file.value, this.separator);
+        this.#reader = this.#io.lines(file.value, this.#separator);
         this.path = path;
       } else if (file.error !== 'EISDIR') {
         this.hasFailed = true;
-        yield* this.io.complain(`${path}: ${errorText(file.error)}`);
+        yield* this.#io.complain(`${path}: ${errorText(file.error)}`);
       }
     }
     return false;

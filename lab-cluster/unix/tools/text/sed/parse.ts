@@ -19,136 +19,136 @@ export function parseScript(text: Bytes, dialect: SedDialect): readonly Command[
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07' };
 
 class ScriptReader {
-  private readonly text: Bytes;
-  private readonly isExtended: boolean;
-  private readonly isGnu: boolean;
-  private readonly commands: Command[] = [];
-  private readonly labels = new Map<Bytes, number>();
-  private readonly open: Extract<Action, { kind: 'open' }>[] = [];
-  private at = 0;
+  readonly #text: Bytes;
+  readonly #isExtended: boolean;
+  readonly #isGnu: boolean;
+  readonly #commands: Command[] = [];
+  readonly #labels = new Map<Bytes, number>();
+  readonly #open: Extract<Action, { kind: 'open' }>[] = [];
+  #at = 0;
   /** The command that is being read. */
-  private commandName = '';
+  #commandName = '';
 
   constructor(text: Bytes, { isExtended, isGnu }: SedDialect) {
-    this.text = text;
-    this.isExtended = isExtended;
-    this.isGnu = isGnu;
+    this.#text = text;
+    this.#isExtended = isExtended;
+    this.#isGnu = isGnu;
   }
 
   read(): readonly Command[] {
     for (;;) {
-      this.skip(/[\s;]*/y);
-      if (this.at >= this.text.length) break;
-      this.readCommand();
+      this.#skip(/[\s;]*/y);
+      if (this.#at >= this.#text.length) break;
+      this.#readCommand();
     }
-    for (const { action } of this.commands) {
+    for (const { action } of this.#commands) {
       if (action.kind !== 'jump') continue;
-      const target = action.label === '' ? this.commands.length : this.labels.get(action.label);
+      const target = action.label === '' ? this.#commands.length : this.#labels.get(action.label);
       if (target === undefined) throw new ToolFailure(`can't find label for jump to '${action.label}'`);
       action.target = target;
     }
-    if (this.open.length > 0)
-      throw this.isGnu ? new ToolFailure("-e expression #1, char 0: unmatched `{'") : new ToolFailure('unterminated {');
-    return this.commands;
+    if (this.#open.length > 0)
+      throw this.#isGnu ? new ToolFailure("-e expression #1, char 0: unmatched `{'") : new ToolFailure('unterminated {');
+    return this.#commands;
   }
 
-  private readCommand(): void {
-    const address = this.readRange();
-    this.skip(/[ \t]*/y);
-    const isNegated = this.skip(/!/y) !== '';
-    this.skip(/[ \t]*/y);
-    const name = this.text.charAt(this.at);
-    this.at += 1;
-    this.commandName = name;
-    if (name === '') throw this.failure('missing command', 'missing command');
-    if (name === '#') this.skip(/.*/y);
-    else if (name === ':') this.labels.set(this.readLabel(), this.commands.length);
+  #readCommand(): void {
+    const address = this.#readRange();
+    this.#skip(/[ \t]*/y);
+    const isNegated = this.#skip(/!/y) !== '';
+    this.#skip(/[ \t]*/y);
+    const name = this.#text.charAt(this.#at);
+    this.#at += 1;
+    this.#commandName = name;
+    if (name === '') throw this.#failure('missing command', 'missing command');
+    if (name === '#') this.#skip(/.*/y);
+    else if (name === ':') this.#labels.set(this.#readLabel(), this.#commands.length);
     else if (name === '}') {
-      const opening = this.open.pop();
-      if (opening !== undefined) opening.end = this.commands.length;
+      const opening = this.#open.pop();
+      if (opening !== undefined) opening.end = this.#commands.length;
     } else {
-      if ((this.isGnu ? '=' : 'air').includes(name) && address?.to !== undefined)
-        throw this.failure(`command '${name}' uses only one address`, 'command only uses one address');
-      this.commands.push({ address, isNegated, action: this.readAction(name) });
+      if ((this.#isGnu ? '=' : 'air').includes(name) && address?.to !== undefined)
+        throw this.#failure(`command '${name}' uses only one address`, 'command only uses one address');
+      this.#commands.push({ address, isNegated, action: this.#readAction(name) });
     }
   }
 
-  private readAction(name: string): Action {
+  #readAction(name: string): Action {
     switch (name) {
       case '{': {
         const action: Extract<Action, { kind: 'open' }> = { kind: 'open', end: 0 };
-        this.open.push(action);
+        this.#open.push(action);
         return action;
       }
       case 'a':
       case 'i':
       case 'c':
-        return { kind: 'text', name, text: this.readText() };
+        return { kind: 'text', name, text: this.#readText() };
       case 'r':
       case 'w':
-        return { kind: 'file', name, path: this.readPath() };
+        return { kind: 'file', name, path: this.#readPath() };
       case 'b':
       case 't':
       case 'T':
-        return { kind: 'jump', name, label: this.readLabel(), target: 0 };
+        return { kind: 'jump', name, label: this.#readLabel(), target: 0 };
       case 'q':
       case 'Q':
-        this.skip(/[ \t]*/y);
-        return { kind: 'quit', isSilent: name === 'Q', exitCode: Number(this.skip(/\d*/y)) };
+        this.#skip(/[ \t]*/y);
+        return { kind: 'quit', isSilent: name === 'Q', exitCode: Number(this.#skip(/\d*/y)) };
       case 's':
-        return this.readSubstitution();
+        return this.#readSubstitution();
       case 'y':
-        return this.readTranslation();
+        return this.#readTranslation();
       default:
-        if (!isSimple(name)) throw this.failure(`unsupported command ${name}`, `unknown command: \`${name}'`);
+        if (!isSimple(name)) throw this.#failure(`unsupported command ${name}`, `unknown command: \`${name}'`);
         return { kind: 'simple', name };
     }
   }
 
-  private readRange(): AddressRange | undefined {
-    const from = this.readAddress();
+  #readRange(): AddressRange | undefined {
+    const from = this.#readAddress();
     if (from === undefined) return undefined;
-    if (this.skip(/,/y) === '') return from.kind === 'line' && from.line === 0 ? undefined : { from, to: undefined };
-    this.skip(/[ \t]*/y);
-    const [sign, digits] = [this.skip(/[+~]/y), this.skip(/\d*/y)];
+    if (this.#skip(/,/y) === '') return from.kind === 'line' && from.line === 0 ? undefined : { from, to: undefined };
+    this.#skip(/[ \t]*/y);
+    const [sign, digits] = [this.#skip(/[+~]/y), this.#skip(/\d*/y)];
     if (sign === '+' && digits !== '') return { from, to: { kind: 'count', lines: Number(digits) } };
     if (sign === '~' && digits !== '') return { from, to: { kind: 'multiple', of: Number(digits) } };
-    const to: Address | undefined = digits === '' ? this.readAddress() : { kind: 'line', line: Number(digits) };
-    if (to === undefined || sign !== '') throw this.failure('no address after comma', "unexpected `,'");
+    const to: Address | undefined = digits === '' ? this.#readAddress() : { kind: 'line', line: Number(digits) };
+    if (to === undefined || sign !== '') throw this.#failure('no address after comma', "unexpected `,'");
     return { from, to };
   }
 
-  private readAddress(): Address | undefined {
-    const digits = this.skip(/\d+/y);
+  #readAddress(): Address | undefined {
+    const digits = this.#skip(/\d+/y);
     if (digits !== '') {
-      const step = this.skip(/~\d+/y);
+      const step = this.#skip(/~\d+/y);
       return step === '' ? { kind: 'line', line: Number(digits) } : { kind: 'step', first: Number(digits), step: Number(step.slice(1)) };
     }
-    if (this.skip(/\$/y) !== '') return { kind: 'last' };
-    const opening = this.skip(/\/|\\[^\n]/y);
+    if (this.#skip(/\$/y) !== '') return { kind: 'last' };
+    const opening = this.#skip(/\/|\\[^\n]/y);
     if (opening === '') return undefined;
-    const pattern = this.readUntil(opening.slice(-1), true);
-    return { kind: 'regex', regex: this.compile(pattern, this.skip(/I/y) !== '') };
+    const pattern = this.#readUntil(opening.slice(-1), true);
+    return { kind: 'regex', regex: this.#compile(pattern, this.#skip(/I/y) !== '') };
   }
 
-  private compile(pattern: Bytes, ignoreCase: boolean): Regex | undefined {
+  #compile(pattern: Bytes, ignoreCase: boolean): Regex | undefined {
     const text = pattern.replace(/\\([^])/g, (whole, letter: string) => escapes[letter] ?? whole);
-    return pattern === '' ? undefined : compileOrFail(text, this.isExtended, ignoreCase);
+    return pattern === '' ? undefined : compileOrFail(text, this.#isExtended, ignoreCase);
   }
 
-  private readSubstitution(): Action {
-    const delimiter = this.text.charAt(this.at);
-    this.at += 1;
-    const pattern = this.readUntil(delimiter, true);
-    const replacement = splitReplacement(this.readUntil(delimiter, false), this.isGnu);
-    const flags = this.skip(/(?:\d+|[gpiI]|[ \t]+(?=[gpiIw\d]))*/y);
-    const writes = this.skip(/w/y) !== '';
-    const writesTo = writes ? this.readPath() : undefined;
-    if (!writes && !/[\s;}#]/.test(this.text[this.at] ?? ';')) {
-      this.at += 1;
-      throw this.failure('bad option in substitution expression', "unknown option to `s'");
+  #readSubstitution(): Action {
+    const delimiter = this.#text.charAt(this.#at);
+    this.#at += 1;
+    const pattern = this.#readUntil(delimiter, true);
+    const replacement = splitReplacement(this.#readUntil(delimiter, false), this.#isGnu);
+    const flags = this.#skip(/(?:\d+|[gpiI]|[ \t]+(?=[gpiIw\d]))*/y);
+    const writes = this.#skip(/w/y) !== '';
+    const writesTo = writes ? this.#readPath() : undefined;
+    if (!writes && !/[\s;}#]/.test(this.#text[this.#at] ?? ';')) {
+      this.#at += 1;
+      throw this.#failure('bad option in substitution expression', "unknown option to `s'");
     }
-    const regex = this.compile(pattern, /i/i.test(flags));
+    const regex = this.#compile(pattern, /i/i.test(flags));
     const highest = replacement.reduce<number>((most, part) => (typeof part === 'number' ? Math.max(most, part) : most), 0);
     if (regex !== undefined && highest > regex.groupCount)
       replacement.forEach((part, index) => part === highest && (replacement[index] = ''));
@@ -157,67 +157,67 @@ class ScriptReader {
     return { kind: 'substitute', regex, replacement, first: isGlobal ? 1 : number, isGlobal, prints: flags.includes('p'), writesTo };
   }
 
-  private readTranslation(): Action {
-    const delimiter = this.text.charAt(this.at);
-    this.at += 1;
-    const from = unescapeText(this.readUntil(delimiter, false));
-    const to = unescapeText(this.readUntil(delimiter, false));
-    if (this.isGnu && from.length !== to.length) throw this.failure('', "strings for `y' command are different lengths");
+  #readTranslation(): Action {
+    const delimiter = this.#text.charAt(this.#at);
+    this.#at += 1;
+    const from = unescapeText(this.#readUntil(delimiter, false));
+    const to = unescapeText(this.#readUntil(delimiter, false));
+    if (this.#isGnu && from.length !== to.length) throw this.#failure('', "strings for `y' command are different lengths");
     // busybox accepts strings of different lengths, and leaves the other bytes alone.
     return { kind: 'translate', bytes: new Map(Array.from(from.slice(0, to.length), (byte, index) => [byte, to.charAt(index)])) };
   }
 
   /** Reads up to a delimiter. In a pattern, a delimiter in brackets is an ordinary character. */
-  private readUntil(delimiter: string, isPattern: boolean): Bytes {
-    const start = this.at;
-    for (let bracket = -1; this.at < this.text.length; this.at++) {
-      const byte = this.text.charAt(this.at);
+  #readUntil(delimiter: string, isPattern: boolean): Bytes {
+    const start = this.#at;
+    for (let bracket = -1; this.#at < this.#text.length; this.#at++) {
+      const byte = this.#text.charAt(this.#at);
       if (bracket !== -1) {
-        if (byte === ']' && this.at > bracket) bracket = -1;
-        else if (byte === '[' && /[:.=]/.test(this.text.charAt(this.at + 1))) {
-          const end = this.text.indexOf(`${this.text.charAt(this.at + 1)}]`, this.at + 2);
-          if (end !== -1) this.at = end + 1;
+        if (byte === ']' && this.#at > bracket) bracket = -1;
+        else if (byte === '[' && /[:.=]/.test(this.#text.charAt(this.#at + 1))) {
+          const end = this.#text.indexOf(`${this.#text.charAt(this.#at + 1)}]`, this.#at + 2);
+          if (end !== -1) this.#at = end + 1;
         }
-      } else if (byte === '\\') this.at += 1;
+      } else if (byte === '\\') this.#at += 1;
       else if (byte === delimiter) {
-        this.at += 1;
-        return this.text.slice(start, this.at - 1);
-      } else if (byte === '[' && isPattern) bracket = this.at + (this.text[this.at + 1] === '^' ? 2 : 1);
+        this.#at += 1;
+        return this.#text.slice(start, this.#at - 1);
+      } else if (byte === '[' && isPattern) bracket = this.#at + (this.#text[this.#at + 1] === '^' ? 2 : 1);
     }
-    throw this.failure(
+    throw this.#failure(
       `unmatched '${delimiter}'`,
-      `unterminated ${this.commandName === 's' || this.commandName === 'y' ? `\`${this.commandName}' command` : 'address regex'}`,
+      `unterminated ${this.#commandName === 's' || this.#commandName === 'y' ? `\`${this.#commandName}' command` : 'address regex'}`,
     );
   }
 
-  private readLabel(): Bytes {
-    this.skip(/[ \t]*/y);
-    return this.skip(/[^\s;]*/y);
+  #readLabel(): Bytes {
+    this.#skip(/[ \t]*/y);
+    return this.#skip(/[^\s;]*/y);
   }
 
-  private readPath(): Bytes {
-    this.skip(/[ \t]*/y);
-    const path = this.skip(/[^\n]*/y);
+  #readPath(): Bytes {
+    this.#skip(/[ \t]*/y);
+    const path = this.#skip(/[^\n]*/y);
     if (path === '') throw new ToolFailure('empty filename');
     return path;
   }
 
   /** The text of `a`, `i` and `c`: to the end of the line, and on after a backslash. */
-  private readText(): Bytes {
-    this.skip(/[ \t]*(?:\\\n|\\(?=[^\n])|\\$)?/y);
-    const text = this.skip(/(?:\\[^]|[^\\\n])*\\?/y);
+  #readText(): Bytes {
+    this.#skip(/[ \t]*(?:\\\n|\\(?=[^\n])|\\$)?/y);
+    const text = this.#skip(/(?:\\[^]|[^\\\n])*\\?/y);
     return `${unescapeText(text.replace(/^((?:\\[^]|[^\\])*)\\$/, '$1\n'))}\n`;
   }
 
-  private failure(busybox: Bytes, gnu: Bytes): ToolFailure {
-    return new ToolFailure(this.isGnu ? `-e expression #1, char ${Math.min(this.at, this.text.length)}: ${gnu}` : busybox);
+  #failure(busybox: Bytes, gnu: Bytes): ToolFailure {
+    return new ToolFailure(this.#isGnu ? `-e expression #1, char ${Math.min(this.#at, this.#text.length)}: ${gnu}` : busybox);
   }
 
   /** Moves over a match of a sticky expression, and returns it. */
-  private skip(expression: RegExp): Bytes {
-    expression.lastIndex = this.at;
-    const found = expression.exec(this.text)?.[0] ?? '';
-    this.at += found.length;
+  #skip(expression: RegExp): Bytes {
+    expression.lastIndex = this.#at;
+    const found = expression.exec(this.#text)?.[0] ?? '';
+    this.#at += found.length;
     return found;
   }
 }

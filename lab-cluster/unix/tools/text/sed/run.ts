@@ -14,148 +14,149 @@ type Next = number | 'next' | 'cycle' | 'restart' | 'quit';
 
 export class SedRun {
   exitCode = 0;
-  private readonly io: ToolIo;
-  private readonly commands: readonly Command[];
-  private readonly input: SedInput;
-  private readonly outputs: SedOutputs;
-  private readonly isQuiet: boolean;
-  private pattern: Bytes = '';
-  private hold: Bytes = '';
-  private hasReplaced = false;
-  private lastRegex: Regex | undefined;
+  readonly #io: ToolIo;
+  readonly #commands: readonly Command[];
+  readonly #input: SedInput;
+  readonly #outputs: SedOutputs;
+  readonly #isQuiet: boolean;
+  #pattern: Bytes = '';
+  #hold: Bytes = '';
+  #hasReplaced = false;
+  #lastRegex: Regex | undefined;
   /** For each range that has begun: the line that ends it, or true until the end is found. */
-  private readonly ranges = new Map<AddressRange, number | true>();
+  readonly #ranges = new Map<AddressRange, number | true>();
   /** Ranges that began at their line. They do not begin again. */
-  private readonly begun = new Set<AddressRange>();
-  private readonly appended: (() => Task<void>)[] = [];
+  readonly #begun = new Set<AddressRange>();
+  readonly #appended: (() => Task<void>)[] = [];
 
   constructor(io: ToolIo, commands: readonly Command[], streams: { input: SedInput; outputs: SedOutputs; isQuiet: boolean }) {
-    this.io = io;
-    this.commands = commands;
-    this.input = streams.input;
-    this.outputs = streams.outputs;
-    this.isQuiet = streams.isQuiet;
+    this.#io = io;
+    this.#commands = commands;
+    this.#input = streams.input;
+    this.#outputs = streams.outputs;
+    this.#isQuiet = streams.isQuiet;
   }
 
   *run(): Task<void> {
     for (let keepsPattern = false; ; ) {
       if (!keepsPattern) {
-        const line = yield* this.input.next();
+        const line = yield* this.#input.next();
         if (line === undefined) return;
-        this.pattern = line;
+        this.#pattern = line;
       }
-      const end = yield* this.runCycle();
+      const end = yield* this.#runCycle();
       keepsPattern = end === 'restart';
       if (end === 'quit') return;
     }
   }
 
-  private *runCycle(): Task<Next> {
-    this.hasReplaced = false;
+  *#runCycle(): Task<Next> {
+    this.#hasReplaced = false;
     let next: Next = 0;
-    while (typeof next === 'number' && next < this.commands.length) {
+    while (typeof next === 'number' && next < this.#commands.length) {
       const at: number = next;
-      const command: Command | undefined = this.commands[at];
+      const command: Command | undefined = this.#commands[at];
       if (command === undefined) break;
-      if ((yield* this.isSelected(command.address)) === command.isNegated) {
+      if ((yield* this.#isSelected(command.address)) === command.isNegated) {
         next = command.action.kind === 'open' ? command.action.end : at + 1;
         continue;
       }
-      const result: Next = yield* this.act(command);
+      const result: Next = yield* this.#act(command);
       next = result === 'next' ? at + 1 : result;
-      if (typeof next === 'number' && next <= at) yield* this.io.process.work(1);
+      if (typeof next === 'number' && next <= at) yield* this.#io.process.work(1);
     }
-    if (typeof next === 'number' && !this.isQuiet) this.outputs.printLine(this.pattern, this.input.hadNewline);
-    yield* this.finishCycle();
+    if (typeof next === 'number' && !this.#isQuiet) this.#outputs.printLine(this.#pattern, this.#input.hadNewline);
+    yield* this.#finishCycle();
     return next;
   }
 
   /** Prints what `a` and `r` left for the end of the cycle. */
-  private *finishCycle(): Task<void> {
-    for (const print of this.appended.splice(0)) yield* print();
-    if (this.io.isFull) yield* this.io.flush();
+  *#finishCycle(): Task<void> {
+    for (const print of this.#appended.splice(0)) yield* print();
+    if (this.#io.isFull) yield* this.#io.flush();
   }
 
-  private *isSelected(range: AddressRange | undefined): Task<boolean> {
+  *#isSelected(range: AddressRange | undefined): Task<boolean> {
     if (range === undefined) return true;
-    const { line } = this.input;
+    const { line } = this.#input;
     const { from, to } = range;
-    if (to === undefined) return yield* this.matches(from);
-    const end = this.ranges.get(range);
+    if (to === undefined) return yield* this.#matches(from);
+    const end = this.#ranges.get(range);
     if (end === undefined) {
-      if (!(yield* this.begins(range))) return false;
+      if (!(yield* this.#begins(range))) return false;
       const last = to.kind === 'count' ? line + to.lines : to.kind === 'multiple' ? nextMultiple(line, to.of) : lineOf(to);
-      if (last === undefined || last > line) this.ranges.set(range, last ?? true);
+      if (last === undefined || last > line) this.#ranges.set(range, last ?? true);
       return true;
     }
     if (end === true) {
-      if (to.kind !== 'count' && to.kind !== 'multiple' && (yield* this.matches(to))) this.ranges.delete(range);
+      if (to.kind !== 'count' && to.kind !== 'multiple' && (yield* this.#matches(to))) this.#ranges.delete(range);
       return true;
     }
-    if (line >= end) this.ranges.delete(range);
+    if (line >= end) this.#ranges.delete(range);
     return line <= end;
   }
 
   /** A range that begins at a line also begins after it, if the line itself never came here. */
-  private *begins(range: AddressRange): Task<boolean> {
-    if (range.from.kind !== 'line') return yield* this.matches(range.from);
-    if (range.from.line === 0 || this.input.line < range.from.line || this.begun.has(range)) return false;
-    this.begun.add(range);
+  *#begins(range: AddressRange): Task<boolean> {
+    if (range.from.kind !== 'line') return yield* this.#matches(range.from);
+    if (range.from.line === 0 || this.#input.line < range.from.line || this.#begun.has(range)) return false;
+    this.#begun.add(range);
     return true;
   }
 
-  private *matches(address: Address): Task<boolean> {
-    const { line } = this.input;
+  *#matches(address: Address): Task<boolean> {
+    const { line } = this.#input;
     switch (address.kind) {
       case 'line':
         return line === address.line;
       case 'last':
-        return yield* this.input.isLast();
+        return yield* this.#input.isLast();
       case 'step':
         return address.step === 0 ? line === address.first : line >= address.first && (line - address.first) % address.step === 0;
       case 'regex':
-        return this.regexOf(address.regex).test(this.pattern);
+        return this.#regexOf(address.regex).test(this.#pattern);
     }
   }
 
-  private regexOf(regex: Regex | undefined): Regex {
-    const used = regex ?? this.lastRegex;
+  #regexOf(regex: Regex | undefined): Regex {
+    const used = regex ?? this.#lastRegex;
     if (used === undefined) throw new ToolFailure('no previous regexp');
-    this.lastRegex = used;
+    this.#lastRegex = used;
     return used;
   }
 
-  private *act(command: Command): Task<Next> {
+  *#act(command: Command): Task<Next> {
     const { action } = command;
     switch (action.kind) {
       case 'simple':
-        return yield* this.actSimple(action.name);
+        return yield* this.#actSimple(action.name);
       case 'open':
         return 'next';
       case 'text':
-        return this.insertText(command, action);
+        return this.#insertText(command, action);
       case 'file':
-        return yield* this.useFile(action);
+        return yield* this.#useFile(action);
       case 'jump': {
-        const jumps = action.name === 'b' || this.hasReplaced === (action.name === 't');
-        if (action.name !== 'b') this.hasReplaced = false;
+        const jumps = action.name === 'b' || this.#hasReplaced === (action.name === 't');
+        if (action.name !== 'b') this.#hasReplaced = false;
         return jumps ? action.target : 'next';
       }
       case 'quit':
         this.exitCode = action.exitCode;
-        if (!action.isSilent && !this.isQuiet) this.outputs.printLine(this.pattern, this.input.hadNewline);
+        if (!action.isSilent && !this.#isQuiet) this.#outputs.printLine(this.#pattern, this.#input.hadNewline);
         return 'quit';
       case 'translate':
-        this.pattern = Array.from(this.pattern, (byte) => action.bytes.get(byte) ?? byte).join('');
+        this.#pattern = Array.from(this.#pattern, (byte) => action.bytes.get(byte) ?? byte).join('');
         return 'next';
       case 'substitute':
-        yield* this.substitute(action);
+        yield* this.#substitute(action);
         return 'next';
     }
   }
 
-  private *actSimple(name: Extract<Action, { kind: 'simple' }>['name']): Task<Next> {
-    const { outputs, input } = this;
+  *#actSimple(name: Extract<Action, { kind: 'simple' }>['name']): Task<Next> {
+    const outputs = this.#outputs;
+    const input = this.#input;
     switch (name) {
       case '=':
         outputs.printNumber(input.line);
@@ -164,75 +165,77 @@ export class SedRun {
         outputs.printText(`${input.path}\n`);
         break;
       case 'l':
-        outputs.printText(visibleLine(this.pattern));
+        outputs.printText(visibleLine(this.#pattern));
         break;
       case 'p':
-        outputs.printLine(this.pattern, true);
+        outputs.printLine(this.#pattern, true);
         break;
       case 'P':
-        outputs.printLine(firstLine(this.pattern), true);
+        outputs.printLine(firstLine(this.#pattern), true);
         break;
       case 'd':
         return 'cycle';
       case 'D': {
-        const rest = this.pattern.slice(firstLine(this.pattern).length + 1);
-        if (!this.pattern.includes('\n')) return 'cycle';
-        this.pattern = rest;
+        const rest = this.#pattern.slice(firstLine(this.#pattern).length + 1);
+        if (!this.#pattern.includes('\n')) return 'cycle';
+        this.#pattern = rest;
         return 'restart';
       }
       case 'n':
       case 'N':
-        return yield* this.readNext(name);
+        return yield* this.#readNext(name);
       default:
-        this.exchange(name);
+        this.#exchange(name);
     }
     return 'next';
   }
 
   /** The commands that only move text between pattern space and hold space. */
-  private exchange(name: 'g' | 'G' | 'h' | 'H' | 'x' | 'z'): void {
-    const { pattern, hold } = this;
-    if (name === 'g' || name === 'x') this.pattern = hold;
-    if (name === 'h' || name === 'x') this.hold = pattern;
-    if (name === 'G') this.pattern = `${pattern}\n${hold}`;
-    if (name === 'H') this.hold = `${hold}\n${pattern}`;
-    if (name === 'z') this.pattern = '';
+  #exchange(name: 'g' | 'G' | 'h' | 'H' | 'x' | 'z'): void {
+    const pattern = this.#pattern;
+    const hold = this.#hold;
+    if (name === 'g' || name === 'x') this.#pattern = hold;
+    if (name === 'h' || name === 'x') this.#hold = pattern;
+    if (name === 'G') this.#pattern = `${pattern}\n${hold}`;
+    if (name === 'H') this.#hold = `${hold}\n${pattern}`;
+    if (name === 'z') this.#pattern = '';
     // What comes from the hold space counts as a line with a newline.
-    if (name === 'G' || name === 'x') this.input.hadNewline = true;
+    if (name === 'G' || name === 'x') this.#input.hadNewline = true;
   }
 
-  private *readNext(name: 'n' | 'N'): Task<Next> {
-    if (yield* this.input.isLast()) {
+  *#readNext(name: 'n' | 'N'): Task<Next> {
+    if (yield* this.#input.isLast()) {
       // Without a next line, both end sed, after the pattern space was printed.
-      if (!this.isQuiet) this.outputs.printLine(this.pattern, this.input.hadNewline);
+      if (!this.#isQuiet) this.#outputs.printLine(this.#pattern, this.#input.hadNewline);
       return 'quit';
     }
-    if (name === 'n' && !this.isQuiet) this.outputs.printLine(this.pattern, this.input.hadNewline);
-    yield* this.finishCycle();
-    const line = (yield* this.input.next()) ?? '';
-    this.pattern = name === 'n' ? line : `${this.pattern}\n${line}`;
+    if (name === 'n' && !this.#isQuiet) this.#outputs.printLine(this.#pattern, this.#input.hadNewline);
+    yield* this.#finishCycle();
+    const line = (yield* this.#input.next()) ?? '';
+    this.#pattern = name === 'n' ? line : `${this.#pattern}\n${line}`;
     return 'next';
   }
 
-  private insertText({ address, isNegated }: Command, { name, text }: Extract<Action, { kind: 'text' }>): Next {
-    const { outputs } = this;
+  #insertText({ address, isNegated }: Command, { name, text }: Extract<Action, { kind: 'text' }>): Next {
+    const outputs = this.#outputs;
     if (name === 'a') {
-      this.appended.push(function* print() {
+      this.#appended.push(function* print() {
         outputs.printText(text);
       });
       return 'next';
     }
     // `c` prints its text once for a range, at its end.
-    const isInside = name === 'c' && address !== undefined && !isNegated && this.ranges.has(address);
+    const isInside = name === 'c' && address !== undefined && !isNegated && this.#ranges.has(address);
     if (!isInside) outputs.printText(text);
     return name === 'c' ? 'cycle' : 'next';
   }
 
-  private *useFile({ name, path }: Extract<Action, { kind: 'file' }>): Task<Next> {
-    if (name === 'w') yield* this.outputs.writeLine(path, this.pattern);
+  *#useFile({ name, path }: Extract<Action, { kind: 'file' }>): Task<Next> {
+    if (name === 'w') yield* this.#outputs.writeLine(path, this.#pattern);
     else {
-      const { io, outputs } = this;
-      this.appended.push(function* copy() {
+      const io = this.#io;
+      const outputs = this.#outputs;
+      this.#appended.push(function* copy() {
         const file = io.open(path);
         if (file.ok) outputs.printFile(yield* io.readAll(file.value));
       });
@@ -240,9 +243,9 @@ export class SedRun {
     return 'next';
   }
 
-  private *substitute({ regex, replacement, first, isGlobal, prints, writesTo }: Substitution): Task<void> {
-    const { pattern } = this;
-    const used = this.regexOf(regex);
+  *#substitute({ regex, replacement, first, isGlobal, prints, writesTo }: Substitution): Task<void> {
+    const pattern = this.#pattern;
+    const used = this.#regexOf(regex);
     const parts: Bytes[] = [];
     let copied = 0;
     let count = 0;
@@ -265,10 +268,10 @@ export class SedRun {
     }
     if (count < first) return;
     parts.push(pattern.slice(copied));
-    this.pattern = parts.join('');
-    this.hasReplaced = true;
-    if (prints) this.outputs.printLine(this.pattern, this.input.hadNewline);
-    if (writesTo !== undefined) yield* this.outputs.writeLine(writesTo, this.pattern);
+    this.#pattern = parts.join('');
+    this.#hasReplaced = true;
+    if (prints) this.#outputs.printLine(this.#pattern, this.#input.hadNewline);
+    if (writesTo !== undefined) yield* this.#outputs.writeLine(writesTo, this.#pattern);
   }
 }
 

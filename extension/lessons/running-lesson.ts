@@ -29,7 +29,7 @@ export interface SessionParts {
   readonly onChange: () => void;
 }
 
-export class Session implements vscode.Disposable {
+export class RunningLesson implements vscode.Disposable {
   readonly entry: CatalogEntry;
   readonly lesson: Lesson;
   readonly files: LearnerFiles;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { WatchEvent } from '../../lab-cluster/index.ts';
-import { Lab, NoCluster } from './lab.ts';
+import { LabClient, NoCluster } from './lab-client.ts';
 import { clockText, labClock } from '../../webview/protocol.ts';
 import { parseClock } from './virtual-time.ts';
 
@@ -25,10 +25,10 @@ parentPort.on('message', ({ id, method, params }) => {
   parentPort.postMessage({ id, result: method === 'unwatch' ? null : state });
 });`;
 
-function lab(): Lab {
+function lab(): LabClient {
   const file = path.join(folder, 'worker.cjs');
   writeFileSync(file, worker);
-  return new Lab(file);
+  return new LabClient(file);
 }
 
 describe('lab', () => {

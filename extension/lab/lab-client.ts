@@ -41,7 +41,7 @@ export class NoCluster extends Error {
   }
 }
 
-export class Lab {
+export class LabClient {
   readonly #file: string;
   readonly #isTrusted: () => boolean;
   readonly #states = new Emitter<LabState | null>();
