@@ -4,7 +4,7 @@ import { readText } from '../clients/manifests/manifest-file.node.ts';
 import type { CheckArguments } from './arguments.ts';
 import { checkSource, createLocator, lineOf, type Source } from './check-file.ts';
 import { manifestFiles } from './manifest-folder.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 
 /** All files are in memory together, because any of them may have a definition. */
 const MAX_CHARACTERS = 256_000_000;

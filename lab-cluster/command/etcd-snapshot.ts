@@ -15,7 +15,7 @@ import {
 } from '../index.ts';
 import { STATE_FILE } from '../host/node/disk/data-directory.ts';
 import { holdDirectory } from '../host/node/disk/directory-lock.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 import type { StateHead } from '../host/node/disk/state-format.ts';
 import { StateLog } from '../host/node/disk/state-log.ts';
 import { expandPath } from './user-paths.ts';

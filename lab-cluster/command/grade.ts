@@ -4,7 +4,7 @@ import path from 'node:path';
 import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
 import type { GradeArguments } from './course-arguments.ts';
 import { type FolderContent, folderOf, lessonAt, readFolder, refuseLinks } from './lesson-folder.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 
 const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;

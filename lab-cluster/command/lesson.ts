@@ -2,7 +2,7 @@
 import { trialsOf } from '../index.ts';
 import type { LessonArguments } from './course-arguments.ts';
 import { lessonAt } from './lesson-folder.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 
 /** Returns the exit code. */
 export function checkLessons({ lessons }: LessonArguments, output: Output): 0 | 1 {

@@ -15,6 +15,7 @@ import {
 import { applyManifests } from '../clients/kubectl/apply.ts';
 import { type ReadObjects, readObjects } from '../clients/kubectl/read-objects.ts';
 import { RestMapper } from '../clients/kubectl/resources.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
 import { ClusterApi } from './cluster-api.ts';
@@ -31,12 +32,6 @@ const RUN_LIMIT_US = 600_000_000;
 const FAILOVER_US = 370_000_000;
 /** A user solves the first problems first, and often the others with them. */
 const MAX_PROBLEMS = 20;
-
-/** Receives the printed lines. Tests collect them. */
-export interface Output {
-  out(line: string): void;
-  err(line: string): void;
-}
 
 /** Returns the exit code: 0 if the manifests were applied and the condition was met, otherwise 1. */
 export async function run(args: RunArguments, output: Output): Promise<0 | 1> {

@@ -16,7 +16,7 @@ import { holdDirectory, isHeld } from '../host/node/disk/directory-lock.ts';
 import { loadEtcdPorts } from '../host/node/grpc/load-ports.ts';
 import type { EtcdPorts } from '../host/node/grpc/ports.ts';
 import { readImageFolder } from './image-folder.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 import { listenLocally } from '../host/node/ports/local-port.ts';
 import { callLoopback } from '../host/node/ports/loopback-call.ts';
 import { savedDate, withDate } from './saved-date.ts';

@@ -6,7 +6,7 @@ import { LAB_PATH, type ServedMethod } from '../host/gateway.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import { kubectlFiles } from './kubeconfig-files.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 
 /** Returns the exit code. */
 export function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {

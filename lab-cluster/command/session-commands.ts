@@ -5,7 +5,7 @@ import { LabHost } from '../host/lab-host.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import type { LabMethods } from '../host/protocol.ts';
 import { clockOf } from '../index.ts';
-import type { Output } from './run.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 import { withServedCluster } from './served-cluster.ts';
 import type { SessionArguments } from './session-arguments.ts';
 import { readImportFile, readSessionFile, saveSession } from '../host/node/disk/session-file.ts';

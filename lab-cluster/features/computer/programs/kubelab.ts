@@ -7,7 +7,7 @@ import {
   parseClusterCommand,
 } from '../../cluster-commands/arguments.ts';
 import { beginCommand } from '../../cluster-commands/commands.ts';
-import { printable } from '../../cluster-commands/printable.ts';
+import { printable } from '../../../base/text/printable.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { withFault } from '../../../cluster/faults/short-form.ts';

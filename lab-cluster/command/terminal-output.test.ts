@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { printable } from '../../features/cluster-commands/printable.ts';
-import { parseArguments } from '../../command/arguments.ts';
-import { check } from '../../command/check.ts';
-import { run } from '../../command/run.ts';
-import { terminalOutput } from './terminal-output.ts';
+import { printable } from '../base/text/printable.ts';
+import { parseArguments } from './arguments.ts';
+import { check } from './check.ts';
+import { run } from './run.ts';
+import { terminalOutput } from '../host/node/terminal-output.ts';
 
 const ESCAPES = String.raw`apiVersion: v1
 kind: Pod
