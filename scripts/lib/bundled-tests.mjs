@@ -20,8 +20,11 @@ export function testFiles(words) {
   return files.filter((file) => wanted.length === 0 || wanted.some((word) => file.includes(word))).sort();
 }
 
-/** Writes a file of the same name into `folder` for each test file, which loads the bundled code. */
-export async function bundleTests(files, folder) {
+/**
+ * Writes a file of the same name into `folder` for each test file, which loads the bundled code.
+ * `rewrite` may change each source file. It gets the path from the root, and the text.
+ */
+export async function bundleTests(files, folder, rewrite = (_file, text) => text) {
   await rm(folder, { recursive: true, force: true });
   await build({
     absWorkingDir: root,
@@ -39,7 +42,7 @@ export async function bundleTests(files, folder) {
     sourcemap: 'linked',
     sourcesContent: false,
     logLevel: 'warning',
-    plugins: [keepPlaces],
+    plugins: [keepPlaces(rewrite)],
   });
   await Promise.all(
     files.map(async (file) => {
@@ -52,16 +55,15 @@ export async function bundleTests(files, folder) {
 }
 
 /** Files that tests read stand beside their source, so `import.meta` names the place of the source. */
-const keepPlaces = {
+const keepPlaces = (rewrite) => ({
   name: 'keep-places',
   setup({ onLoad }) {
     onLoad({ filter: /\.ts$/ }, ({ path: file }) => {
       const text = readFileSync(file, 'utf8');
-      if (!text.includes('import.meta')) return undefined;
-      const contents = text
+      const contents = rewrite(path.relative(root, file).replaceAll(path.sep, '/'), text)
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href))
         .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)));
-      return { contents, loader: 'ts' };
+      return contents === text ? undefined : { contents, loader: 'ts' };
     });
   },
-};
+});
