@@ -50,7 +50,7 @@ for (const topic of topics)
     ),
   );
 for (const [kind, times] of countBy(different.map(kindOf))) console.log(`differs in ${kind}: ${times}`);
-console.log(`differs for a known reason, see testdata/busybox/differences.sh: ${allDifferent.length - different.length}`);
+console.log(`differs for a known reason, see unix/testdata/scripts/differences.sh: ${allDifferent.length - different.length}`);
 console.log(tally('all', comparisons));
 process.exit(different.length === 0 ? 0 : 1);
 

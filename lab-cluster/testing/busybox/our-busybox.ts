@@ -18,6 +18,9 @@ const launcher: Tool = {
   },
 };
 
+/** `runCommand` builds an image for each list of tools, so all scripts share one list. */
+const moreTools = [launcher];
+
 const images = { busybox: createImage('busybox'), gnu: createImage('gnu') };
 
 export function runSimulated(script: string, { shell, toolkit }: Setting): ScriptResult {
@@ -30,7 +33,7 @@ export function runSimulated(script: string, { shell, toolkit }: Setting): Scrip
   const volume = new Volume({ base: images[toolkit] });
   try {
     const { stdout, stderr, exitCode } = runCommand(['launcher', shell, '-c', script], {
-      tools: [launcher],
+      tools: moreTools,
       environment,
       folder: SCRIPT_FOLDER,
       timeoutMs: TIME_LIMIT_MS,

@@ -1,6 +1,6 @@
 // Reads and writes the scripts that run in the lab's containers and in the real busybox, and busybox's recorded results.
 //
-// To add scripts, write them into a file `testdata/busybox/TOPIC.sh`, each below a line `### what it shows`. Then run
+// To add scripts, write them into a file `unix/testdata/scripts/TOPIC.sh`, each below a line `### what it shows`. Then run
 // `npm run busybox -- --only TOPIC --record`, which writes busybox's results into `TOPIC.yaml` and compares. The tests compare with the
 // recorded results, so they need no busybox. Rules for scripts: touch only the current folder; print no process ids, dates or random
 // numbers; end within a second.
@@ -45,7 +45,7 @@ export function settingOf(topic: string): Setting {
   return { shell: topic.startsWith('bash') ? 'bash' : 'sh', toolkit: topic.startsWith('gnu') ? 'gnu' : 'busybox' };
 }
 
-const folder = 'lab-cluster/testing/testdata/busybox';
+const folder = 'lab-cluster/unix/testdata/scripts';
 
 export function listTopics(): readonly string[] {
   return readdirSync(folder)

@@ -1,7 +1,7 @@
 // Runs the scripts in simulated containers and compares with the recorded results of busybox.
 import { describe, expect, test } from 'vitest';
-import { runSimulated } from './our-busybox.ts';
-import { listTopics, readResults, readScripts, settingOf } from './script-files.ts';
+import { runSimulated } from '../testing/busybox/our-busybox.ts';
+import { listTopics, readResults, readScripts, settingOf } from '../testing/busybox/script-files.ts';
 
 describe.each(listTopics())('scripts, %s', (topic) => {
   const results = readResults(topic);
