@@ -1,7 +1,7 @@
 // Tests that objects from a session file, an import or a lesson make no call to this computer until the user allows its port.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -10,7 +10,7 @@ import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { TypedLab } from '../testing/sessions/typed-lab.ts';
 import { CONFIG_MAPS, configMap, messageOf, registration } from '../testing/fixtures/webhook-lab.ts';
-import { openKeptFolder } from '../host/node/disk/saved-folder.ts';
+import { openSavedFolder } from '../host/node/disk/saved-folder.ts';
 import { writeSessionFile } from '../host/node/disk/session-file.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-allowed-'));
@@ -43,7 +43,11 @@ beforeAll(async () => {
   });
   await writeSessionFile(session, text);
 }, 120_000);
-beforeEach(() => void (connections = 0));
+beforeEach(async () => {
+  // Connections are accepted in order, so none of the previous test is left after this one.
+  await once(connect(port, '127.0.0.1').resume(), 'close');
+  connections = 0;
+});
 afterAll(() => {
   program.close();
   rmSync(root, { recursive: true, force: true });
@@ -57,7 +61,7 @@ async function served(...flags: readonly string[]) {
 }
 
 function editor() {
-  const lab = new ServedLab(undefined, { openKept: (request, report) => Promise.resolve(openKeptFolder(request, report)) });
+  const lab = new ServedLab(undefined, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
   onTestFinished(async () => {
     for (const method of ['pause', 'unkeep'] as const) await lab.call(method, null);
     await lab.stop();

@@ -12,7 +12,7 @@ import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/cl
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
-import { openKeptFolder } from '../host/node/disk/saved-folder.ts';
+import { openSavedFolder } from '../host/node/disk/saved-folder.ts';
 
 interface Sample extends Credentials {
   readonly dateMs: number;
@@ -66,7 +66,7 @@ async function served(flags: readonly string[], kubeconfig?: string) {
 }
 
 function editor(): ServedLab {
-  const lab = new ServedLab(undefined, { openKept: (request, report) => Promise.resolve(openKeptFolder(request, report)) });
+  const lab = new ServedLab(undefined, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
   onTestFinished(async () => {
     for (const method of ['unserve', 'pause', 'unkeep'] as const) await lab.call(method, null);
     await lab.stop();

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { LabCalls } from '../host/lab-calls.ts';
-import type { LabExtras } from '../host/lab.ts';
+import type { LabExtras } from '../host/lab-extras.ts';
 import { LabHost } from '../host/lab-host.ts';
 import { createSecret, nodePlatform } from '../host/node/platform.ts';
 import type { LabMethod, LabMethods, LabState, ServicePort } from '../host/protocol.ts';

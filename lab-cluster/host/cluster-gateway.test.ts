@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ObjectList } from '../index.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import type { RequestResult } from './gateway.ts';
-import type { LabExtras } from './lab.ts';
+import type { LabExtras } from './lab-extras.ts';
 import { LabHost } from './lab-host.ts';
 import type { Platform } from './pace.ts';
 import type { LabMessage, LabMethod, LabMethods, LabState } from './protocol.ts';

@@ -1,36 +1,17 @@
 // Sends the API server's requests to servers on this computer, and applies each reply as an input.
-import type { Cluster, DialAnswer, DialRequest, ReplyInput } from '../index.ts';
-
-/** An answer of unknown length has `follow`, which passes on the parts of its body until it ends. */
-export type LoopbackAnswer = DialAnswer & { readonly follow?: (take: (part: string) => void) => Promise<void> };
-
-/** Sends an HTTPS request to a loopback address. `signal` ends it early. The promise is never rejected. */
-export type CallLoopback = (request: DialRequest, signal: Cancellation) => Promise<LoopbackAnswer>;
-
-export interface Cancellation {
-  /** The sender sets it to a function that ends the request. */
-  cancel: (() => void) | undefined;
-  isCancelled: boolean;
-}
-
-export interface CallerOwner {
-  /** Absent in browsers, and in commands whose result must not depend on this computer. */
-  readonly call: CallLoopback | undefined;
-  /** False while a lesson runs, and in a folder that the user does not trust. */
-  readonly mayCall: () => boolean;
-  /** Runs a function that applies an input. */
-  readonly put: (apply: () => void) => void;
-  /** Ports that the user has allowed for every cluster of this host. */
-  readonly allowedPorts: readonly number[];
-  /** Called at the first refused call to a port. */
-  readonly onRefused: (port: number) => void;
-}
+import { type Cluster, type ReplyInput, savedAllowedPorts } from '../index.ts';
+import type { LabFeature, Start } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
+import { LessonFeed } from './lesson-feed.ts';
+import type { Cancellation } from './loopback-types.ts';
 
 /** A file cannot flood the user with questions. The error of each refused call still names its port. */
 const MAX_REPORTED_PORTS = 5;
 
-export class ComputerCaller {
-  readonly #owner: CallerOwner;
+export class ComputerCaller implements LabFeature {
+  /** False in a folder that the user does not trust. */
+  isOn = true;
+  readonly #lab: Lab;
   readonly #open = new Map<number, Cancellation>();
   readonly #unanswered = new Set<number>();
   readonly #reported = new Set<number>();
@@ -38,17 +19,17 @@ export class ComputerCaller {
   #allowed: Set<number> | undefined;
   #cluster: Cluster | undefined;
 
-  constructor(owner: CallerOwner) {
-    this.#owner = owner;
+  constructor(lab: Lab) {
+    this.#lab = lab;
   }
 
-  get awaitsReply(): boolean {
+  awaitsReply(): boolean {
     return this.#unanswered.size > 0;
   }
 
   /** From now on, calls go only to `ports` and to those that the user allows. Undefined ends that. */
   limitTo(ports: readonly number[] | undefined): void {
-    this.#allowed = ports && new Set([...ports, ...this.#owner.allowedPorts]);
+    this.#allowed = ports && new Set([...ports, ...(this.#lab.extras.allowedPorts ?? [])]);
     this.#reported.clear();
     if (this.#cluster !== undefined) this.#cluster.computerCalls.allowedPorts = this.#allowed;
   }
@@ -57,20 +38,25 @@ export class ComputerCaller {
     this.#allowed?.add(port);
   }
 
-  /** Call this with each new cluster. */
-  follow(cluster: Cluster): void {
+  beforeStart({ isLesson, resume }: Start): void {
+    // The scripts of a lesson can register webhooks, which stay when the lesson ends.
+    this.limitTo(isLesson ? [] : savedAllowedPorts(resume));
+  }
+
+  onCluster(cluster: Cluster): void {
     this.#cluster = cluster;
     cluster.computerCalls.allowedPorts = this.#allowed;
-    const { call: send, mayCall, put } = this.#owner;
+    const lab = this.#lab;
+    const send = lab.extras.callLoopback;
     if (send === undefined) return;
     cluster.computerCalls.caller = (call, request) => {
-      if (!mayCall()) return false;
+      if (!this.isOn || lab.isPreparing || lab.feature(LessonFeed).running !== undefined) return false;
       if (this.#allowed?.has(request.port) === false) return this.#refuse(request.port);
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
       this.#open.set(call, signal);
       this.#unanswered.add(call);
       const apply = (input: ReplyInput): void => {
-        if (!signal.isCancelled) put(() => cluster.apply(input));
+        if (!signal.isCancelled) lab.putReply(() => cluster.apply(input));
       };
       void send(request, signal).then(async ({ follow, ...answer }) => {
         if (!signal.isCancelled) this.#unanswered.delete(call);
@@ -86,15 +72,14 @@ export class ComputerCaller {
     cluster.computerCalls.closer = (call) => this.#end(call);
   }
 
-  /** Call this when the cluster is replaced or has failed. */
-  endAll(): void {
+  onEnd(): void {
     for (const call of this.#open.keys()) this.#end(call);
   }
 
   #refuse(port: number): string {
     if (!this.#reported.has(port) && this.#reported.size < MAX_REPORTED_PORTS) {
       this.#reported.add(port);
-      this.#owner.onRefused(port);
+      this.#lab.post({ event: 'refusedCall', port });
     }
     return (
       'this cluster has objects from a session file, lesson or import, so kubelab calls only the ports of this computer that you allow. ' +

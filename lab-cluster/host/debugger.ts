@@ -2,7 +2,6 @@
 import {
   type Breakpoint,
   type Cluster,
-  type ClusterOptions,
   finishFrames,
   type Frame,
   framesOfNewestStep,
@@ -13,17 +12,9 @@ import {
   type Write,
   writesSince,
 } from '../index.ts';
-import type { Pace } from './pace.ts';
-import type { TimeTravel } from './time-travel.ts';
-
-export interface DebuggedLab {
-  readonly cluster: Cluster;
-  readonly options: ClusterOptions;
-  readonly pace: Pace;
-  readonly time: TimeTravel;
-  readonly isBooting: boolean;
-  runFast(ms: number, stop: (cluster: Cluster) => boolean): Promise<unknown>;
-}
+import { TimeTravel } from './time-travel.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
 export const MOVES = ['event', 'write', 'idle', 'writeBack', 'breakpointBack'] as const;
 
@@ -39,8 +30,8 @@ const STEP_LIMIT_MS = 600_000;
 /** The texts of unfinished steps need a replay. A longer history would make the user wait for seconds. */
 const MAX_REPLAYED_EVENTS = 400_000;
 
-export class Debugger {
-  readonly #lab: DebuggedLab;
+export class Debugger implements LabFeature {
+  readonly #lab: Lab;
   #breakpoints = new Map<string, Breakpoint>();
   /** While set, the cluster also pauses at the next write. */
   #isStepping = false;
@@ -51,7 +42,7 @@ export class Debugger {
     | { readonly cluster: WeakRef<Cluster>; readonly eventCount: number; readonly revision: number; readonly object: string }
     | undefined;
 
-  constructor(lab: DebuggedLab) {
+  constructor(lab: Lab) {
     this.#lab = lab;
   }
 
@@ -68,8 +59,7 @@ export class Debugger {
     });
   }
 
-  /** Call this after each event. Returns true if the cluster must pause now. */
-  observe(): boolean {
+  afterEvent(): boolean {
     if (this.#breakpoints.size === 0 && !this.#isStepping) return false;
     const { cluster, isBooting } = this.#lab;
     const since = this.#revision;
@@ -81,9 +71,13 @@ export class Debugger {
     return write !== undefined;
   }
 
-  /** Call this when the cluster may have been run or replaced without `observe`. Its writes so far hit no breakpoint. */
-  skipWrites(): void {
-    if (this.#breakpoints.size > 0) this.#revision = this.#lab.cluster.revision;
+  onCluster(cluster: Cluster): void {
+    this.afterChange(cluster);
+  }
+
+  /** The cluster may have run without `afterEvent`. Its writes so far hit no breakpoint. */
+  afterChange(cluster: Cluster): void {
+    if (this.#breakpoints.size > 0) this.#revision = cluster.revision;
   }
 
   /** Pauses the cluster and moves it. Returns a sentence if it did not find its goal. */
@@ -112,13 +106,16 @@ export class Debugger {
     const revision = revisionOfValue(this.#lab.cluster, object, field);
     if (revision <= this.#firstRevision)
       throw new Error('the value was written before the cluster was restored, and time cannot go back that far');
-    await this.#pause().time.rewind({ revision }, { fork: this.#dropsInputs(revision) });
+    await this.#pause()
+      .feature(TimeTravel)
+      .rewind({ revision }, { fork: this.#dropsInputs(revision) });
     this.#pauseAt({ revision, object });
   }
 
   /** With `finish`, the frames also have the texts of steps that end after the pause. */
   async stop({ finish }: { readonly finish: boolean }): Promise<Stop> {
-    const { cluster, options, time } = this.#lab;
+    const { cluster, options } = this.#lab;
+    const time = this.#lab.feature(TimeTravel);
     const write = this.#write;
     const hits = write === undefined ? [] : this.#hits(write);
     const frames = write === undefined ? framesOfNewestStep(cluster) : framesOfWrite(cluster, write);
@@ -140,7 +137,7 @@ export class Debugger {
     return this.#lab.options.resume?.etcd.revision ?? 1;
   }
 
-  #pause(): DebuggedLab {
+  #pause(): Lab {
     const lab = this.#lab;
     if (lab.isBooting) throw new Error('the cluster is still starting');
     lab.pace.endFastRun();
@@ -168,7 +165,8 @@ export class Debugger {
   }
 
   async #back(isWanted: (write: Write) => boolean): Promise<boolean> {
-    const { cluster, time } = this.#lab;
+    const { cluster } = this.#lab;
+    const time = this.#lab.feature(TimeTravel);
     const write = lastWrite(cluster, this.#firstRevision, this.#write?.revision ?? cluster.revision + 1, isWanted);
     if (write === undefined) return false;
     await time.rewind({ revision: write.revision }, { fork: this.#dropsInputs(write.revision) });

@@ -3,7 +3,7 @@ import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, type Rep
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import type { Bookmark, Bookmarks } from './bookmarks.ts';
 import { withOptionsOf } from './saved-notes.ts';
-import type { KeptPast, KeptRecording } from './saved-past.ts';
+import type { SavedPast, SavedRecording } from './saved-past.ts';
 
 export interface Surroundings {
   readonly time: {
@@ -11,18 +11,18 @@ export interface Surroundings {
     replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival>;
     startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival>;
   };
-  readonly past: KeptPast;
+  readonly past: SavedPast;
   /** Those of the running cluster. */
   readonly options: ClusterOptions;
   readonly eventCount: number;
 }
 
 /** Replays the bookmark's timeline if it can. Otherwise it starts from the stored state, and `note` says why. */
-export async function arriveAtKept(around: Surroundings, bookmark: Bookmark): Promise<Arrival & { readonly note?: string }> {
+export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): Promise<Arrival & { readonly note?: string }> {
   const { time, past, options, eventCount } = around;
   let reason: string;
   try {
-    return await replayKept(around, bookmark);
+    return await replaySaved(around, bookmark);
   } catch (error) {
     if (error instanceof Cancelled) throw error;
     reason = error instanceof Error ? error.message : String(error);
@@ -42,7 +42,7 @@ export function restartAfter({ time, past }: Surroundings, goal: Goal): Bookmark
 
 /** Replays the timeline that `restart` ended, up to the goal. */
 export async function arriveBefore(around: Surroundings, restart: Bookmark, goal: Goal): Promise<Arrival> {
-  let recording: KeptRecording;
+  let recording: SavedRecording;
   try {
     recording = recordingOf(around, restart.id);
   } catch (error) {
@@ -61,7 +61,7 @@ export async function arriveBefore(around: Surroundings, restart: Bookmark, goal
   return arrival;
 }
 
-async function replayKept(around: Surroundings, { id, revision }: Bookmark): Promise<Arrival> {
+async function replaySaved(around: Surroundings, { id, revision }: Bookmark): Promise<Arrival> {
   const recording = recordingOf(around, id);
   const point = recording.points.get(id);
   if (point === undefined) throw new Error('the log of inputs ends earlier');
@@ -77,7 +77,7 @@ async function replayKept(around: Surroundings, { id, revision }: Bookmark): Pro
 }
 
 /** Timelines with a common past share their options and first inputs, because `Bookmarks` compares these by identity. */
-function recordingOf({ past, time, options }: Surroundings, bookmark: number): KeptRecording {
+function recordingOf({ past, time, options }: Surroundings, bookmark: number): SavedRecording {
   const read = past.readRecording(bookmark);
   const loaded = time.bookmarks.all.filter(({ id, recording }) => read.points.has(id) && recording !== undefined);
   const [common] = loaded.sort((a, b) => (b.recording?.inputs.length ?? 0) - (a.recording?.inputs.length ?? 0));
@@ -87,6 +87,6 @@ function recordingOf({ past, time, options }: Surroundings, bookmark: number): K
 }
 
 /** Gives the bookmarks of the timeline their recordings, so that they are found in the past of the new cluster. */
-function loadBookmarks({ time }: Surroundings, { options, inputs, points }: KeptRecording): void {
+function loadBookmarks({ time }: Surroundings, { options, inputs, points }: SavedRecording): void {
   for (const [id, { inputs: count, end }] of points) time.bookmarks.load(id, options, { inputs: inputs.slice(0, count), end });
 }

@@ -1,69 +1,34 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
-import { applyLasting, type Cluster, type ClusterOptions, type Progress } from '../index.ts';
-import type { Bookmarks } from './bookmarks.ts';
-import type { KeptPast } from './saved-past.ts';
-import { type KeptCluster, optionsToContinue, withNotes } from './saved-notes.ts';
+import { applyLasting, type Cluster, type ClusterOptions } from '../index.ts';
+import { Bookmarks } from './bookmarks.ts';
+import type { SavedPast } from './saved-past.ts';
+import { type NotedState, optionsToContinue, withNotes } from './saved-notes.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import type { Saver, StateSource } from './saver.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
+import { LessonFeed } from './lesson-feed.ts';
+import type { KeepRequest, KeepResult, SavedFile } from './saved-folder-types.ts';
+import { TerminalFeed } from './terminal-feed.ts';
 
-export interface KeepRequest {
-  readonly dir: string;
-  /** The name under which the caller locks the folder. After a crash of the worker, the same name can lock it again. */
-  readonly holder: string;
-  /** Sets a saved cluster aside, so that a new one starts. */
-  readonly afresh?: boolean;
-}
-
-export type KeepResult =
-  | {
-      readonly outcome: 'kept';
-      /** The options of the saved cluster, which the next start continues. Absent if there is none. */
-      readonly options?: LabOptions;
-      /** The file was damaged, and has this name now. The cluster continues with its intact part, if there is one. */
-      readonly damagedFile?: string;
-      /** A sentence about bookmarks that cannot be read. It names their folder. */
-      readonly pastProblem?: string;
-    }
-  /** `held`: another process uses the folder. `newer`: a newer release wrote the file. The cluster is not saved in these cases. */
-  | { readonly outcome: 'held' | 'newer' | 'failed'; readonly problem: string };
-
-export interface KeptFile extends Saver {
-  follow(source: StateSource, options: ClusterOptions): void;
-  touch(): void;
-  /** Saves once more, and unlocks the folder. */
-  close(): Promise<void>;
-}
-
-/** `report` is called when saving fails, and when it works again. */
-export type OpenKept = (
-  request: KeepRequest,
-  report: (message: string) => void,
-) => Promise<{ readonly result: KeepResult; readonly file?: KeptFile; readonly kept?: KeptCluster; readonly past?: KeptPast }>;
-
-export interface KeeperOwner {
-  readonly open: OpenKept | undefined;
-  readonly post: (message: LabMessage) => void;
-  readonly isBooting: () => boolean;
-  readonly progress: () => Progress | undefined;
-  readonly bookmarks: () => Bookmarks;
-  /** Called after an answer that has waited for the disk. */
-  readonly afterWait: () => void;
-}
-
-export class Keeper implements Saver {
-  readonly #owner: KeeperOwner;
-  #file: KeptFile | undefined;
-  #kept: KeptCluster | undefined;
-  #past: KeptPast | undefined;
+export class Keeper implements LabFeature, Saver {
+  readonly #lab: Lab;
+  #file: SavedFile | undefined;
+  #kept: NotedState | undefined;
+  #past: SavedPast | undefined;
   /** The faults of the kept cluster, until the cluster that continues it exists. */
-  #keptFaults: KeptCluster['faults'] = [];
+  #savedFaults: NotedState['faults'] = [];
   /** Those that this cluster gets after its start. */
-  #faults: KeptCluster['faults'] = [];
+  #faults: NotedState['faults'] = [];
   #lastState: LabState | undefined;
 
-  constructor(owner: KeeperOwner) {
-    this.#owner = owner;
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  get saver(): Saver | undefined {
+    return this.#lab.extras.openSaved && this;
   }
 
   get isKeeping(): boolean {
@@ -75,17 +40,18 @@ export class Keeper implements Saver {
   }
 
   /** The saved cluster, until a cluster starts. */
-  get kept(): KeptCluster | undefined {
+  get kept(): NotedState | undefined {
     return this.#kept;
   }
 
-  get past(): KeptPast | undefined {
+  get past(): SavedPast | undefined {
     return this.#past;
   }
 
   /** Keeps the clusters that start from now on. */
   async open(request: KeepRequest): Promise<KeepResult> {
-    const { open, post } = this.#owner;
+    const { extras, post } = this.#lab;
+    const open = extras.openSaved;
     if (open === undefined) return { outcome: 'failed', problem: 'a browser has no folder for a cluster' };
     await this.close();
     const { result, file, kept, past } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
@@ -104,41 +70,40 @@ export class Keeper implements Saver {
   }
 
   /** The options that continue `kept`. The next cluster gets its faults. */
-  continue(kept: KeptCluster, wanted: LabOptions): LabOptions {
-    this.#keptFaults = kept.faults;
+  continue(kept: NotedState, wanted: LabOptions): LabOptions {
+    this.#savedFaults = kept.faults;
     return optionsToContinue(kept, wanted);
   }
 
-  /** Call this with each new cluster, before it runs. */
-  follow(cluster: Cluster, options: ClusterOptions): void {
-    const { isBooting, progress, bookmarks } = this.#owner;
+  onCluster(cluster: Cluster, options: ClusterOptions): void {
+    const lab = this.#lab;
     const past = this.#past;
-    past?.follow(cluster, options, bookmarks());
-    const early = this.#keptFaults.filter(({ isLate }) => isLate !== true);
+    past?.follow(cluster, options, lab.feature(Bookmarks));
+    const early = this.#savedFaults.filter(({ isLate }) => isLate !== true);
     const left = applyLasting(cluster, early);
-    this.#faults = this.#keptFaults.filter((fault) => fault.isLate === true || left.includes(fault));
-    this.#keptFaults = [];
+    this.#faults = this.#savedFaults.filter((fault) => fault.isLate === true || left.includes(fault));
+    this.#savedFaults = [];
     this.#kept = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
     const source: StateSource = {
       get revision() {
-        return isBooting() ? 0 : cluster.revision;
+        return lab.isBooting ? 0 : cluster.revision;
       },
       save(since) {
-        const state = isBooting() ? undefined : cluster.save(since, 'all');
+        const state = lab.isBooting ? undefined : cluster.save(since, 'all');
         if (state !== undefined) past?.save();
-        return state && withNotes(state, cluster, options, progress());
+        return state && withNotes(state, cluster, options, lab.feature(LessonFeed).running);
       },
     };
     this.#file?.follow(source, options);
   }
 
-  /** Whether the containers must run before `afterBoot`, because an outage of the API begins then. */
-  get hasLateFaults(): boolean {
-    return this.#faults.some(({ isLate }) => isLate === true);
+  /** The containers must run before `afterBoot` if an outage of the API begins then. */
+  delaysBoot(cluster: Cluster): boolean {
+    return this.#faults.some(({ isLate }) => isLate === true) && !cluster.idle;
   }
 
-  /** Call this when a cluster has started. Faults of containers need them running. */
+  /** Faults of containers need them running. */
   afterBoot(cluster: Cluster): void {
     applyLasting(cluster, this.#faults);
     this.#faults = [];
@@ -149,7 +114,7 @@ export class Keeper implements Saver {
     let hasWaited = false;
     this.#file.afterSave((problem) => {
       act(problem);
-      if (hasWaited) this.#owner.afterWait();
+      if (hasWaited) this.#lab.feature(TerminalFeed).update();
     });
     hasWaited = true;
   }
@@ -166,8 +131,8 @@ export class Keeper implements Saver {
     return problem;
   }
 
-  /** Call this with each message of the worker. Some follow changes that no answer waits for, such as a command that wrote to a volume. */
-  observe(message: LabMessage): void {
+  /** Some messages follow changes that no answer waits for, such as a command that wrote to a volume. */
+  onMessage(message: LabMessage): void {
     if (this.#file === undefined || !('event' in message)) return;
     const isDue =
       message.event === 'lesson' ||

@@ -1,22 +1,23 @@
 // Runs a cluster that is controlled with messages: calls the method of each request and posts its result. Worker threads and web workers
 // both use it.
 import type { Gateway } from './gateway.ts';
-import { Lab, type LabExtras } from './lab.ts';
+import { features } from './feature-registry.ts';
+import { Keeper } from './keeper.ts';
+import type { LabExtras } from './lab-extras.ts';
+import { Lab } from './lab.ts';
 import type { Platform } from './pace.ts';
 import type { LabMessage, LabRequest } from './protocol.ts';
 import { callOf } from './request-check.ts';
+import type { CallMethod } from './served-methods.ts';
 
 export class LabHost {
   readonly #post: (message: LabMessage) => void;
   readonly #lab: Lab;
 
-  constructor(post: (message: LabMessage) => void, platform: Platform, extras?: LabExtras) {
+  constructor(post: (message: LabMessage) => void, platform: Platform, extras: LabExtras = {}) {
     this.#post = post;
-    const send = (message: LabMessage): void => {
-      post(message);
-      this.#lab.keeper.observe(message);
-    };
-    this.#lab = new Lab(send, platform, (method, params) => this.#start(callOf({ id: 0, method, params })), extras);
+    const callMethod: CallMethod = (method, params) => this.#start(callOf({ id: 0, method, params }));
+    this.#lab = new Lab({ post, platform, callMethod, features, extras });
   }
 
   /** For the HTTPS server. */
@@ -33,7 +34,8 @@ export class LabHost {
       return;
     }
     try {
-      const { changeCount, keeper } = this.#lab;
+      const { changeCount } = this.#lab;
+      const keeper = this.#lab.feature(Keeper);
       const result = await this.#start(call);
       if (keeper.isKeeping && this.#lab.changeCount !== changeCount) {
         const problem = await keeper.save();

@@ -1,33 +1,13 @@
-// Holds the running cluster with its speed control, its observers and its HTTPS server. The lab methods call it.
-import {
-  type Action,
-  createBootCheck,
-  type Cluster,
-  type ClusterOptions,
-  createCluster,
-  historyLimits,
-  type Input,
-  savedAllowedPorts,
-  type SavedState,
-} from '../index.ts';
-import type { Gateway, ListenLocally, Serve, ServeRequest, Serving } from './gateway.ts';
+// Holds the running cluster with its speed control, and calls the hooks of the features. It knows no feature.
+import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, historyLimits, type Input } from '../index.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
-import { type CallLoopback, ComputerCaller } from './computer-caller.ts';
-import { Debugger } from './debugger.ts';
-import { Keeper, type OpenKept } from './keeper.ts';
-import { LessonFeed } from './lesson-feed.ts';
-import { Pace, type Platform } from './pace.ts';
-import { PacketFeed } from './packet-feed.ts';
-import { PictureFeed } from './picture-feed.ts';
+import type { CurrentCluster } from './gateway-sessions.ts';
+import type { LabExtras } from './lab-extras.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { LabMessage, LabState, Past } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
-import type { LabMessage, LabState } from './lab-messages.ts';
-import type { Saver } from './saver.ts';
+import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
-import { ServicePorts } from './service-ports.ts';
-import { SessionFeed } from './session-feed.ts';
-import { TerminalFeed } from './terminal-feed.ts';
-import { WatchFeed } from './watch-feed.ts';
-import { closeLeftClients, TimeTravel } from './time-travel.ts';
 import type { UserFiles } from './user-files.ts';
 
 /** A start fails if it takes more virtual time than this. */
@@ -38,63 +18,33 @@ const RESUME_LIMIT_US = 30_000_000;
 const BOOT_MS = 5_000;
 const STATE_EVERY_MS = 250;
 const NO_CLUSTER = 'no cluster is running: start one first';
+const NO_PAST: Past = { timeline: 0, bookmarks: [] };
 
-/** Options that not every host has. */
-export interface LabExtras {
-  /** Starts an HTTPS server. Absent in browsers. */
-  readonly serve?: Serve;
-  /** Listens on a port of this computer. Absent in browsers. */
-  readonly listen?: ListenLocally;
-  /** Calls webhooks and aggregated servers on this computer. Absent in browsers. */
-  readonly callLoopback?: CallLoopback;
-  /** Ports of this computer that a cluster may call although it has objects from a session file, lesson or import. */
-  readonly allowedPorts?: readonly number[];
-  /** Creates the secret for the keys of a new cluster. Every host with `serve` or `callLoopback` needs it. */
-  readonly createSecret?: () => string;
-  /** A saved cluster, which the first start continues. */
-  readonly resume?: SavedState;
-  /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
-  readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
-  /** What runs in containers, for tests of sessions. */
-  readonly processes?: ClusterOptions['processes'];
-  /** Saves the cluster to disk. Absent if it is not saved. */
-  readonly saver?: Saver;
-  /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */
-  readonly openKept?: OpenKept;
-  /** Absent in browsers, and in the command, which reads its files itself. */
-  readonly userFiles?: () => Promise<UserFiles>;
-  /** Called with each new cluster, also after a rewind, before it continues to run. */
-  readonly onCluster?: (cluster: Cluster, options: ClusterOptions) => void;
+/** Its constructor must not use the lab yet. */
+export type FeatureClass<Feature extends object = object> = new (lab: Lab) => Feature;
+
+export interface LabSetup {
+  readonly post: (message: LabMessage) => void;
+  readonly platform: Platform;
+  readonly callMethod: CallMethod;
+  readonly features: readonly FeatureClass[];
+  readonly extras: LabExtras;
 }
 
 export class Lab {
-  readonly watches: WatchFeed;
-  readonly pictures: PictureFeed;
-  readonly sessions: SessionFeed;
-  readonly lesson: LessonFeed;
-  readonly terminals: TerminalFeed;
-  readonly time: TimeTravel;
-  readonly keeper: Keeper;
-  readonly caller: ComputerCaller;
-  mayCallComputer = true;
-  /** The names of the editor's proxy, under which browsers may use the ports of this computer. */
-  readonly browserHosts = new Set<string>();
-  readonly debugger = new Debugger(this);
-  /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until a kept cluster is saved. */
+  readonly post: (message: LabMessage) => void;
+  readonly platform: Platform;
+  readonly extras: LabExtras;
+  /** The way in for clients outside the simulation. */
+  readonly gateway: ClusterGateway;
+  /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until the cluster is saved. */
   changeCount = 0;
-  readonly #packets: PacketFeed;
-  readonly #post: (message: LabMessage) => void;
-  readonly #platform: Platform;
-  readonly #gateway: ClusterGateway;
-  readonly #extras: LabExtras;
-  #resume: SavedState | undefined;
-  #serving: Serving | undefined;
-  #servicePorts: ServicePorts | undefined;
+  readonly #features: readonly LabFeature[];
+  #resume: LabExtras['resume'];
   #options: ClusterOptions = {};
   #cluster: Cluster | undefined;
   #pace: Pace | undefined;
   #isBooting = false;
-  /** A lesson makes its starting state, and does not count as running yet. */
   #isPreparing = false;
   /** Whether the date in the cluster follows the real one. */
   #followsDate = false;
@@ -104,48 +54,25 @@ export class Lab {
   #lastState: LabState | undefined;
   #lastStateMs = 0;
 
-  constructor(post: (message: LabMessage) => void, platform: Platform, callMethod: CallMethod, extras: LabExtras = {}) {
-    this.#extras = extras;
+  constructor({ post, platform, callMethod, features, extras }: LabSetup) {
+    this.post = (message) => {
+      post(message);
+      for (const feature of this.#features) feature.onMessage?.(message);
+    };
+    this.platform = platform;
+    this.extras = extras;
     this.#resume = extras.resume;
-    const [isBooting, progress, afterWait] = [() => this.#isBooting, () => this.lesson.running, () => this.terminals.update()];
-    this.keeper = new Keeper({ open: extras.openKept, post, isBooting, progress, afterWait, bookmarks: () => this.time.bookmarks });
-    this.#gateway = new ClusterGateway(
-      { current: () => this.#currentCluster(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
-      extras.saver ?? (extras.openKept && this.keeper),
+    this.#features = features.map((Feature) => new Feature(this));
+    this.gateway = new ClusterGateway(
+      { current: () => this.current(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
+      extras.saver ?? this.#features.find(({ saver }) => saver !== undefined)?.saver,
     );
-    this.#post = post;
-    this.#platform = platform;
-    this.time = new TimeTravel(this, platform);
-    this.watches = new WatchFeed(post);
-    this.pictures = new PictureFeed(post, platform);
-    this.sessions = new SessionFeed(this.#gateway, post);
-    this.lesson = new LessonFeed(post);
-    this.#packets = new PacketFeed(post, platform);
-    this.caller = new ComputerCaller({
-      call: extras.callLoopback,
-      mayCall: () => this.mayCallComputer && !this.#isPreparing && this.lesson.running === undefined,
-      put: (apply) => this.#putReply(apply),
-      allowedPorts: extras.allowedPorts ?? [],
-      onRefused: (port) => post({ event: 'refusedCall', port }),
-    });
-    const listen = this.#listen;
-    this.terminals = new TerminalFeed({
-      post,
-      platform,
-      gateway: this.#gateway,
-      current: () => this.#currentCluster(),
-      cluster: () => this.cluster,
-      ports: () => listen && this.#servicePorts && { listen, services: this.#servicePorts },
-      afterChange: () => this.afterChange(),
-      act: (action) => this.act(action),
-      applyFault: (fault) => this.applyFault(fault),
-    });
-    this.terminals.onOutput((text) => this.lesson.print(text));
   }
 
-  /** For the HTTPS server. */
-  get gateway(): Gateway {
-    return this.#gateway;
+  feature<Feature extends object>(wanted: FeatureClass<Feature>): Feature {
+    const found = this.#features.find((feature): feature is Feature => feature instanceof wanted);
+    if (found === undefined) throw new Error(`${wanted.name} is not in the registry of features`);
+    return found;
   }
 
   /** The running cluster. */
@@ -173,32 +100,21 @@ export class Lab {
     return this.#followsDate;
   }
 
-  /** The option that gives a cluster the authority of the running HTTPS server. */
-  get ownAuthority(): Pick<ClusterOptions, 'rootCertificate'> {
-    return this.#serving === undefined ? {} : { rootCertificate: this.#serving.authority };
-  }
-
-  get #listen(): ListenLocally | undefined {
-    const { listen } = this.#extras;
-    return listen && ((options) => listen({ ...options, hosts: this.browserHosts }));
-  }
-
-  createSecret(): string | undefined {
-    return this.#extras.createSecret?.();
+  /** Whether a lesson makes its starting state. It does not count as running yet. */
+  get isPreparing(): boolean {
+    return this.#isPreparing;
   }
 
   /** `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue. */
   async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
-    this.lesson.set(undefined);
+    for (const feature of this.#features) feature.beforeStart?.({ isLesson: prepare !== undefined, resume });
     this.#isPreparing = prepare !== undefined;
     this.#failure = '';
     this.#followsDate = options.timeOfDay ?? false;
-    const todayMs = this.#platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
+    const todayMs = this.platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
     // The date of a saved cluster may be ahead of the real one, and never goes back.
     const calendarMs = this.#followsDate ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
-    const keySecret = resume === undefined ? this.createSecret() : undefined;
-    // The scripts of a lesson can register webhooks, which stay when the lesson ends.
-    this.caller.limitTo(prepare === undefined ? savedAllowedPorts(resume) : []);
+    const keySecret = resume === undefined ? this.extras.createSecret?.() : undefined;
     this.#options = {
       ...(options.seed === undefined ? {} : { seed: options.seed }),
       ...(calendarMs === undefined ? {} : { calendarMs }),
@@ -210,28 +126,26 @@ export class Lab {
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),
-      ...this.ownAuthority,
+      ...this.#features.reduce<ClusterOptions>((all, feature) => ({ ...all, ...feature.clusterOptions?.() }), {}),
       ...(keySecret === undefined ? {} : { keySecret }),
       ...(resume === undefined ? {} : { resume }),
       ...(options.compaction === undefined ? {} : { compaction: options.compaction }),
-      ...(this.#extras.historyLimits ?? historyLimits(options.historyMegabytes)),
-      ...(this.#extras.processes === undefined ? {} : { processes: this.#extras.processes }),
+      ...(this.extras.historyLimits ?? historyLimits(options.historyMegabytes)),
+      ...(this.extras.processes === undefined ? {} : { processes: this.extras.processes }),
     };
     // Only the first start continues the saved cluster.
     this.#resume = undefined;
     this.#isBooting = true;
-    this.time.bookmarks.clear();
-    this.terminals.use((computer) => computer.resetKubeconfig());
     const cluster = createCluster(this.#options);
     this.#setCluster(cluster, 'another cluster was started before the answer came');
     this.afterChange();
     const isBooted = createBootCheck(cluster);
-    const isStarted = (): boolean => isBooted() && (!this.keeper.hasLateFaults || cluster.idle);
+    const isStarted = (): boolean => isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster));
     await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? BOOT_LIMIT_US : RESUME_LIMIT_US), isStarted);
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     this.#isBooting = false;
-    this.keeper.afterBoot(cluster);
+    for (const feature of this.#features) feature.afterBoot?.(cluster);
     if (this.#failure === '' && resume === undefined && !cluster.boot().every((step) => step.done))
       this.#failure = `the cluster did not start within ${BOOT_LIMIT_US / 1_000_000} virtual seconds`;
     try {
@@ -246,16 +160,13 @@ export class Lab {
   /** Replaces the cluster after a rewind. The new one runs at the same speed, or is paused too. */
   replaceCluster(cluster: Cluster, options = this.#options): void {
     this.#options = options;
-    this.time.follow(cluster, options);
-    closeLeftClients(cluster);
+    for (const feature of this.#features) feature.beforeReplace?.(cluster, options);
     const paused = this.#pace?.paused ?? true;
     const speed = this.#pace?.speed ?? 1;
     this.#setCluster(cluster, 'the cluster was rewound before the answer came');
     this.#failure = '';
     this.changeCount++;
-    this.lesson.follow(cluster);
-    this.watches.restart(cluster);
-    this.pictures.reset();
+    for (const feature of this.#features) feature.afterReplace?.(cluster);
     this.#pace?.set({ paused, speed });
   }
 
@@ -303,7 +214,7 @@ export class Lab {
 
   /** For long work: resolves after the messages and slices that are due. */
   letOthersRun(): Promise<void> {
-    return new Promise((resolve) => this.#platform.after(0, resolve));
+    return new Promise((resolve) => this.platform.after(0, resolve));
   }
 
   /** Runs as fast as it can for `ms` of virtual time, or until `stop` returns true. */
@@ -313,38 +224,13 @@ export class Lab {
     return this.state();
   }
 
-  async serve(options: ServeRequest): Promise<Serving> {
-    const { serve } = this.#extras;
-    if (serve === undefined) throw new Error('the cluster cannot be served in a browser');
-    await this.endServing();
-    const serving = await serve(this.#gateway, options);
-    this.#serving = serving;
-    return serving;
-  }
-
   userFiles(): Promise<UserFiles> {
-    return this.#extras.userFiles?.() ?? Promise.reject(new Error('this cluster cannot use the files of the computer'));
-  }
-
-  async endServing(): Promise<void> {
-    const serving = this.#serving;
-    this.#serving = undefined;
-    await serving?.close();
-  }
-
-  /** Makes the cluster's Services available on ports of this computer, or ends that. */
-  reachServices(on: boolean): void {
-    this.#servicePorts?.close();
-    this.#servicePorts = undefined;
-    const listen = this.#listen;
-    if (!on || listen === undefined) return;
-    const visit: ClusterGateway['visit'] = (...connection) => this.#gateway.visit(...connection);
-    this.#servicePorts = new ServicePorts({ listen, visit, post: this.#post, platform: this.#platform });
+    return this.extras.userFiles?.() ?? Promise.reject(new Error('this cluster cannot use the files of the computer'));
   }
 
   state(): LabState {
     const cluster = this.#cluster;
-    return {
+    const state: LabState = {
       phase: this.#failure !== '' ? 'failed' : this.#isBooting || cluster === undefined ? 'starting' : 'running',
       paused: this.#pace?.paused ?? true,
       speed: this.#pace?.speed ?? 1,
@@ -356,46 +242,30 @@ export class Lab {
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
       boot: this.#isBooting ? (cluster?.boot() ?? []) : [],
-      past: this.time.past,
+      past: NO_PAST,
       ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
+    for (const feature of this.#features) Object.assign(state, feature.stateFields?.());
+    return state;
   }
 
   /** Call this after every slice and request: sends changes to the observers, and schedules the next slice. */
   afterChange(): void {
     const cluster = this.#cluster;
     if (cluster === undefined) return;
-    // While the API server starts, the port stays as it is, so that no other program takes it.
-    if (cluster.apiServer !== 'starting') this.#serving?.setOpen(cluster.apiServer === 'up');
-    if (this.lesson.observe()) this.#pace?.set({ paused: true });
-    this.lesson.update();
-    this.debugger.skipWrites();
-    this.watches.update(cluster);
-    this.pictures.update(cluster);
-    this.#servicePorts?.update(cluster);
-    this.terminals.update();
+    for (const feature of this.#features) feature.afterChange?.(cluster);
     const state = this.state();
-    const nowMs = this.#platform.nowMs();
+    const nowMs = this.platform.nowMs();
     if (nowMs - this.#lastStateMs >= STATE_EVERY_MS || !isUnchanged(state, this.#lastState)) {
       this.#lastState = state;
       this.#lastStateMs = nowMs;
-      this.#post({ event: 'state', state });
+      this.post({ event: 'state', state });
     }
     this.#pace?.wake();
   }
 
-  /**
-   * Called after a request of an external client. While the cluster is paused or in slow motion, the next slice brings no answer. So the
-   * state shows the pending request at once.
-   */
-  #afterInput(): void {
-    const { paused = true, speed = 1 } = this.#pace ?? {};
-    if (paused || (speed !== 'max' && speed < 1)) this.afterChange();
-    else this.#pace?.wake();
-  }
-
   /** Applies the reply of a server on this computer. The rest of its request runs ahead of real time, like its beginning. */
-  #putReply(apply: () => void): void {
+  putReply(apply: () => void): void {
     try {
       this.#pace?.catchUp();
       this.#pace?.addWaitingClient()();
@@ -407,10 +277,20 @@ export class Lab {
   }
 
   /** The cluster that external clients reach. Undefined while there is none, or if it has failed. */
-  #currentCluster(): { readonly cluster: Cluster; readonly pace: Pace } | undefined {
+  current(): CurrentCluster | undefined {
     if (this.#cluster === undefined || this.#pace === undefined || this.#failure !== '') return undefined;
     this.#pace.catchUp();
     return { cluster: this.#cluster, pace: this.#pace };
+  }
+
+  /**
+   * Called after a request of an external client. While the cluster is paused or in slow motion, the next slice brings no answer. So the
+   * state shows the pending request at once.
+   */
+  #afterInput(): void {
+    const { paused = true, speed = 1 } = this.#pace ?? {};
+    if (paused || (speed !== 'max' && speed < 1)) this.afterChange();
+    else this.#pace?.wake();
   }
 
   /** Returns the cluster for an input, after its clock has caught up with real time. */
@@ -427,31 +307,26 @@ export class Lab {
     this.#pace?.stop();
     this.#cancelPending(reason);
     this.#cluster = cluster;
-    this.#extras.onCluster?.(cluster, this.#options);
-    this.keeper.follow(cluster, this.#options);
-    this.#packets.follow(cluster);
-    this.caller.follow(cluster);
+    this.extras.onCluster?.(cluster, this.#options);
+    for (const feature of this.#features) feature.onCluster?.(cluster, this.#options);
     this.#pace = new Pace(
       cluster,
-      this.#platform,
+      this.platform,
       () => this.afterChange(),
       (error) => this.#fail(error),
       this.#followsDate,
     );
-    this.debugger.skipWrites();
-    this.#pace.awaitsReply = () => this.caller.awaitsReply;
-    this.#pace.afterEvent = () => {
-      const isHit = this.debugger.observe();
-      return this.lesson.observe() || isHit;
-    };
-    this.pictures.reset();
+    this.#pace.awaitsReply = () => this.#features.some((feature) => feature.awaitsReply?.());
+    const observers = this.#features.filter(({ afterEvent }) => afterEvent !== undefined);
+    // Each of them must see the event, also when another one pauses the cluster.
+    this.#pace.afterEvent = () => observers.reduce((pauses, feature) => feature.afterEvent?.() === true || pauses, false);
   }
 
   #cancelPending(reason: string): void {
     for (const cancel of this.#pending) cancel(reason);
     this.#pending.clear();
-    this.#gateway.endAll();
-    this.caller.endAll();
+    this.gateway.endAll();
+    for (const feature of this.#features) feature.onEnd?.();
   }
 
   #fail(error: unknown): void {

@@ -1,16 +1,17 @@
 // Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
 import type { Cluster, LessonState, Progress } from '../index.ts';
-import type { LabMessage } from './lab-messages.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
-export class LessonFeed {
-  readonly #post: (message: LabMessage) => void;
+export class LessonFeed implements LabFeature {
+  readonly #lab: Lab;
   #progress: Progress | undefined;
   #sent = '';
   /** The task for whose question the cluster has paused. The user may continue it without an answer. */
   #pausedFor: number | undefined;
 
-  constructor(post: (message: LabMessage) => void) {
-    this.#post = post;
+  constructor(lab: Lab) {
+    this.#lab = lab;
   }
 
   get progress(): Progress {
@@ -25,15 +26,18 @@ export class LessonFeed {
 
   /** Without `progress`, the lesson ends. */
   set(progress: Progress | undefined): void {
-    if (this.#progress !== undefined && progress === undefined) this.#post({ event: 'lesson', state: undefined });
+    if (this.#progress !== undefined && progress === undefined) this.#lab.post({ event: 'lesson', state: undefined });
     this.#progress?.stop();
     this.#progress = progress;
     this.#sent = '';
     this.#pausedFor = undefined;
   }
 
-  /** Call this after a rewind. */
-  follow(cluster: Cluster): void {
+  beforeStart(): void {
+    this.set(undefined);
+  }
+
+  afterReplace(cluster: Cluster): void {
     this.#progress?.follow(cluster);
     this.#pausedFor = undefined;
   }
@@ -42,8 +46,7 @@ export class LessonFeed {
     this.#progress?.print(text);
   }
 
-  /** Call this after each event. Returns true if the cluster must pause now. */
-  observe(): boolean {
+  afterEvent(): boolean {
     const progress = this.#progress;
     if (progress === undefined) return false;
     progress.observe();
@@ -53,10 +56,15 @@ export class LessonFeed {
     return true;
   }
 
+  afterChange(): void {
+    if (this.afterEvent()) this.#lab.pace.set({ paused: true });
+    this.update();
+  }
+
   update(): void {
     const state = this.#progress && shownState(this.#progress);
     const text = JSON.stringify(state) ?? '';
-    if (text !== this.#sent) this.#post({ event: 'lesson', state });
+    if (text !== this.#sent) this.#lab.post({ event: 'lesson', state });
     this.#sent = text;
   }
 }

@@ -2,22 +2,23 @@
 import type { Cluster, PacketWalk } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
 import type { Platform } from './pace.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
 const MIN_PAUSE_MS = 250;
 
-export class PacketFeed {
+export class PacketFeed implements LabFeature {
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
   #newest: PacketWalk | undefined;
   #isWaiting = false;
 
-  constructor(post: (message: LabMessage) => void, platform: Platform) {
+  constructor({ post, platform }: Lab) {
     this.#post = post;
     this.#platform = platform;
   }
 
-  /** Call this for each new cluster. */
-  follow(cluster: Cluster): void {
+  onCluster(cluster: Cluster): void {
     this.#newest = undefined;
     cluster.onPacket((walk) => {
       this.#newest = walk;

@@ -2,13 +2,15 @@
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros } from '../index.ts';
 import type { Platform } from './pace.ts';
 import type { Cursor, LabMessage } from './lab-messages.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
 /** The instant of a cursor, at most the present. Undefined means now. */
 export function instantOf(cursor: Cursor, nowUs: Micros): Micros | undefined {
   return cursor.at === 'past' ? Math.max(0, Math.min(cursor.timeUs, nowUs)) : undefined;
 }
 
-export class PictureFeed {
+export class PictureFeed implements LabFeature {
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
   #on = false;
@@ -19,7 +21,7 @@ export class PictureFeed {
   #differ = createPictureDiffer();
   #cancelLater: (() => void) | undefined;
 
-  constructor(post: (message: LabMessage) => void, platform: Platform) {
+  constructor({ post, platform }: Lab) {
     this.#post = post;
     this.#platform = platform;
   }
@@ -28,11 +30,15 @@ export class PictureFeed {
     this.#on = on;
     this.#cursor = cursor;
     this.#everyMs = 1000 / Math.min(Math.max(maxPerSecond, 1), 60);
-    this.reset();
+    this.#reset();
   }
 
-  /** Makes `update` send the next picture completely and without delay. */
-  reset(): void {
+  onCluster(): void {
+    this.#reset();
+  }
+
+  /** Makes `afterChange` send the next picture completely and without delay. */
+  #reset(): void {
     this.#differ = createPictureDiffer();
     this.#sent = '';
     this.#lastMs = Number.NEGATIVE_INFINITY;
@@ -40,7 +46,7 @@ export class PictureFeed {
     this.#cancelLater = undefined;
   }
 
-  update(cluster: Cluster): void {
+  afterChange(cluster: Cluster): void {
     if (!this.#on || this.#cancelLater !== undefined) return;
     const state = this.#signature(cluster);
     if (state === this.#sent) return;
@@ -48,7 +54,7 @@ export class PictureFeed {
     if (waitMs > 0) {
       this.#cancelLater = this.#platform.after(waitMs, () => {
         this.#cancelLater = undefined;
-        this.update(cluster);
+        this.afterChange(cluster);
       });
       return;
     }

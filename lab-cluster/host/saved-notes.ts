@@ -17,7 +17,8 @@ interface Notes {
   readonly lesson?: SavedAttempts;
 }
 
-export interface KeptCluster extends Omit<Notes, 'version'> {
+/** A saved state with its notes read. */
+export interface NotedState extends Omit<Notes, 'version'> {
   readonly state: SavedState;
 }
 
@@ -39,7 +40,7 @@ export function withOptions(state: SavedState, options: ClusterOptions | LabOpti
 }
 
 /** The options of the running cluster, with those that belong to the cluster replaced by the kept ones. */
-export function withOptionsOf(kept: KeptCluster, running: ClusterOptions): ClusterOptions {
+export function withOptionsOf(kept: NotedState, running: ClusterOptions): ClusterOptions {
   const others = Object.entries(running).filter(([name]) => !isOwn(name));
   return Object.fromEntries([...others, ...Object.entries(kept.options)]);
 }
@@ -53,7 +54,7 @@ function isOwn(option: string): boolean {
 }
 
 /** Returns a text that names the unknown part if a newer release wrote the notes. `options` are for a state without notes. */
-export function readNotes(state: SavedState, options: LabOptions): KeptCluster | string {
+export function readNotes(state: SavedState, options: LabOptions): NotedState | string {
   const { [NOTES]: text, ...files } = state.files;
   const { version, ...notes } = text === undefined ? { version: VERSION, options, calendarMs: 0, faults: [] } : (JSON.parse(text) as Notes);
   if (version !== VERSION) return `notes of version ${version}`;
@@ -64,6 +65,6 @@ export function readNotes(state: SavedState, options: LabOptions): KeptCluster |
 }
 
 /** The options that continue a kept cluster in a window that has the options `wanted`. */
-export function optionsToContinue({ options, calendarMs }: KeptCluster, wanted: LabOptions): LabOptions {
+export function optionsToContinue({ options, calendarMs }: NotedState, wanted: LabOptions): LabOptions {
   return { ...Object.fromEntries(Object.entries(wanted).filter(([name]) => OF_THE_WINDOW.has(name))), ...options, calendarMs };
 }

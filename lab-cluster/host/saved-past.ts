@@ -1,20 +1,20 @@
 // The interface that keeps the bookmarks and timelines of a cluster on disk. Their content is read only when a user goes there.
 import type { Cluster, ClusterOptions, LoggedInput, ReplayEnd } from '../index.ts';
 import type { Bookmarks } from './bookmarks.ts';
-import type { KeptCluster } from './saved-notes.ts';
+import type { NotedState } from './saved-notes.ts';
 
 /** What a replay needs to reach a kept bookmark. */
-export interface KeptRecording {
+export interface SavedRecording {
   /** Without the options of the program that runs the cluster. */
   readonly options: ClusterOptions;
   readonly inputs: readonly LoggedInput[];
   /** Where the log of the timeline ends. */
   readonly last: { readonly eventCount: number; readonly atUs: number; readonly hash: string };
   /** The kept bookmarks of this timeline, by their number. */
-  readonly points: ReadonlyMap<number, KeptPoint>;
+  readonly points: ReadonlyMap<number, SavedPoint>;
 }
 
-export interface KeptPoint {
+export interface SavedPoint {
   /** How many of the inputs came before it. */
   readonly inputs: number;
   readonly end: ReplayEnd;
@@ -22,7 +22,7 @@ export interface KeptPoint {
   readonly hash?: string;
 }
 
-export interface KeptPast {
+export interface SavedPast {
   /** Whether the user's own bookmarks fill the budget of the disk. */
   readonly isFull: boolean;
   /** The bookmarks of the restarts that have led to the running cluster, newest first. */
@@ -36,7 +36,7 @@ export interface KeptPast {
   /** Saves a last time. The past can still be read. */
   close(): Promise<void>;
   /** Throws an error that says why the bookmark has no recording that this release can run. */
-  readRecording(bookmark: number): KeptRecording;
+  readRecording(bookmark: number): SavedRecording;
   /** Throws an error if the file is missing or damaged. */
-  readState(bookmark: number): KeptCluster;
+  readState(bookmark: number): NotedState;
 }

@@ -1,31 +1,30 @@
 // The sessions that the owner of a cluster opens with pods, for example for a terminal of the editor. They use the same gateway as
 // clients over HTTPS.
 import type { ApiRequest, ClientMessage } from '../index.ts';
-import type { Gateway, RequestResult, SessionLink } from './gateway.ts';
-import type { LabMessage, SessionChange } from './lab-messages.ts';
+import type { RequestResult, SessionLink } from './gateway.ts';
+import type { SessionChange } from './lab-messages.ts';
+import type { Lab } from './lab.ts';
 
 export class SessionFeed {
-  readonly #gateway: Gateway;
-  readonly #post: (message: LabMessage) => void;
+  readonly #lab: Lab;
   readonly #open = new Map<number, SessionLink>();
   #next = 1;
 
-  constructor(gateway: Gateway, post: (message: LabMessage) => void) {
-    this.#gateway = gateway;
-    this.#post = post;
+  constructor(lab: Lab) {
+    this.#lab = lab;
   }
 
   /** Returns the number of the session. What happens in it follows as events with this number. */
   open(request: ApiRequest): number {
     return this.#begin((post, end) =>
-      this.#gateway.connect(request, { opened: (result) => post({ type: 'opened', ...answerOf(result) }), message: post, end }),
+      this.#lab.gateway.connect(request, { opened: (result) => post({ type: 'opened', ...answerOf(result) }), message: post, end }),
     );
   }
 
   /** Reads a log, which the client only receives. The text follows as events with the returned number. */
   openLog(request: ApiRequest): number {
     return this.#begin((post, end) => {
-      const close = this.#gateway.open(request, {
+      const close = this.#lab.gateway.open(request, {
         opened: (result) => {
           post({ type: 'opened', ...answerOf(result) });
           if (typeof result !== 'string' && result.code === 200 && result.raw !== undefined) post({ type: 'log', text: result.raw.text });
@@ -51,7 +50,7 @@ export class SessionFeed {
 
   #begin(connect: (post: (change: SessionChange) => void, end: () => void) => SessionLink): number {
     const session = this.#next++;
-    const post = (change: SessionChange): void => this.#post({ event: 'session', session, change });
+    const post = (change: SessionChange): void => this.#lab.post({ event: 'session', session, change });
     let hasEnded = false;
     const link = connect(post, () => {
       hasEnded = true;

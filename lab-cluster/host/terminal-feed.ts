@@ -3,16 +3,11 @@
 import type { LiveComputer, Needs } from '../features/computer/live-computer.ts';
 import { loadComputer } from '../features/computer/load-computer.ts';
 import type { Cluster, TerminalOptions } from '../index.ts';
-import type { LabMessage } from './lab-messages.ts';
-import type { Pace, Platform } from './pace.ts';
-import { createTerminalLink, type LinkedLab } from './terminal-link.ts';
-
-export interface TerminalsOwner extends LinkedLab {
-  /** Undefined while no cluster is running. */
-  readonly current: () => { readonly cluster: Cluster; readonly pace: Pace } | undefined;
-  readonly post: (message: LabMessage) => void;
-  readonly platform: Platform;
-}
+import type { Pace } from './pace.ts';
+import { createTerminalLink } from './terminal-link.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
+import { LessonFeed } from './lesson-feed.ts';
 
 const SLICE_MS = 8;
 const MAX_TURNS = 200;
@@ -22,34 +17,35 @@ const MAX_WAIT_MS = 60_000;
 /** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
 
-export class TerminalFeed {
-  readonly #owner: TerminalsOwner;
-  readonly #listeners = new Set<(text: string) => void>();
+export class TerminalFeed implements LabFeature {
+  readonly #lab: Lab;
   /** By the key of the lesson's folder. That of the user's own folders has none. */
   readonly #computers = new Map<string | undefined, LiveComputer>();
   #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
   #printed = '';
 
-  constructor(owner: TerminalsOwner) {
-    this.#owner = owner;
+  constructor(lab: Lab) {
+    this.#lab = lab;
   }
 
-  /** Calls `listener` with what commands print, without prompts and typed text. The returned function removes the listener. */
-  onOutput(listener: (text: string) => void): () => void {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+  beforeStart(): void {
+    this.use((computer) => computer.resetKubeconfig());
+  }
+
+  afterChange(): void {
+    this.update();
   }
 
   open(terminal: number, options: TerminalOptions): void {
-    const { post } = this.#owner;
+    const { post } = this.#lab;
     const key = options.folder?.isLesson === true ? options.folder.key : undefined;
     if ([...this.#computers.values()].some((computer) => computer.terminal(terminal) !== undefined))
       throw new Error(`terminal ${terminal} is open already`);
     const own =
       this.#computers.get(key) ??
       new (loadComputer().LiveComputer)({
-        link: createTerminalLink(this.#owner),
+        link: createTerminalLink(this.#lab),
         post: (number, change) => post({ event: 'terminal', terminal: number, change }),
         onPrinted: (text) => (this.#printed += text),
         nextNumber: () => this.#nextNumber++,
@@ -60,7 +56,7 @@ export class TerminalFeed {
 
   /** Calls `act` with each computer. The numbers of terminals and questions are unique among all of them. */
   use(act: (computer: LiveComputer) => void): void {
-    const current = this.#owner.current();
+    const current = this.#lab.current();
     for (const computer of this.#computers.values()) {
       if (current !== undefined) computer.follow(current.cluster);
       act(computer);
@@ -68,14 +64,14 @@ export class TerminalFeed {
     this.update();
   }
 
-  /** Call this after each change of the cluster. */
+  /** Lets the computers run soon. */
   update(): void {
     if (this.#computers.size > 0 && this.#timer?.isSoon !== true) this.#schedule(0, true);
   }
 
   #schedule(ms: number, isSoon: boolean, before?: () => void): void {
     this.#timer?.cancel();
-    const cancel = this.#owner.platform.after(ms, () => {
+    const cancel = this.#lab.platform.after(ms, () => {
       this.#timer = undefined;
       before?.();
       this.#run();
@@ -92,7 +88,7 @@ export class TerminalFeed {
       return [];
     });
     this.#tellPrinted();
-    const current = this.#owner.current();
+    const current = this.#lab.current();
     const waits = needs.flatMap(({ waitUs }) => waitUs ?? []);
     if (needs.some(({ work }) => work === 'flood')) this.#schedule(FLOOD_MS, true);
     else if (needs.some(({ work }) => work === 'now')) this.#schedule(0, true);
@@ -100,8 +96,8 @@ export class TerminalFeed {
   }
 
   #runSlice(computer: LiveComputer): Needs {
-    const { platform } = this.#owner;
-    const current = this.#owner.current();
+    const { platform } = this.#lab;
+    const current = this.#lab.current();
     if (current !== undefined) computer.follow(current.cluster);
     const endMs = platform.nowMs() + SLICE_MS;
     let turns = 0;
@@ -122,7 +118,7 @@ export class TerminalFeed {
     const text = this.#printed;
     if (text === '') return;
     this.#printed = '';
-    for (const listener of this.#listeners) listener(text);
-    this.#owner.afterChange();
+    this.#lab.feature(LessonFeed).print(text);
+    this.#lab.afterChange();
   }
 }

@@ -1,25 +1,15 @@
 // Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
 import { type ComputerLink, withUser } from '../features/computer/computer-link.ts';
-import { type Action, type ClientMessage, CONNECTION_STREAM, type RealForward } from '../index.ts';
-import type { ClusterGateway } from './cluster-gateway.ts';
-import type { ListenLocally } from './gateway.ts';
-import type { ServicePorts } from './service-ports.ts';
+import { type ClientMessage, CONNECTION_STREAM, type RealForward, type SessionLink } from '../index.ts';
+import type { Lab } from './lab.ts';
+import { LocalPorts } from './local-ports.ts';
 
-export interface LinkedLab extends Pick<ComputerLink, 'applyFault'> {
-  readonly act: <Result>(action: Action<Result>) => Promise<Result>;
-  readonly gateway: ClusterGateway;
-  readonly cluster: () => ComputerLink['cluster'];
-  /** Undefined while the lab must not or cannot open ports of the real computer. */
-  readonly ports: () => { readonly services: ServicePorts; readonly listen: ListenLocally } | undefined;
-  /** Call this when something has happened outside a slice of the cluster. */
-  readonly afterChange: () => void;
-}
-
-export function createTerminalLink(lab: LinkedLab): ComputerLink {
-  const { gateway, afterChange } = lab;
+export function createTerminalLink(lab: Lab): ComputerLink {
+  const { gateway } = lab;
+  const afterChange = (): void => lab.afterChange();
   return {
     get cluster() {
-      return lab.cluster();
+      return lab.cluster;
     },
     get dateMs() {
       return gateway.dateMs;
@@ -39,21 +29,21 @@ export function createTerminalLink(lab: LinkedLab): ComputerLink {
       afterChange();
       return isChanged;
     },
-    serviceAt: (port) => lab.ports()?.services.visitAt(port),
+    serviceAt: (port) => lab.feature(LocalPorts).open?.services.visitAt(port),
     forwardRealPort: (forward, opened) => forwardRealPort(lab, forward, opened),
   };
 }
 
-function forwardRealPort(lab: LinkedLab, { request, local, remote }: RealForward, opened: (port: number) => void): () => void {
+function forwardRealPort(lab: Lab, { request, local, remote }: RealForward, opened: (port: number) => void): () => void {
   const listening = lab
-    .ports()
-    ?.listen({
+    .feature(LocalPorts)
+    .open?.listen({
       ports: [local],
       onProblem: () => {},
       connect(receiver) {
         let isOpen = false;
         const early: (readonly ClientMessage[])[] = [[{ type: 'connect', stream: CONNECTION_STREAM, port: remote }]];
-        const session: ReturnType<ClusterGateway['connect']> = lab.gateway.connect(withUser(request), {
+        const session: SessionLink = lab.gateway.connect(withUser(request), {
           opened(result) {
             isOpen = typeof result !== 'string' && result.code === 101;
             // The API server takes messages only after it has opened the session. No input may begin inside an event of the cluster.

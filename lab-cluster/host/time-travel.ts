@@ -17,10 +17,11 @@ import {
 } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
-import { arriveAtKept, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
-import type { KeptPast } from './saved-past.ts';
+import { arriveAtSaved, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
+import { Keeper } from './keeper.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
-import type { Pace, Platform } from './pace.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
 const SLICE_MS = 40;
 /** A restored control plane may be unable to start. The cluster then continues after this time, and shows why. */
@@ -29,43 +30,38 @@ const RESTART_LIMIT_US = 30_000_000;
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
 type Cause = 'fork' | 'restore' | 'return' | 'opening' | 'new keys';
 
-export interface TravellingLab {
-  readonly cluster: Cluster;
-  readonly options: ClusterOptions;
-  readonly pace: Pace;
-  readonly isBooting: boolean;
-  readonly keeper: { readonly past: KeptPast | undefined };
-  replaceCluster(cluster: Cluster, options: ClusterOptions): void;
-  letOthersRun(): Promise<void>;
-}
-
-export class TimeTravel {
-  readonly bookmarks = new Bookmarks();
-  readonly #lab: TravellingLab;
-  readonly #platform: Platform;
-  #past: Past = { timeline: 0, bookmarks: this.bookmarks.rows };
+export class TimeTravel implements LabFeature {
+  readonly #lab: Lab;
+  #past: Past = { timeline: 0, bookmarks: [] };
   #isTravelling = false;
   #isCancelled = false;
 
-  constructor(lab: TravellingLab, platform: Platform) {
+  constructor(lab: Lab) {
     this.#lab = lab;
-    this.#platform = platform;
   }
 
-  /** The same object until it changes. */
-  get past(): Past {
+  get bookmarks(): Bookmarks {
+    return this.#lab.feature(Bookmarks);
+  }
+
+  /** `past` is the same object until it changes. */
+  stateFields(): { readonly past: Past } {
     if (this.#past.bookmarks !== this.bookmarks.rows) this.#past = { ...this.#past, bookmarks: this.bookmarks.rows };
-    return this.#past;
+    return { past: this.#past };
   }
 
   get reach(): Reach {
     return reachOf(this.#lab.cluster, this.#lab.options.resume?.timeUs ?? 0);
   }
 
-  /** Call this when another cluster has replaced the running one. */
-  follow(cluster: Cluster, options: ClusterOptions): void {
+  beforeStart(): void {
+    this.bookmarks.clear();
+  }
+
+  beforeReplace(cluster: Cluster, options: ClusterOptions): void {
     this.bookmarks.follow(cluster, options);
     this.#past = { ...this.#past, timeline: this.#past.timeline + 1 };
+    closeLeftClients(cluster);
   }
 
   /** Runs the logged inputs again up to the goal, and drops the later ones. With `fork`, a bookmark keeps them. */
@@ -112,7 +108,7 @@ export class TimeTravel {
       if (options !== undefined) return this.#restart(options, state as SavedState, dateMs);
       const around = this.#surroundings();
       if (around === undefined) throw new Error('the folder of this bookmark is no longer open');
-      const arrival = await arriveAtKept(around, bookmark);
+      const arrival = await arriveAtSaved(around, bookmark);
       note = arrival.note;
       return arrival;
     };
@@ -128,7 +124,8 @@ export class TimeTravel {
   /** Marks the present, or an earlier instant. */
   addBookmark(name: string | undefined, timeUs: Micros | undefined): BookmarkRow {
     const { cluster } = this.#started();
-    if (this.#lab.keeper.past?.isFull === true) throw new Error('the bookmarks fill the disk space for the past: remove one first');
+    if (this.#lab.feature(Keeper).past?.isFull === true)
+      throw new Error('the bookmarks fill the disk space for the past: remove one first');
     const mark = this.#mark(timeUs === undefined || timeUs >= cluster.nowUs ? undefined : this.#instant(timeUs));
     return this.bookmarks.add({ ...mark, name: name ?? `Revision ${mark.revision}`, isFork: false });
   }
@@ -185,21 +182,22 @@ export class TimeTravel {
   }
 
   async #inSlices(steps: Generator<void, void>): Promise<void> {
-    let endMs = this.#platform.nowMs() + SLICE_MS;
+    let endMs = this.#lab.platform.nowMs() + SLICE_MS;
     while (steps.next().done !== true) {
-      if (this.#platform.nowMs() < endMs) continue;
+      if (this.#lab.platform.nowMs() < endMs) continue;
       await this.#lab.letOthersRun();
       if (this.#isCancelled) {
         this.#isCancelled = false;
         throw new Cancelled();
       }
-      endMs = this.#platform.nowMs() + SLICE_MS;
+      endMs = this.#lab.platform.nowMs() + SLICE_MS;
     }
   }
 
   #surroundings(): Surroundings | undefined {
-    const { keeper, options, cluster } = this.#lab;
-    return keeper.past && { time: this, past: keeper.past, options, eventCount: cluster.eventCount };
+    const { options, cluster } = this.#lab;
+    const { past } = this.#lab.feature(Keeper);
+    return past && { time: this, past, options, eventCount: cluster.eventCount };
   }
 
   /** Builds the cluster at a goal that is before a restart. Undefined for other goals. */
@@ -209,7 +207,7 @@ export class TimeTravel {
     return around && restart && (() => arriveBefore(around, restart, goal));
   }
 
-  #started(): TravellingLab {
+  #started(): Lab {
     if (this.#lab.isBooting) throw new Error('the cluster is still starting: there is nothing to go back to yet');
     return this.#lab;
   }
@@ -282,7 +280,7 @@ function* bootSteps(cluster: Cluster): Generator<void, void> {
 }
 
 /** The clients of the streams and sessions that a replay has left open are gone. Negative numbers are those of a lesson's scripts. */
-export function closeLeftClients(cluster: Cluster): void {
+function closeLeftClients(cluster: Cluster): void {
   const streams = new Set<number>();
   const sessions = new Set<number>();
   const calls = new Set<number>();

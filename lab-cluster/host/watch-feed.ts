@@ -1,6 +1,8 @@
 // Sends watch events to observers outside the simulation: first the present objects, then the changes of each slice.
 import { type Cluster, type KubeObject, type ObjectList, objectOf, type WatchEvent } from '../index.ts';
 import type { LabMessage } from './lab-messages.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
 
 interface OpenWatch {
   readonly id: number;
@@ -18,17 +20,17 @@ interface OpenWatch {
 const FRAMES_A_MESSAGE = 200;
 
 /** It reads the store, so observers put no load on the API server, and also work while that is down. */
-export class WatchFeed {
+export class WatchFeed implements LabFeature {
   readonly #post: (message: LabMessage) => void;
   readonly #open = new Map<number, OpenWatch>();
   #next = 1;
   #generation = 0;
 
-  constructor(post: (message: LabMessage) => void) {
+  constructor({ post }: Lab) {
     this.#post = post;
   }
 
-  /** Watches a collection, in one namespace or in all. The next `update` sends the first events. */
+  /** Watches a collection, in one namespace or in all. The next `afterChange` sends the first events. */
   open(cluster: Cluster, path: string): number {
     const response = cluster.read({ method: 'GET', path });
     if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
@@ -46,18 +48,18 @@ export class WatchFeed {
   }
 
   /** After a rewind or a restore, tells observers that the earlier events are no longer valid, and sends all objects again. */
-  restart(cluster: Cluster): void {
+  afterReplace(cluster: Cluster): void {
     this.#generation = cluster.parts.store.generation;
     for (const watch of this.#open.values()) {
       watch.sentRevision = -1;
       watch.sent.clear();
       this.#post({ event: 'watch', watch: watch.id, frames: [], closed: true });
     }
-    this.update(cluster);
+    this.afterChange(cluster);
   }
 
-  update(cluster: Cluster): void {
-    if (this.#open.size > 0 && cluster.parts.store.generation !== this.#generation) return this.restart(cluster);
+  afterChange(cluster: Cluster): void {
+    if (this.#open.size > 0 && cluster.parts.store.generation !== this.#generation) return this.afterReplace(cluster);
     for (const watch of this.#open.values()) {
       if (watch.sentRevision === cluster.revision) continue;
       const frames = watch.sentRevision < 0 ? this.#everything(cluster, watch) : this.#changes(cluster, watch);

@@ -42,6 +42,7 @@ const registries: readonly Registry[] = [
   },
   { folder: 'lab-cluster/cluster/presets', registry: 'lab-cluster/cluster/presets/registry.ts', mark: /: Preset = / },
   { folder: 'lab-cluster/testing/checkers', registry: 'lab-cluster/testing/checkers/registry.ts', mark: /: CheckerFactory = / },
+  { folder: 'lab-cluster/host', registry: 'lab-cluster/host/feature-registry.ts', mark: / implements LabFeature\b/ },
   { folder: 'lab-cluster/host/methods', registry: 'lab-cluster/host/methods/registry.ts', mark: /= defineMethod\s*\(/ },
   {
     folder: 'lab-cluster/components/node/runtime/products',

@@ -1,4 +1,5 @@
 // Sets a bookmark at the present, or at an earlier instant.
+import { TimeTravel } from '../time-travel.ts';
 import { number, optional } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { bookmarkName } from './time-checks.ts';
@@ -8,6 +9,6 @@ export const addBookmark = defineMethod({
   params: { name: optional(bookmarkName), timeUs: optional(number) },
   run(lab, { name, timeUs }) {
     lab.changeCount++;
-    return lab.time.addBookmark(name?.trim(), timeUs);
+    return lab.feature(TimeTravel).addBookmark(name?.trim(), timeUs);
   },
 });

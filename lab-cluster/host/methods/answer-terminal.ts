@@ -1,4 +1,5 @@
 // Answers a question of a terminal: with the files that changed in the editor, or when the user has closed the tab of a file.
+import { TerminalFeed } from '../terminal-feed.ts';
 import type { FileUpdate } from '../../index.ts';
 import { check, isMap, isText, isTexts, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -22,7 +23,7 @@ export const answerTerminal = defineMethod({
     problems: optional(check<readonly string[]>('a list of texts', isTexts)),
   },
   run(lab, { question, ...answer }) {
-    lab.terminals.use((computer) => computer.answer(question, answer));
+    lab.feature(TerminalFeed).use((computer) => computer.answer(question, answer));
     return null;
   },
 });

@@ -1,4 +1,5 @@
 // Closes a session by its number.
+import { SessionFeed } from '../session-feed.ts';
 import { whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -6,7 +7,7 @@ export const closeSession = defineMethod({
   name: 'closeSession',
   params: { session: whole },
   run(lab, { session }) {
-    lab.sessions.close(session);
+    lab.feature(SessionFeed).close(session);
     return null;
   },
 });

@@ -1,4 +1,5 @@
 // Closes a terminal, and ends its processes.
+import { TerminalFeed } from '../terminal-feed.ts';
 import { whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -6,7 +7,7 @@ export const closeTerminal = defineMethod({
   name: 'closeTerminal',
   params: { terminal: whole },
   run(lab, { terminal }) {
-    lab.terminals.use((computer) => computer.close(terminal));
+    lab.feature(TerminalFeed).use((computer) => computer.close(terminal));
     return null;
   },
 });

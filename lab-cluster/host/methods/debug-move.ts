@@ -1,5 +1,5 @@
 // Does what a button of the debug toolbar does: pauses the cluster, and moves it forwards or backwards.
-import { MOVES } from '../debugger.ts';
+import { Debugger, MOVES } from '../debugger.ts';
 import { check } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -8,5 +8,5 @@ const how = check<(typeof MOVES)[number]>(`one of ${MOVES.join(', ')}`, (value) 
 export const debugMove = defineMethod({
   name: 'debugMove',
   params: { how },
-  run: async (lab, params) => ({ notice: await lab.debugger.move(params.how), ...lab.state() }),
+  run: async (lab, params) => ({ notice: await lab.feature(Debugger).move(params.how), ...lab.state() }),
 });

@@ -1,4 +1,6 @@
 // Creates the objects of another cluster in this one, with ordinary requests. It says what it left out or changed, and why.
+import { TimeTravel } from '../time-travel.ts';
+import { ComputerCaller } from '../computer-caller.ts';
 import type { ApiResponse, Status } from '../../index.ts';
 import { fieldsAt, mapsIn, remove } from '../../cluster/time/as-manifest.ts';
 import { createRequest, type ImportRemark, type PlannedObject, planImport } from '../../cluster/time/import-plan.ts';
@@ -26,9 +28,9 @@ export const importObjects = defineMethod({
     const leftOut = [...plan.leftOut];
     const changed: ImportRemark[] = [];
     let imported = 0;
-    await lab.time.alone(async () => {
+    await lab.feature(TimeTravel).alone(async () => {
       // Webhooks are left out, but a definition can name one for conversions, and a pod with enough rights can register one.
-      lab.caller.limitTo([]);
+      lab.feature(ComputerCaller).limitTo([]);
       for (const wave of plan.waves) {
         for (let from = 0; from < wave.length; from += REQUESTS_AT_ONCE) {
           for (const { planned, problem, notes } of await createAll(lab, wave.slice(from, from + REQUESTS_AT_ONCE))) {

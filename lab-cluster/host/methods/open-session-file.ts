@@ -1,5 +1,9 @@
 // Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
+import { TimeTravel } from '../time-travel.ts';
+import { LessonFeed } from '../lesson-feed.ts';
+import { ComputerCaller } from '../computer-caller.ts';
+import { HttpsServing } from '../https-serving.ts';
 import type { ClusterOptions } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
 import { hostOptionsOf, oneLine, type Recording, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
@@ -45,10 +49,10 @@ export const openSessionFile = defineMethod({
     const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
     const options = { ...hostOptionsOf(lab.options), ...optionsOf(session), hasSharedKeys: true };
     let opened: Opened | undefined;
-    await lab.time.travel(async () => {
+    await lab.feature(TimeTravel).travel(async () => {
       opened = await open(lab, session, options);
-      lab.lesson.set(undefined);
-      lab.caller.limitTo([]);
+      lab.feature(LessonFeed).set(undefined);
+      lab.feature(ComputerCaller).limitTo([]);
       return opened.arrival;
     }, 'opening');
     const { arrival, ...facts } = opened as Opened;
@@ -72,7 +76,7 @@ async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Pr
   const { start, inputs, end, hash } = recording;
   let arrival: Arrival;
   try {
-    arrival = await lab.time.replay({ ...options, ...(start && { resume: withSharedKeys(start) }) }, inputs, end);
+    arrival = await lab.feature(TimeTravel).replay({ ...options, ...(start && { resume: withSharedKeys(start) }) }, inputs, end);
   } catch (error) {
     if (error instanceof Cancelled) return openState(lab, session, options, { outcome: 'stored', reason: 'the replay was cancelled' });
     return openState(lab, session, options, { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
@@ -91,14 +95,18 @@ async function openState(
   { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
 ): Promise<Opened> {
   try {
-    const arrival = await lab.time.startFrom({ ...options, ...lab.ownAuthority }, withSharedKeys(state), dateMs);
+    const arrival = await lab
+      .feature(TimeTravel)
+      .startFrom({ ...options, ...lab.feature(HttpsServing).clusterOptions() }, withSharedKeys(state), dateMs);
     return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
   } catch (error) {
     throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
   }
 }
 
-function addBookmarks({ time, options }: Lab, { inputs, bookmarks }: Recording, dateMs: number): void {
+function addBookmarks(lab: Lab, { inputs, bookmarks }: Recording, dateMs: number): void {
+  const { options } = lab;
+  const time = lab.feature(TimeTravel);
   for (const { name, timeUs, revision, eventCount, inputs: before } of bookmarks.slice(0, time.bookmarks.room)) {
     const recording = { inputs: inputs.slice(0, before), end: eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs } };
     time.bookmarks.add({ name, timeUs, revision, options, recording, dateMs, isHere: true, isFork: false });

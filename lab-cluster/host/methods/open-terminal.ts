@@ -1,4 +1,5 @@
 // Starts a shell of the user's computer in a new terminal. The worker sends `terminal` events with the number that the caller has chosen.
+import { TerminalFeed } from '../terminal-feed.ts';
 import type { FolderName } from '../../index.ts';
 import { check, flag, isMap, isText, isTexts, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -18,7 +19,7 @@ export const openTerminal = defineMethod({
     history: check<readonly string[]>('a list of texts', isTexts),
   },
   run(lab, { terminal, ...options }) {
-    lab.terminals.open(terminal, options);
+    lab.feature(TerminalFeed).open(terminal, options);
     return null;
   },
 });

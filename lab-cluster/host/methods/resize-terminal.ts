@@ -1,4 +1,5 @@
 // Tells the programs in a terminal its new size.
+import { TerminalFeed } from '../terminal-feed.ts';
 import { whole, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -10,7 +11,7 @@ export const resizeTerminal = defineMethod({
   name: 'resizeTerminal',
   params: { terminal: whole, ...terminalSize },
   run(lab, { terminal, columns, rows }) {
-    lab.terminals.use((computer) => computer.terminal(terminal)?.resize(columns, rows));
+    lab.feature(TerminalFeed).use((computer) => computer.terminal(terminal)?.resize(columns, rows));
     return null;
   },
 });

@@ -1,4 +1,5 @@
 // Goes back in time: runs the logged inputs again up to an instant, a revision or a number of events, and drops the later ones.
+import { TimeTravel } from '../time-travel.ts';
 import { amount, flag, optional } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { goal, goalOf } from './time-checks.ts';
@@ -8,7 +9,7 @@ export const rewind = defineMethod({
   /** With `fork`, a bookmark keeps the present. */
   params: { ...goal, eventCount: optional(amount), fork: optional(flag) },
   async run(lab, { eventCount, fork = false, ...point }) {
-    await lab.time.rewind(eventCount === undefined ? goalOf(point) : { eventCount }, { fork });
+    await lab.feature(TimeTravel).rewind(eventCount === undefined ? goalOf(point) : { eventCount }, { fork });
     return lab.state();
   },
 });

@@ -1,4 +1,5 @@
 // Sends messages on a session: typed text, its end, the size of the terminal, or what a forwarded connection received.
+import { SessionFeed } from '../session-feed.ts';
 import type { ClientMessage } from '../../index.ts';
 import { check, isMap, isText, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -27,7 +28,7 @@ export const sendToSession = defineMethod({
     messages: check<readonly ClientMessage[]>('a list of messages', (value) => Array.isArray(value) && value.every(isMessage)),
   },
   run(lab, { session, messages }) {
-    lab.sessions.send(session, messages);
+    lab.feature(SessionFeed).send(session, messages);
     return null;
   },
 });

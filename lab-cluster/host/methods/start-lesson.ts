@@ -1,4 +1,6 @@
 // Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
+import { LessonFeed } from '../lesson-feed.ts';
+import { Keeper } from '../keeper.ts';
 import type { Lesson } from '../../features/course/lesson.ts';
 import { LessonRun, optionsOf, prepare, solvedRun } from '../../features/course/lesson-run.ts';
 import { Progress } from '../../features/course/progress.ts';
@@ -25,26 +27,26 @@ export const startLesson = defineMethod({
   params: { folder: files, task: optional(wholeFrom(0, 50, 'the index of a task')), options: optional(labOptions) },
   run(lab, { folder, task = 0, options = {} }) {
     const lesson = lessonIn(folder);
-    return continueKept(lab, lesson, options) ?? startAtTask(lab, lesson, task, options);
+    return continueSaved(lab, lesson, options) ?? startAtTask(lab, lesson, task, options);
   },
 });
 
 /** Undefined if no cluster of this lesson is kept. */
-function continueKept(lab: Lab, lesson: Lesson, options: LabOptions): Promise<StartedLesson> | undefined {
-  const { kept } = lab.keeper;
+function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<StartedLesson> | undefined {
+  const { kept } = lab.feature(Keeper);
   const attempts = kept?.lesson && loadAttempts(lesson, kept.lesson);
   if (kept === undefined || attempts === undefined) return undefined;
   const images = [...(options.images ?? []), ...(optionsOf(lesson).images ?? [])];
   const follow = (cluster: Lab['cluster']): void => {
     // Goals are tested only when the containers run again, because the restart is not the learner's doing.
     cluster.runToIdle(RESTART_LIMIT_US);
-    lab.lesson.set(
-      new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }),
-    );
+    lab
+      .feature(LessonFeed)
+      .set(new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }));
     // The editor needs the progress before the answer.
-    lab.lesson.update();
+    lab.feature(LessonFeed).update();
   };
-  const started = lab.start(lab.keeper.continue(kept, { ...options, images }), follow, kept.state);
+  const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
 }
 
@@ -64,7 +66,7 @@ export async function startAtTask(lab: Lab, lesson: Lesson, task: number, option
     for (let index = 0; index < task; index++) progress.skip(index);
     progress.startedAt = cluster.eventCount;
     changed = run.changedFiles;
-    lab.lesson.set(progress);
+    lab.feature(LessonFeed).set(progress);
   });
   return { ...state, files: changed };
 }

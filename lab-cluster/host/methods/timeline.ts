@@ -1,11 +1,14 @@
 // Returns the instants at which the stored state changed, for the timeline of the cluster view. With `since`, only later revisions.
 import { amount, optional } from './checks.ts';
+import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';
 
 export const timeline = defineMethod({
   name: 'timeline',
   params: { since: optional(amount) },
-  run({ cluster, time }, { since = 0 }) {
+  run(lab, { since = 0 }) {
+    const { cluster } = lab;
+    const time = lab.feature(TimeTravel);
     const { rewindFromUs, complete, keyframes } = time.reach;
     const { store } = cluster.parts;
     return {

@@ -1,4 +1,5 @@
 // Goes back to the instant before the learner's last change. Returns false if there is none.
+import { LessonFeed } from '../lesson-feed.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { lastChange } from '../../features/course/last-change.ts';
 import { replay } from '../../cluster/time/replay.ts';
@@ -10,9 +11,9 @@ export const undoInLesson = defineMethod({
   run(lab) {
     const { inputs, inputsEndUs } = lab.cluster;
     if (inputsEndUs !== undefined) throw new Error('the history of this cluster is too long for an undo: reset the lesson');
-    const change = lastChange(inputs, lab.lesson.progress.startedAt);
+    const change = lastChange(inputs, lab.feature(LessonFeed).progress.startedAt);
     if (change === undefined) return false;
-    const wasWaiting = lab.lesson.progress.waitsForAnswer;
+    const wasWaiting = lab.feature(LessonFeed).progress.waitsForAnswer;
     lab.replaceCluster(replay(createCluster, lab.options, inputs, { eventCount: change.eventCount }));
     if (wasWaiting) lab.pace.set({ paused: false });
     return true;

@@ -1,4 +1,5 @@
 // Ends a watch by its id.
+import { WatchFeed } from '../watch-feed.ts';
 import { whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -6,7 +7,7 @@ export const unwatch = defineMethod({
   name: 'unwatch',
   params: { watch: whole },
   run(lab, { watch }) {
-    lab.watches.close(watch);
+    lab.feature(WatchFeed).close(watch);
     return null;
   },
 });

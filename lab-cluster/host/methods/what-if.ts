@@ -2,10 +2,14 @@
 import { whatIf as tryOnCopy } from '../../features/course/what-if.ts';
 import { optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
+import { LessonFeed } from '../lesson-feed.ts';
 import { defineMethod } from './method.ts';
 
 export const whatIf = defineMethod({
   name: 'whatIf',
   params: { script: text, files: optional(files) },
-  run: ({ lesson: { progress }, options }, { script, files: own }) => tryOnCopy(progress, options, script, own ?? progress.lesson.files),
+  run(lab, { script, files: own }) {
+    const { progress } = lab.feature(LessonFeed);
+    return tryOnCopy(progress, lab.options, script, own ?? progress.lesson.files);
+  },
 });

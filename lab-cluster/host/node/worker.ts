@@ -12,9 +12,9 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
     const { serveDirectory } = await import('./https/serve-directory.ts');
     return serveDirectory(gateway, options);
   },
-  openKept: async (request, report) => {
-    const { openKeptFolder } = await import('./disk/saved-folder.ts');
-    return openKeptFolder(request, report);
+  openSaved: async (request, report) => {
+    const { openSavedFolder } = await import('./disk/saved-folder.ts');
+    return openSavedFolder(request, report);
   },
   callLoopback: async (request, signal) => (await import('./ports/loopback-call.ts')).callLoopback(request, signal),
   userFiles: () => import('./disk/session-file.ts'),

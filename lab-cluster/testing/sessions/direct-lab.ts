@@ -1,6 +1,6 @@
 // A lab in this thread, for programs that call its methods and also run its cluster themselves. It works in Node and in web workers.
 import { LabCalls } from '../../host/lab-calls.ts';
-import type { LabExtras } from '../../host/lab.ts';
+import type { LabExtras } from '../../host/lab-extras.ts';
 import { LabHost } from '../../host/lab-host.ts';
 import type { Platform } from '../../host/pace.ts';
 import type { LabState } from '../../host/protocol.ts';

@@ -1,6 +1,6 @@
 // A started lab into whose cluster tests type commands.
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
-import type { LabExtras } from '../../host/lab.ts';
+import type { LabExtras } from '../../host/lab-extras.ts';
 import type { BookmarkRow, LabOptions } from '../../host/protocol.ts';
 import { DirectLab } from './direct-lab.ts';
 

@@ -3,8 +3,8 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Bookmark } from '../../bookmarks.ts';
-import { type KeptCluster, readNotes } from '../../saved-notes.ts';
-import type { KeptPoint, KeptRecording } from '../../saved-past.ts';
+import { type NotedState, readNotes } from '../../saved-notes.ts';
+import type { SavedPoint, SavedRecording } from '../../saved-past.ts';
 import { type ClusterOptions, inputIn, parseTaggedJson } from '../../../index.ts';
 import { NewerFile, readIntactPart } from './read-state-file.ts';
 import { decodeLine } from './state-format.ts';
@@ -29,7 +29,7 @@ export interface BookmarkEntry {
   /** The files of the timelines in whose past it is. A replay uses the last one. */
   timelines: readonly string[];
   /** Absent: at the end of its timeline. */
-  point?: KeptPoint;
+  point?: SavedPoint;
 }
 
 export type BookmarkFacts = Pick<Bookmark, 'id' | 'name' | 'timeUs' | 'revision' | 'dateMs' | 'isFork' | 'isRestart'>;
@@ -50,7 +50,7 @@ export interface TimelineRecord {
   /** How many inputs the earlier lines have. */
   readonly after: number;
   readonly inputs: readonly unknown[];
-  readonly last: KeptRecording['last'];
+  readonly last: SavedRecording['last'];
 }
 
 /** Undefined if there is none yet. */
@@ -68,7 +68,7 @@ export function removeOwnFiles(dir: string): void {
 }
 
 /** Ignores an unfinished last line, as a crash leaves it. */
-export function readTimeline(file: string): Omit<KeptRecording, 'points'> {
+export function readTimeline(file: string): Omit<SavedRecording, 'points'> {
   const content = contentOf(file);
   const entries: unknown[] = [];
   let first: TimelineRecord | undefined;
@@ -85,13 +85,13 @@ export function readTimeline(file: string): Omit<KeptRecording, 'points'> {
   return { options: first.options, inputs: entries.map(inputIn), last: newest.last };
 }
 
-export function readStoredState(file: string): KeptCluster {
+export function readStoredState(file: string): NotedState {
   const { saved, isWhole } = readIntactPart(file, contentOf(file));
   if (saved === undefined || !isWhole) throw setAside(file);
-  return keptIn(file, saved);
+  return savedIn(file, saved);
 }
 
-export function keptIn(file: string, { state, nodes, ignored: _ignored, end: _end, ...options }: SavedCluster): KeptCluster {
+export function savedIn(file: string, { state, nodes, ignored: _ignored, end: _end, ...options }: SavedCluster): NotedState {
   const kept = readNotes(state, { workers: nodes, ...options });
   if (typeof kept === 'string') throw new NewerFile(file, kept);
   return kept;

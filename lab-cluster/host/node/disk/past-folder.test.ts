@@ -7,7 +7,7 @@ import { LabCalls } from '../../lab-calls.ts';
 import { LabHost } from '../../lab-host.ts';
 import { nodePlatform } from '../platform.ts';
 import { type ObjectList, RELEASE } from '../../../index.ts';
-import { openKeptFolder } from './saved-folder.ts';
+import { openSavedFolder } from './saved-folder.ts';
 import { INDEX_FILE, type PastIndex, readIndex } from './past-files.ts';
 import { encodeLine } from './state-format.ts';
 
@@ -20,7 +20,7 @@ let first = { hash: '', afterAUs: 0, revisionOfA: 0 };
 
 async function start(dir: string, { afresh = false, historyMegabytes = 256 } = {}) {
   const host = new LabHost((message) => void ('event' in message || calls.take(message)), nodePlatform, {
-    openKept: (request, report) => Promise.resolve(openKeptFolder(request, report)),
+    openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
   });
   const calls: LabCalls = new LabCalls((request) => void host.receive(request));
   const call: LabCalls['call'] = (method, params) => calls.call(method, params);
@@ -141,7 +141,7 @@ test('sets a damaged list aside, leaves a newer one as it is, and deletes the pa
   expect(lab.kept).toMatchObject({ pastProblem: expect.stringContaining('past.damaged-1') as string });
   expect([await lab.marks(), existsSync(path.join(damaged, 'past.damaged-1', INDEX_FILE))]).toEqual([['Before restart 1'], true]);
   writeFileSync(inPast(newer, INDEX_FILE), encodeLine('{"format":2}'));
-  const { result, file, past } = openKeptFolder({ dir: newer, holder: 'test', afresh: true }, expect.unreachable);
+  const { result, file, past } = openSavedFolder({ dir: newer, holder: 'test', afresh: true }, expect.unreachable);
   await file?.close();
   expect([result, past]).toMatchObject([{ pastProblem: expect.stringContaining('format 2') as string }, undefined]);
   expect(readdirSync(inPast(newer))).toEqual(readdirSync(inPast(original)));

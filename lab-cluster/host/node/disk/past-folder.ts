@@ -3,8 +3,8 @@ import { linkSync, rmSync } from 'node:fs';
 import { appendFile, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Bookmark, Bookmarks } from '../../bookmarks.ts';
-import { type KeptCluster, withOptions } from '../../saved-notes.ts';
-import type { KeptPast, KeptPoint, KeptRecording } from '../../saved-past.ts';
+import { type NotedState, withOptions } from '../../saved-notes.ts';
+import type { SavedPast, SavedPoint, SavedRecording } from '../../saved-past.ts';
 import { type Cluster, type ClusterOptions, RELEASE, type SavedState, stateAtRevision } from '../../../index.ts';
 import { makeFolder } from './make-folder.ts';
 import {
@@ -25,7 +25,7 @@ import { TimelineLog } from './timeline-log.ts';
 export interface PastFolderOptions {
   readonly index: PastIndex | undefined;
   /** The cluster that the next start continues. `file` has exactly its state, and is replaced rather than changed. */
-  readonly continued: { readonly kept: KeptCluster; readonly file?: string } | undefined;
+  readonly continued: { readonly kept: NotedState; readonly file?: string } | undefined;
   readonly isHeld: () => boolean;
   readonly report: (message: string) => void;
 }
@@ -33,7 +33,7 @@ export interface PastFolderOptions {
 /** Also with the smallest memory for the past, a few bookmarks are kept. */
 const MIN_BUDGET_BYTES = 4 * 1024 * 1024;
 
-export class PastFolder implements KeptPast {
+export class PastFolder implements SavedPast {
   readonly #dir: string;
   readonly #options: PastFolderOptions;
   readonly #entries = new Map<number, BookmarkEntry>();
@@ -124,7 +124,7 @@ export class PastFolder implements KeptPast {
     return this.#saving;
   }
 
-  readRecording(bookmark: number): KeptRecording {
+  readRecording(bookmark: number): SavedRecording {
     const name = this.#entries.get(bookmark)?.timelines.at(-1) ?? '';
     const timeline = this.#timelines.get(name);
     if (timeline === undefined) throw new Error('its inputs are not kept');
@@ -133,7 +133,7 @@ export class PastFolder implements KeptPast {
     const { options, inputs, last } = readTimeline(this.#pathOf(name));
     const resume = start === undefined ? undefined : readStoredState(this.#pathOf(start)).state;
     if (resume !== undefined && start !== undefined) this.#startFiles.set(resume, start);
-    const points = new Map<number, KeptPoint>();
+    const points = new Map<number, SavedPoint>();
     for (const { id } of this.#bookmarks?.all ?? []) {
       const entry = this.#entries.get(id);
       if (entry?.timelines.includes(name) !== true) continue;
@@ -143,7 +143,7 @@ export class PastFolder implements KeptPast {
     return { options: { ...options, ...(resume && { resume }) }, inputs, last, points };
   }
 
-  readState(bookmark: number): KeptCluster {
+  readState(bookmark: number): NotedState {
     return readStoredState(this.#pathOf(this.#entries.get(bookmark)?.state ?? ''));
   }
 
@@ -152,7 +152,7 @@ export class PastFolder implements KeptPast {
     return Math.max(MIN_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0));
   }
 
-  #markRestart({ state, options, calendarMs }: KeptCluster, file: string | undefined, timeline: string | undefined): void {
+  #markRestart({ state, options, calendarMs }: NotedState, file: string | undefined, timeline: string | undefined): void {
     const name = (file === undefined ? undefined : this.#link(file)) ?? this.#addState(withOptions(state, options));
     this.#startFiles.set(state, name);
     const id = Math.max(0, ...this.#entries.keys()) + 1;

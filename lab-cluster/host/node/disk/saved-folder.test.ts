@@ -9,7 +9,7 @@ import { nodePlatform } from '../platform.ts';
 import type { LabMessage } from '../../protocol.ts';
 import type { ObjectList } from '../../../index.ts';
 import { holdDirectory } from './directory-lock.ts';
-import { openKeptFolder } from './saved-folder.ts';
+import { openSavedFolder } from './saved-folder.ts';
 import { readStateFile } from './read-state-file.ts';
 import { encodeBatch, encodeHead } from './state-format.ts';
 
@@ -22,7 +22,7 @@ let saved = { timeUs: 0, dateMs: 0 };
 function worker() {
   const messages: LabMessage[] = [];
   const take = (message: LabMessage): void => ('event' in message ? void messages.push(message) : calls.take(message));
-  const host = new LabHost(take, nodePlatform, { openKept: (request, report) => Promise.resolve(openKeptFolder(request, report)) });
+  const host = new LabHost(take, nodePlatform, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
   const calls: LabCalls = new LabCalls((call) => void host.receive(call));
   const call: LabCalls['call'] = (method, params) => calls.call(method, params);
   const names = async (collection = CONFIG_MAPS): Promise<readonly string[]> =>
@@ -140,7 +140,7 @@ test.each([
 ])('keeps and names a file with %s', async (_, damage, isContinued) => {
   const dir = copyOf(original, (content) => damage(content.toString()));
   const content = readFileSync(fileIn(dir));
-  const { result, file, kept } = openKeptFolder({ dir, holder: 'test' }, expect.unreachable);
+  const { result, file, kept } = openSavedFolder({ dir, holder: 'test' }, expect.unreachable);
   await file?.close();
   const damagedFile = path.join(dir, 'state.damaged-1.jsonl');
   expect(result).toMatchObject({ outcome: 'kept', damagedFile });
@@ -158,7 +158,7 @@ test.each([
     ...encodeBatch({ ...about, files: { editor: JSON.stringify(notes) } }, []),
   ]);
   const dir = copyOf(original, () => content);
-  const { result } = openKeptFolder({ dir, holder: 'test', afresh: true }, expect.unreachable);
+  const { result } = openSavedFolder({ dir, holder: 'test', afresh: true }, expect.unreachable);
   expect(result).toEqual({ outcome: 'newer', problem: expect.stringContaining(what) as string });
   expect([readdirSync(dir), readFileSync(fileIn(dir))]).toEqual([['state.jsonl'], content]);
 });
@@ -166,7 +166,7 @@ test.each([
 test('does not use a folder that another window holds', () => {
   const dir = copyOf(original);
   const release = holdDirectory(dir, 'another window');
-  expect(openKeptFolder({ dir, holder: 'test' }, expect.unreachable).result.outcome).toBe('held');
+  expect(openSavedFolder({ dir, holder: 'test' }, expect.unreachable).result.outcome).toBe('held');
   release();
 });
 

@@ -1,11 +1,11 @@
 // Opens the folder in which the editor keeps a cluster. It sets a damaged file aside, and leaves that of a newer release as it is.
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import path from 'node:path';
-import type { KeepRequest, KeptFile, OpenKept } from '../../keeper.ts';
-import type { KeptCluster } from '../../saved-notes.ts';
+import type { KeepRequest, SavedFile, OpenSaved } from '../../saved-folder-types.ts';
+import type { NotedState } from '../../saved-notes.ts';
 import { STATE_FILE, writePrivate } from './data-directory.ts';
 import { DirectoryHeld, holdDirectory, isHeld } from './directory-lock.ts';
-import { keptIn, readIndex, removeOwnFiles } from './past-files.ts';
+import { savedIn, readIndex, removeOwnFiles } from './past-files.ts';
 import { PastFolder, type PastFolderOptions } from './past-folder.ts';
 import { NewerFile, readIntactPart } from './read-state-file.ts';
 import { damagedName } from './saved-warnings.ts';
@@ -17,20 +17,20 @@ const PAST_FOLDER = 'past';
 /** Interval for changes that no answer waits for, such as heartbeats. */
 const SAVE_EVERY_MS = 10_000;
 
-type Opened = Awaited<ReturnType<OpenKept>>;
+type Opened = Awaited<ReturnType<OpenSaved>>;
 
-export function openKeptFolder(request: KeepRequest, report: (message: string) => void): Opened {
+export function openSavedFolder(request: KeepRequest, report: (message: string) => void): Opened {
   let release = (): void => {};
   try {
     release = holdDirectory(request.dir, request.holder);
     const file = path.join(request.dir, STATE_FILE);
-    const { kept, damagedFile } = existsSync(file) ? readKept(file, request) : {};
+    const { kept, damagedFile } = existsSync(file) ? readSaved(file, request) : {};
     const continued = kept && { kept, ...(damagedFile === undefined && { file }) };
     const { past, ...problem } = openPast(request, { continued, report, isHeld: () => isHeld(request.dir, request.holder) });
     return {
       result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }), ...problem },
       ...(past && { past }),
-      file: createKeptFile(file, request, report, release),
+      file: createSavedFile(file, request, report, release),
       ...(kept && { kept }),
     };
   } catch (error) {
@@ -40,10 +40,10 @@ export function openKeptFolder(request: KeepRequest, report: (message: string) =
   }
 }
 
-function readKept(file: string, { afresh = false }: KeepRequest): { readonly kept?: KeptCluster; readonly damagedFile?: string } {
+function readSaved(file: string, { afresh = false }: KeepRequest): { readonly kept?: NotedState; readonly damagedFile?: string } {
   const content = readFileSync(file);
   const { saved, isWhole } = readIntactPart(file, content);
-  const kept = saved && keptIn(file, saved);
+  const kept = saved && savedIn(file, saved);
   const continued = kept !== undefined && !afresh;
   if (isWhole) {
     if (afresh) renameSync(file, path.join(path.dirname(file), EARLIER_FILE));
@@ -77,7 +77,7 @@ function openPast(
   }
 }
 
-function createKeptFile(file: string, { dir, holder }: KeepRequest, report: (message: string) => void, release: () => void): KeptFile {
+function createSavedFile(file: string, { dir, holder }: KeepRequest, report: (message: string) => void, release: () => void): SavedFile {
   const head = { seed: 1, nodes: 3 };
   const state = new StateFile(file, { ...head, isHeld: () => isHeld(dir, holder), report, saveEveryMs: SAVE_EVERY_MS });
   let closing: Promise<void> | undefined;

@@ -5,17 +5,21 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { LessonRun } from '../../../features/course/lesson-run.ts';
-import type { OpenKept } from '../../keeper.ts';
+import { features } from '../../feature-registry.ts';
+import { Keeper } from '../../keeper.ts';
+import { LessonFeed } from '../../lesson-feed.ts';
+import type { OpenSaved } from '../../saved-folder-types.ts';
+import { TimeTravel } from '../../time-travel.ts';
 import { Lab } from '../../lab.ts';
 import { startLesson } from '../../methods/start-lesson.ts';
 import { nodePlatform } from '../platform.ts';
-import { openKeptFolder } from './saved-folder.ts';
+import { openSavedFolder } from './saved-folder.ts';
 import { readFolder } from '../../../command/lesson-folder.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-lessons-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-const openKept: OpenKept = (request, report) => Promise.resolve(openKeptFolder(request, report));
+const openSaved: OpenSaved = (request, report) => Promise.resolve(openSavedFolder(request, report));
 const ignore = (): void => {};
 
 /** Starts a lesson. `reload` closes its window, and continues it in a new one. */
@@ -23,8 +27,8 @@ async function start(name: string) {
   const dir = mkdtempSync(path.join(root, 'window-'));
   const folder = readFolder(fileURLToPath(new URL(`../../../../walkthroughs/${name}`, import.meta.url))).files;
   const open = async (): Promise<Lab> => {
-    const lab = new Lab(ignore, nodePlatform, ignore, { openKept });
-    await lab.keeper.open({ dir, holder: 'test' });
+    const lab = new Lab({ post: ignore, platform: nodePlatform, callMethod: ignore, features, extras: { openSaved } });
+    await lab.feature(Keeper).open({ dir, holder: 'test' });
     await startLesson.run(lab, { folder });
     lab.pace.set({ paused: true });
     return lab;
@@ -32,10 +36,10 @@ async function start(name: string) {
   const window = {
     lab: await open(),
     get run() {
-      return new LessonRun(window.lab.lesson.progress, {});
+      return new LessonRun(window.lab.feature(LessonFeed).progress, {});
     },
     async reload() {
-      await window.lab.keeper.close();
+      await window.lab.feature(Keeper).close();
       window.lab = await open();
     },
   };
@@ -58,31 +62,35 @@ test.each([
   'drills/40-one-of-three-is-missing',
 ])('%s is solved, and not by itself, with a reload before each task', async (name) => {
   const window = await start(name);
-  const goalsOf = (task: number): unknown => window.lab.lesson.progress.state().tasks[task]?.goals.map(({ isMet }) => isMet);
-  for (const [index, { title }] of window.lab.lesson.progress.lesson.tasks.entries()) {
+  const goalsOf = (task: number): unknown =>
+    window.lab
+      .feature(LessonFeed)
+      .progress.state()
+      .tasks[task]?.goals.map(({ isMet }) => isMet);
+  for (const [index, { title }] of window.lab.feature(LessonFeed).progress.lesson.tasks.entries()) {
     const before = goalsOf(index);
     await window.reload();
     const { run } = window;
     run.type('sleep 11');
     expect([title, run.progress.current, goalsOf(index), run.solve()]).toEqual([title, index, before, undefined]);
   }
-  await window.lab.keeper.close();
+  await window.lab.feature(Keeper).close();
 });
 
 test('the lesson about time rewinds to before a reload, and has the versions of an object after another one', async () => {
   const window = await start('lessons/33-time');
   await window.reload();
-  await window.lab.time.rewind({ timeUs: 70_000_000 });
-  expect(window.lab.lesson.progress.current).toBe(1);
+  await window.lab.feature(TimeTravel).rewind({ timeUs: 70_000_000 });
+  expect(window.lab.feature(LessonFeed).progress.current).toBe(1);
   const versions = (): unknown =>
     window.lab.cluster.parts.store.versionsOf('configmaps/default/menu').map(({ timeUs, value }) => ({ timeUs, value }));
   const before = versions();
   await window.reload();
   expect(before).toHaveLength(3);
   expect(versions()).toEqual(before);
-  const { oldest, rewindFromUs } = window.lab.time.reach;
+  const { oldest, rewindFromUs } = window.lab.feature(TimeTravel).reach;
   expect(oldest.timeUs).toBe(rewindFromUs);
-  await window.lab.keeper.close();
+  await window.lab.feature(Keeper).close();
 });
 
 test('a fault counts as repaired after a reload, and pulled images start while the registry is down', async () => {
@@ -91,9 +99,9 @@ test('a fault counts as repaired after a reload, and pulled images start while t
   await window.reload();
   expect(window.run.type('sleep 20; kubectl exec old -- echo runs').output).toBe('runs\n');
   window.run.type('kubelab fault repair stop-registry');
-  expect(window.lab.lesson.progress.current).toBe(4);
+  expect(window.lab.feature(LessonFeed).progress.current).toBe(4);
   await window.reload();
   window.run.finish(4);
-  expect(window.lab.lesson.progress.current).toBe(5);
-  await window.lab.keeper.close();
+  expect(window.lab.feature(LessonFeed).progress.current).toBe(5);
+  await window.lab.feature(Keeper).close();
 });

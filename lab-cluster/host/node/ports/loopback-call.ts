@@ -5,7 +5,7 @@ import { isIP, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { gunzipSync } from 'node:zlib';
-import type { CallLoopback, LoopbackAnswer } from '../../computer-caller.ts';
+import type { CallLoopback, LoopbackAnswer } from '../../loopback-types.ts';
 import { type DialRequest, hostWithPort, isComputer, MAX_ANSWER_BYTES, TIMED_OUT, TOO_LARGE } from '../../../index.ts';
 import { certificateProblem, connectionProblem } from './loopback-problems.ts';
 

@@ -1,0 +1,31 @@
+// Lists the features of the lab. Each hook is called in this order.
+import { Bookmarks } from './bookmarks.ts';
+import { ComputerCaller } from './computer-caller.ts';
+import { Debugger } from './debugger.ts';
+import { HttpsServing } from './https-serving.ts';
+import { Keeper } from './keeper.ts';
+import type { FeatureClass } from './lab.ts';
+import { LessonFeed } from './lesson-feed.ts';
+import { LocalPorts } from './local-ports.ts';
+import { PacketFeed } from './packet-feed.ts';
+import { PictureFeed } from './picture-feed.ts';
+import { SessionFeed } from './session-feed.ts';
+import { TerminalFeed } from './terminal-feed.ts';
+import { TimeTravel } from './time-travel.ts';
+import { WatchFeed } from './watch-feed.ts';
+
+export const features: readonly FeatureClass[] = [
+  HttpsServing,
+  LessonFeed,
+  Bookmarks,
+  TimeTravel,
+  Keeper,
+  PacketFeed,
+  ComputerCaller,
+  Debugger,
+  WatchFeed,
+  PictureFeed,
+  SessionFeed,
+  LocalPorts,
+  TerminalFeed,
+];

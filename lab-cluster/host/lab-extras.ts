@@ -1,0 +1,34 @@
+// What a lab gets from the program that hosts it. A browser, the editor and the command each have some of it.
+import type { Cluster, ClusterOptions, SavedState } from '../index.ts';
+import type { ListenLocally, Serve } from './gateway.ts';
+import type { CallLoopback } from './loopback-types.ts';
+import type { OpenSaved } from './saved-folder-types.ts';
+import type { Saver } from './saver.ts';
+import type { UserFiles } from './user-files.ts';
+
+export interface LabExtras {
+  /** Starts an HTTPS server. Absent in browsers. */
+  readonly serve?: Serve;
+  /** Listens on a port of this computer. Absent in browsers. */
+  readonly listen?: ListenLocally;
+  /** Calls webhooks and aggregated servers on this computer. Absent in browsers. */
+  readonly callLoopback?: CallLoopback;
+  /** Ports of this computer that a cluster may call although it has objects from a session file, lesson or import. */
+  readonly allowedPorts?: readonly number[];
+  /** Creates the secret for the keys of a new cluster. Every host with `serve` or `callLoopback` needs it. */
+  readonly createSecret?: () => string;
+  /** A saved cluster, which the first start continues. */
+  readonly resume?: SavedState;
+  /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
+  readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
+  /** What runs in containers, for tests of sessions. */
+  readonly processes?: ClusterOptions['processes'];
+  /** Saves the cluster to disk. Absent if it is not saved. */
+  readonly saver?: Saver;
+  /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */
+  readonly openSaved?: OpenSaved;
+  /** Absent in browsers, and in the command, which reads its files itself. */
+  readonly userFiles?: () => Promise<UserFiles>;
+  /** Called with each new cluster, also after a rewind, before it continues to run. */
+  readonly onCluster?: (cluster: Cluster, options: ClusterOptions) => void;
+}

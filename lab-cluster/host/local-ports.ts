@@ -1,0 +1,40 @@
+// Whether a lab may open ports of this computer, and the ports that it has open for Services.
+import type { Cluster } from '../index.ts';
+import type { ListenLocally } from './gateway.ts';
+import type { LabFeature } from './lab-feature.ts';
+import type { Lab } from './lab.ts';
+import { ServicePorts } from './service-ports.ts';
+
+export class LocalPorts implements LabFeature {
+  /** The names of the editor's proxy, under which browsers may use the ports. */
+  readonly browserHosts = new Set<string>();
+  readonly #lab: Lab;
+  #open: { readonly listen: ListenLocally; readonly services: ServicePorts } | undefined;
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  /** Undefined while the lab must not or cannot open ports. */
+  get open(): { readonly listen: ListenLocally; readonly services: ServicePorts } | undefined {
+    return this.#open;
+  }
+
+  /** Makes the cluster's Services available on ports of this computer, or ends that. */
+  reachServices(on: boolean): void {
+    this.#open?.services.close();
+    this.#open = undefined;
+    const { extras, gateway, post, platform } = this.#lab;
+    const listenLocally = extras.listen;
+    if (!on || listenLocally === undefined) return;
+    const listen: ListenLocally = (options) => listenLocally({ ...options, hosts: this.browserHosts });
+    this.#open = {
+      listen,
+      services: new ServicePorts({ listen, visit: (visit, receiver) => gateway.visit(visit, receiver), post, platform }),
+    };
+  }
+
+  afterChange(cluster: Cluster): void {
+    this.#open?.services.update(cluster);
+  }
+}
