@@ -127,8 +127,13 @@ function isLinkLocalMulticast({ address }: CelIp): boolean {
     : bytes[0] === 0xff && ((bytes[1] ?? 0) & 15) === 2;
 }
 
-function isGlobalUnicast({ address }: CelIp): boolean {
-  return !['unspecified', 'loopback', 'linkLocal', 'multicast', 'broadcast'].includes(address.range());
+/** Only the address of zeros. The library would count all of 0.0.0.0/8. */
+function isUnspecified({ address }: CelIp): boolean {
+  return address.toByteArray().every((byte) => byte === 0);
+}
+
+function isGlobalUnicast(ip: CelIp): boolean {
+  return !isUnspecified(ip) && !['loopback', 'linkLocal', 'multicast', 'broadcast'].includes(ip.address.range());
 }
 
 function contains({ address, bits }: CelCidr, other: Address): boolean {
@@ -171,7 +176,7 @@ const ADDRESS_FUNCTIONS: readonly Overload[] = [
   ),
   overload(`string(${IP}): string`, ({ address }: CelIp) => addressText(address)),
   overload(`(${IP}).family(): int`, ({ address }: CelIp) => (address.kind() === 'ipv4' ? 4n : 6n)),
-  overload(`(${IP}).isUnspecified(): bool`, inRange('unspecified')),
+  overload(`(${IP}).isUnspecified(): bool`, isUnspecified),
   overload(`(${IP}).isLoopback(): bool`, inRange('loopback')),
   overload(`(${IP}).isLinkLocalMulticast(): bool`, isLinkLocalMulticast),
   overload(`(${IP}).isLinkLocalUnicast(): bool`, inRange('linkLocal')),

@@ -50,7 +50,7 @@ export function parseTimestamp(text: string): Value | undefined {
   if (match === null) return undefined;
   const [, year, month, day, hour, minute, second, fraction = '', zone = 'Z'] = match;
   const parts = [year, month, day, hour, minute, second].map(Number) as [number, number, number, number, number, number];
-  const millis = Date.UTC(parts[0], parts[1] - 1, ...(parts.slice(2) as [number, number, number, number]));
+  const millis = midnightMs(parts[0], parts[1] - 1, parts[2]) + Date.UTC(1970, 0, 1, parts[3], parts[4], parts[5]);
   const read = new Date(millis);
   // Date accepts the 30th of February and returns a day in March.
   if (read.getUTCDate() !== parts[2] || read.getUTCMonth() !== parts[1] - 1 || parts[3] > 23 || parts[4] > 59 || parts[5] > 59)
@@ -59,6 +59,11 @@ export function parseTimestamp(text: string): Value | undefined {
   if (offset === undefined) return undefined;
   const seconds = BigInt(millis / 1000 - offset * 60);
   return timestampOf(seconds * NANOS + BigInt(fraction.slice(0, 9).padEnd(9, '0')), offset);
+}
+
+/** Date.UTC would read the years 0 to 99 as 1900 to 1999. */
+function midnightMs(year: number, month: number, day: number): number {
+  return new Date(0).setUTCFullYear(year, month, day);
 }
 
 function offsetMinutes(zone: string): number | undefined {
@@ -81,7 +86,7 @@ export function timestampText({ nanos, offsetMinutes: offset }: CelTimestamp): s
 const PARTS: Readonly<Record<string, (date: Date) => number>> = {
   getFullYear: (date) => date.getUTCFullYear(),
   getMonth: (date) => date.getUTCMonth(),
-  getDayOfYear: (date) => Math.floor((date.getTime() - Date.UTC(date.getUTCFullYear(), 0, 1)) / 86_400_000),
+  getDayOfYear: (date) => Math.floor((date.getTime() - midnightMs(date.getUTCFullYear(), 0, 1)) / 86_400_000),
   getDayOfMonth: (date) => date.getUTCDate() - 1,
   getDate: (date) => date.getUTCDate(),
   getDayOfWeek: (date) => date.getUTCDay(),
