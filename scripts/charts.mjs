@@ -16,6 +16,7 @@ const USAGE = 'Usage: npm run charts -- FOLDER [--helm PROGRAM,PROGRAM] [--kubec
 /** Virtual seconds per real second, so that the delays of probes pass quickly. */
 const SPEED = 10;
 
+/** @type {(value: string) => { type: 'string', default: string }} */
 const text = (value) => ({ type: 'string', default: value });
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,

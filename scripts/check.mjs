@@ -12,8 +12,17 @@ const memory = (project) => [
   path.join(root, 'out/types', `${project.replaceAll('/', '-')}.tsbuildinfo`),
 ];
 
-/** Each folder is a separate TypeScript project, because each may use different globals. */
-const projects = ['lab-cluster', 'lab-cluster/host', 'lab-cluster/command', 'extension', 'extension/test', 'webview', 'scripts'];
+/** Each folder is a separate TypeScript project, because each may use different globals. The last one has the scripts in JavaScript. */
+const projects = [
+  'lab-cluster',
+  'lab-cluster/host',
+  'lab-cluster/command',
+  'extension',
+  'extension/test',
+  'webview',
+  'scripts',
+  'scripts/lib',
+];
 
 const checks = [
   ...projects.map((project) => ({

@@ -10,6 +10,7 @@ const SEEDS = [1, 2026];
 const outDir = path.join(root, 'out/determinism');
 mkdirSync(outDir, { recursive: true });
 
+/** @type {import('esbuild').BuildOptions} */
 const shared = { bundle: true, target: 'es2023', logLevel: 'error' };
 await build({
   ...shared,

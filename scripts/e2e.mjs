@@ -90,7 +90,7 @@ function splitOnce(text) {
 
 /** Runs the steps that `file` exports as `name`. If a step fails, the remaining steps count as failed. */
 async function runInNewWindow(file, name) {
-  const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)));
+  const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)).href);
   await mkdir(screenshots, { recursive: true });
   await withVscode({}, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
@@ -100,7 +100,7 @@ async function runInNewWindow(file, name) {
 
 /** A failed lesson does not stop the next one. */
 async function solveLessons() {
-  const { solving } = await import(pathToFileURL(await bundleForNode('extension/test/drive/solving.ts')));
+  const { solving } = await import(pathToFileURL(await bundleForNode('extension/test/drive/solving.ts')).href);
   await mkdir(screenshots, { recursive: true });
   await withVscode({}, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
@@ -113,7 +113,7 @@ async function solveLessons() {
 
 /** Runs VS Code in Restricted Mode, without its dialog at the start. */
 async function runInUntrustedFolder() {
-  const { untrustedFolder } = await import(pathToFileURL(await bundleForNode('extension/test/drive/restricted.ts')));
+  const { untrustedFolder } = await import(pathToFileURL(await bundleForNode('extension/test/drive/restricted.ts')).href);
   await mkdir(screenshots, { recursive: true });
   const settings = {
     'security.workspace.trust.enabled': true,

@@ -19,7 +19,7 @@ process.emit('SIGTERM', 'SIGTERM');
 function runUntil(text, args) {
   return new Promise((resolve) => {
     process.stdout.write = (chunk) => {
-      if (chunk.includes(text)) resolve();
+      if (chunk.includes(text)) resolve(undefined);
       return true;
     };
     process.argv = [process.execPath, program, ...args];

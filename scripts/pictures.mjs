@@ -48,7 +48,7 @@ function preferFonts() {
 }
 
 async function takeScreenshots() {
-  const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')));
+  const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')).href);
   // Coloured edges of letters would use up the palette.
   const browser = await launchBrowser(await ensureChromium(say), ['--disable-lcd-text', '--font-render-hinting=none']);
   await withVscode({ settings }, async ({ folder, server }) => {

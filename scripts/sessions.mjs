@@ -19,9 +19,10 @@ and compares the hash and all stored objects with the recording.
   --node FILE    replay with this Node program, too. You can repeat the flag
   --no-browser   leave out the web worker`;
 
-const [text, flag] = [{ type: 'string' }, { type: 'boolean' }];
-const options = { count: text, rewinds: text, node: { ...text, multiple: true }, 'no-browser': flag, help: flag };
-const { values } = parseArgs({ options });
+const [text, flag] = /** @type {const} */ ([{ type: 'string' }, { type: 'boolean' }]);
+const { values } = parseArgs({
+  options: { count: text, rewinds: text, node: { ...text, multiple: true }, 'no-browser': flag, help: flag },
+});
 const count = Number(values.count ?? 100);
 const rewinds = Number(values.rewinds ?? 2 * count);
 if (values.help || !Number.isInteger(count) || count < 1 || !Number.isInteger(rewinds) || rewinds < 0) {
@@ -38,6 +39,7 @@ rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 const [program, worker] = [path.join(folder, 'node.cjs'), path.join(folder, 'worker.js')];
 const source = (name) => [path.join(root, 'lab-cluster/testing/sessions', name)];
+/** @type {import('esbuild').BuildOptions} */
 const shared = { bundle: true, target: 'es2023', logLevel: 'error' };
 await build({ ...shared, platform: 'node', entryPoints: source('sessions.node.ts'), outfile: program });
 await build({ ...shared, platform: 'browser', entryPoints: source('sessions.worker.ts'), outfile: worker });

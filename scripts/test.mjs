@@ -11,6 +11,8 @@ import { createReport, readCounts } from './lib/report.mjs';
 const started = performance.now();
 const say = (line) => console.log(line);
 const times = [];
+/** The output comes at the end of the phase, so that it does not mix with that of the other lane. */
+const IN_A_LANE = { show: false };
 const report = createReport();
 const env = { ...process.env };
 const hasRest = process.argv.includes('--all');
@@ -33,18 +35,28 @@ async function runQuickTests() {
 async function runRest() {
   const built = await script('build', ['build.mjs', '--sizes']);
   await script('slow tests', ['unit.mjs', '--slow']);
-  await script('kubectl', ['kubectl.mjs']);
-  await script('long simulations', ['soak.mjs', '--slice']);
   if (!built) return;
-  await script('kills', ['kills.mjs', '--slice']);
-  await script('Windows', ['windows.mjs', '--built']);
+  // Before the two lanes, because Debian's installer runs only once at a time, and Wine needs it too.
   const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
   const hasOnlyDesktop = codeServerObstacle() !== '' && desktopCommand() !== '';
   const noVscode = hasOnlyDesktop ? '' : noBrowser || (await timed('VS Code', () => problemOf(() => installCodeServer(say))));
-  await scriptUnless(noBrowser, 'determinism', ['determinism.mjs']);
-  await scriptUnless(noBrowser, 'cluster view', ['view.mjs']);
-  const packaged = await script('package', ['package.mjs', '--built', '--check']);
+  // Each of these phases uses about one processor.
+  const [packaged] = await Promise.all([runWithoutBrowser(), runInBrowser(noBrowser)]);
   if (packaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged']);
+}
+
+/** Returns whether the extension is packaged. */
+async function runWithoutBrowser() {
+  await script('kubectl', ['kubectl.mjs'], IN_A_LANE);
+  await script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE);
+  await script('kills', ['kills.mjs', '--slice'], IN_A_LANE);
+  await script('Windows', ['windows.mjs', '--built'], IN_A_LANE);
+  return script('package', ['package.mjs', '--built', '--check'], IN_A_LANE);
+}
+
+async function runInBrowser(obstacle) {
+  await scriptUnless(obstacle, 'determinism', ['determinism.mjs'], IN_A_LANE);
+  await scriptUnless(obstacle, 'cluster view', ['view.mjs'], IN_A_LANE);
 }
 
 async function timed(name, act) {
@@ -56,15 +68,16 @@ async function timed(name, act) {
 }
 
 /** Runs a script as a phase and adds its counts. Returns whether it succeeded. */
-async function script(name, args) {
-  const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show: true, env }));
+async function script(name, args, { show } = { show: true }) {
+  const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show, env }));
+  if (!show) say(`\n── ${name} has ended\n${result.output}`);
   report.add(readCounts(result.output, result.code));
   return result.code === 0;
 }
 
 /** A phase that cannot run counts as one skipped test. In CI it is a failure. */
-async function scriptUnless(obstacle, name, args) {
-  if (obstacle === '') await script(name, args);
+async function scriptUnless(obstacle, name, args, options) {
+  if (obstacle === '') await script(name, args, options);
   else if (process.env.CI === 'true') report.fail(name, obstacle);
   else report.skip(name, `the whole phase “${name}”. ${obstacle.split('\n')[0]}`);
 }

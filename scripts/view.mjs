@@ -27,8 +27,10 @@ const report = createReport();
 await mustRun(process.execPath, ['scripts/generate.mjs']);
 const site = await servePage(folder, await ensureChromium(console.log));
 try {
-  for (const [index, { name, hash, prepare }] of states.entries()) {
-    await test(`the state "${name}" is accessible in four themes and four sizes`, hash, (page) => audit(page, name, index, prepare));
+  for (const [index, { name, hash, ...state }] of states.entries()) {
+    await test(`the state "${name}" is accessible in four themes and four sizes`, hash, (page) =>
+      audit(page, name, index, 'prepare' in state ? state.prepare : undefined),
+    );
   }
   for (const { name, hash, use } of uses) await test(name, hash, use);
 } finally {
@@ -53,7 +55,10 @@ async function audit(page, name, turn, prepare) {
     const panel = panels[(index + turn) % panels.length];
     await page.setViewportSize(panel);
     await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
-    await page.waitForFunction((width) => document.querySelector('.panel')?.offsetWidth === width, panel.width);
+    await page.waitForFunction(
+      (width) => /** @type {HTMLElement} */ (document.querySelector('.panel'))?.offsetWidth === width,
+      panel.width,
+    );
     await prepare?.(page);
     await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
     const { texts, targets } = await page.evaluate(sizesOnPage);

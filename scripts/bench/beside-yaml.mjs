@@ -11,7 +11,7 @@ const manifestCount = 200;
 /** `openApiFile`: the output of `kubectl get --raw /openapi/v2`. */
 export async function compareWithLanguageServer(folder, openApiFile) {
   const program = await bundleForNode('lab-cluster/testing/beside-yaml/compare.node.ts');
-  const { OpenApi, manifestsIn, ourEditor, examine } = await import(pathToFileURL(program));
+  const { OpenApi, manifestsIn, ourEditor, examine } = await import(pathToFileURL(program).href);
   const api = new OpenApi(await readFile(openApiFile, 'utf8'));
   const manifests = manifestsIn(folder, api, manifestCount);
   const results = path.join(out, 'beside-yaml');

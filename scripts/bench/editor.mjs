@@ -20,7 +20,7 @@ export async function measureEditor({ quick, say }) {
   await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
   const program = await ensureLanguageServer(say);
   const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-editor-'));
-  const load = async (entry) => import(pathToFileURL(await bundleForNode(entry)));
+  const load = async (entry) => import(pathToFileURL(await bundleForNode(entry)).href);
   const { strictSchema } = await load('lab-cluster/testing/bench/strict-schema.ts');
   const schemaFile = path.join(folder, 'all.json');
   await writeFile(schemaFile, JSON.stringify(strictSchema()));

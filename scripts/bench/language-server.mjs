@@ -62,7 +62,7 @@ export function startLanguageServer(program, schemas) {
     request,
     notify: (method, params) => send({ method, params }),
     /** Waits for diagnostics of a file that satisfy `condition`. */
-    diagnostics: (uri, condition = () => true) =>
+    diagnostics: (uri, condition = (_diagnostics) => true) =>
       new Promise((resolve) => {
         waiting.set(uri, (diagnostics) => {
           if (condition(diagnostics)) resolve(diagnostics);

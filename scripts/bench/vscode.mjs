@@ -21,7 +21,7 @@ export async function measureVscode({ quick, say }) {
   await installCodeServer(say);
   await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
   const browser = await launchBrowser(await ensureChromium(say));
-  const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')));
+  const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   try {
     const rows = [];
     for (const measure of [measureView, measureBlocking, measureActivation])

@@ -30,6 +30,7 @@ export async function bundleForNode(entry, checkout = root) {
 /** Bundles a program that runs inside the extension host. */
 export async function bundleForHost(entry) {
   const outfile = path.join(dist, entry.replace(/\.ts$/, '.cjs'));
+  /** @type {import('esbuild').BuildOptions} */
   const options = { absWorkingDir: root, entryPoints: [entry], outfile, bundle: true, logLevel: 'warning' };
   await build({ ...options, platform: 'node', target: 'node20', format: 'cjs', external: ['vscode'] });
   return outfile;

@@ -12,7 +12,7 @@ const folders = ['lab-cluster', 'extension', 'webview', 'walkthroughs', 'scripts
 /** Returns the test files whose path contains one of `words`, or all. */
 export function testFiles(words) {
   const files = folders.flatMap((folder) =>
-    readdirSync(path.join(root, folder), { recursive: true })
+    readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.test.ts') && !file.includes('node_modules'))
       .map((file) => path.posix.join(folder, file.replaceAll(path.sep, '/'))),
   );

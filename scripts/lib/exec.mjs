@@ -25,16 +25,26 @@ export function run(command, args, { cwd = root, env = process.env, show = false
   });
 }
 
-/** Runs a program that must succeed, with up to `attempts` attempts. Otherwise throws an error with its output. */
+/**
+ * Runs a program that must succeed, with up to `attempts` attempts. Otherwise throws an error with its output.
+ * @param {string | { script: string }} command
+ * @param {readonly string[]} args
+ * @param {Parameters<typeof run>[2] & { attempts?: number }} [options]
+ */
 export async function mustRun(command, args, { attempts = 1, ...options } = {}) {
   const result = await run(command, args, options);
   if (result.code !== 0 && attempts > 1) return mustRun(command, args, { attempts: attempts - 1, ...options });
   if (result.code !== 0)
-    throw new Error(`${command.script ?? command} ${args.join(' ')} ended with ${result.code}\n${result.output.slice(-4000)}`);
+    throw new Error(
+      `${typeof command === 'string' ? command : command.script} ${args.join(' ')} ended with ${result.code}\n${result.output.slice(-4000)}`,
+    );
   return result;
 }
 
-/** Returns the environment without variables of an outer npm, VS Code or code-server, which would change the programs started here. */
+/**
+ * Returns the environment without variables of an outer npm, VS Code or code-server, which would change the programs started here.
+ * @returns {NodeJS.ProcessEnv}
+ */
 export function cleanEnv(extra = {}) {
   const env = { ...process.env };
   for (const name of Object.keys(env)) {

@@ -27,7 +27,11 @@ export function launchBrowser(executablePath, flags = []) {
  * Opens `folder` in a new window and waits until it is ready. Calls `before(page)` before the page loads.
  * `problems` in the result receives the errors in the window's console.
  */
-export async function openWorkbench(browser, server, { folder, payload = [], viewport = { width: 1400, height: 900 }, before } = {}) {
+export async function openWorkbench(
+  browser,
+  server,
+  { folder, payload = [], viewport = { width: 1400, height: 900 }, before = undefined },
+) {
   const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
   context.setDefaultTimeout(timeoutMs);
   const page = await context.newPage();

@@ -20,7 +20,7 @@ export function sizesOnPage() {
     .map((element) => ({ name: nameOf(element), size: Number.parseFloat(getComputedStyle(element.assignedSlot ?? element).fontSize) }));
   const targets = [...document.querySelectorAll('button, input, summary, vscode-button, vscode-radio, vscode-dropdown, [role=slider]')]
     .filter(isShown)
-    .map((element) => ({ name: nameOf(element), width: element.offsetWidth, height: element.offsetHeight }));
+    .map((/** @type {HTMLElement} */ element) => ({ name: nameOf(element), width: element.offsetWidth, height: element.offsetHeight }));
   return { texts, targets };
 }
 

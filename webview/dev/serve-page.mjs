@@ -13,6 +13,7 @@ const types = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/
 export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium') {
   const work = path.join(out, 'page');
   mkdirSync(work, { recursive: true });
+  /** @type {import('esbuild').BuildOptions} */
   const options = { bundle: true, target: 'es2022', logLevel: 'error' };
   await build({ ...options, entryPoints: [path.join(here, 'dev.ts')], format: 'esm', outdir: work });
   const lab = path.join(here, '../../lab-cluster/host/web.ts');
@@ -27,7 +28,8 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
       response.writeHead(name === 'favicon.ico' ? 204 : 404).end();
     }
   });
-  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--font-render-hinting=none'] });
   return {
     /** `hash` selects the state (dev.ts). `errors` collects the errors of the page. */
@@ -37,7 +39,7 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
       const errors = [];
       page.on('pageerror', (error) => errors.push(String(error)));
       page.on('console', (message) => ['error', 'warning'].includes(message.type()) && errors.push(message.text()));
-      await page.goto(`http://127.0.0.1:${server.address().port}/dev.html#${hash}`);
+      await page.goto(`http://127.0.0.1:${port}/dev.html#${hash}`);
       await page.waitForFunction(() => globalThis.view !== undefined);
       return { page, errors };
     },
