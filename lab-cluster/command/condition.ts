@@ -1,4 +1,5 @@
 // The conditions of `--until`. Where possible, they use the words of `kubectl wait`.
+import { type DurationDialect, parseDurationIn } from '../base/text/duration.ts';
 import { kindNamed } from '../features/cluster-commands/targets.ts';
 import { type Cluster, type Condition, type KubeObject, workloadCounts } from '../index.ts';
 
@@ -11,13 +12,13 @@ export interface Until {
   isMet(cluster: Cluster): boolean;
 }
 
+const DURATION: DurationDialect = { units: ['s', 'm', 'h'], resultUnit: 's', number: /^\d+$/ };
 const MAX_SECONDS = 24 * 3600;
 
 /** Parses a condition, or returns a sentence about the error in it. */
 export function parseCondition(text: string): Until | string {
-  const duration = /^(\d+)(s|m|h)$/.exec(text);
-  if (duration !== null) {
-    const seconds = Number(duration[1]) * { s: 1, m: 60, h: 3600 }[duration[2] as 's' | 'm' | 'h'];
+  const seconds = parseDurationIn(text, DURATION);
+  if (seconds !== undefined) {
     if (seconds > MAX_SECONDS) return `"${text}" is too long: at most 24h`;
     let endUs: number | undefined;
     return {

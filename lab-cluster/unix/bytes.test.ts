@@ -1,6 +1,7 @@
 // Compares the conversion of text with that of Node.
 import { expect, test } from 'vitest';
-import { fromByteArray, toByteArray, toBytes, toText } from './bytes.ts';
+import { fromByteArray, toByteArray } from '../base/text/byte-text.ts';
+import { toBytes, toText } from './bytes.ts';
 
 const samples = ['', 'plain', 'Grüße', '日本語 🚀', 'lone \ud800 surrogate', '\0\x7f\u0080\u07ff\u0800\uffff\u{10000}\u{10ffff}'];
 

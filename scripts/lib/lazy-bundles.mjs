@@ -4,7 +4,7 @@ import { accessSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
 
-const UNIX_PROGRAMS = 'unix/(archive|compress|digest|servers|shell|text|tools)';
+const UNIX_PROGRAMS = 'unix/(archive|compress|servers|shell|text|tools)';
 
 export const lazyBundles = [
   lazyBundle({

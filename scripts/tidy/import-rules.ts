@@ -16,7 +16,7 @@ export interface ImportRule {
 const lab = (...paths: readonly string[]): readonly string[] => paths.map((path) => `lab-cluster/${path}`);
 
 /** Packages that need nothing of Node or a browser. */
-const pure = ['yaml', 'sorted-btree', 'pure-rand', 'rfc6902', 'ipaddr.js', 're2js'];
+const pure = ['yaml', 'sorted-btree', 'pure-rand', 'rfc6902', 're2js'];
 
 /** A component reaches the others through the API server, with the client. */
 const component = (...more: readonly string[]): ImportRule => ({ ours: lab('base', 'api', 'components/client', ...more), packages: pure });
@@ -29,6 +29,7 @@ const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
 /** The most specific entry applies. */
 export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/base': { ours: [], packages: pure },
+  'lab-cluster/base/text': { ours: [], packages: ['@noble/hashes'] },
 
   // What runs in containers knows nothing of Kubernetes. Only the shell uses the parser.
   'lab-cluster/unix': { ours: lab('base'), packages: pure },

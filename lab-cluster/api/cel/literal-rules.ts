@@ -1,14 +1,14 @@
 // Finds invalid constants at compile time. Models those validators of cel-go's cel/validator.go that upstream uses.
 import type { Checked } from './checker.ts';
 import { formatIssue } from './functions/string-format.ts';
-import { parseDuration, parseTimestamp } from './functions/time.ts';
+import { celDurationOf, parseTimestamp } from './functions/time.ts';
 import { goRegex } from './regex.ts';
 import { type Call, type CelIssue, type Expr, type ListItem, partsOf } from './syntax.ts';
 import { type CelType, DYN, insideOptional, sameType, typeText } from './types.ts';
 import { CelError, type Value } from './values.ts';
 
 const RULES: Readonly<Record<string, (text: string) => boolean>> = {
-  duration: (text) => isGood(parseDuration(text)),
+  duration: (text) => isGood(celDurationOf(text)),
   timestamp: (text) => isGood(parseTimestamp(text)),
   matches: (text) => typeof goRegex(text) !== 'string',
 };

@@ -1,16 +1,14 @@
 // Converts IPv4 addresses and ranges to numbers and compares them, for routing and packet rules. It allocates no addresses.
+import { parseIpv4 } from '../text/ip.ts';
 
 /** `10.0.0.11` as an unsigned 32-bit number; undefined when it is not an IPv4 address. */
-function parseAddress(text: string): number | undefined {
-  const parts = text.split('.');
-  if (parts.length !== 4) return undefined;
-  let value = 0;
-  for (const part of parts) {
-    const byte = Number(part);
-    if (part === '' || !Number.isInteger(byte) || byte < 0 || byte > 255) return undefined;
-    value = value * 256 + byte;
-  }
-  return value;
+export function parseAddress(text: string): number | undefined {
+  const bytes = parseIpv4(text);
+  return bytes === undefined ? undefined : addressNumber(bytes);
+}
+
+export function addressNumber(bytes: readonly number[]): number {
+  return bytes.reduce((sum, byte) => sum * 256 + byte, 0);
 }
 
 export function formatAddress(value: number): string {

@@ -1,4 +1,5 @@
 // The kernel's load balancer IPVS: virtual servers with real servers, how it chooses one, and its text as `ipvsadm -Ln` prints it.
+import { parseAddress } from './address.ts';
 import { type Machine, slot } from './machine.ts';
 import type { Packet } from './netfilter-walk.ts';
 import type { IpvsTable, RealServer, VirtualServer } from './virtual-server.ts';
@@ -49,8 +50,7 @@ function draw({ scheduler, address }: VirtualServer, client: string, memory: Mem
 
 /** The kernel's multiplicative hash of an address, to one of 256 buckets. */
 function hashOf(address: string): number {
-  const number = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  return Math.imul(number, 0x61c88647) >>> 24;
+  return Math.imul(parseAddress(address) ?? 0, 0x61c88647) >>> 24;
 }
 
 /** `address`: that of the machine. */

@@ -1,48 +1,58 @@
 // Encodes and decodes base64 in plain ECMAScript, because the lab has neither btoa nor Buffer.
+import { fromByteArray, toByteArray } from './byte-text.ts';
 import { utf8Bytes } from './utf8.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+/** The place in the alphabet, by the code of a character. */
+const VALUES = Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
+const PADDING = 0x3d;
 const SHAPE = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
+/** Encodes the UTF-8 of a text. */
 export function encodeBase64(text: string): string {
   return base64Of(utf8Bytes(text));
 }
 
+/** Encodes a text that has one character for each byte. */
+export function base64OfLatin(text: string): string {
+  return base64Of(toByteArray(text));
+}
+
 export function base64Of(octets: Uint8Array | readonly number[]): string {
-  const { length } = octets;
-  let out = '';
-  for (let index = 0; index < length; index += 3) {
-    const second = index + 1 < length ? octets[index + 1] : undefined;
-    const third = index + 2 < length ? octets[index + 2] : undefined;
-    const bits = ((octets[index] ?? 0) << 16) | ((second ?? 0) << 8) | (third ?? 0);
-    out += ALPHABET.charAt(bits >> 18) + ALPHABET.charAt((bits >> 12) & 63);
-    out += (second === undefined ? '=' : ALPHABET.charAt((bits >> 6) & 63)) + (third === undefined ? '=' : ALPHABET.charAt(bits & 63));
+  const codes = new Uint8Array(Math.ceil(octets.length / 3) * 4);
+  for (let from = 0, to = 0; from < octets.length; from += 3) {
+    const group = ((octets[from] ?? 0) << 16) | ((octets[from + 1] ?? 0) << 8) | (octets[from + 2] ?? 0);
+    for (let shift = 18; shift >= 0; shift -= 6) codes[to++] = ALPHABET.charCodeAt((group >> shift) & 63);
   }
-  return out;
+  return fromByteArray(codes.fill(PADDING, Math.ceil((octets.length * 4) / 3)));
 }
 
 /** Decodes base64. Ignores characters that do not belong to it. */
 export function bytesOfBase64(text: string): number[] {
-  const octets: number[] = [];
-  let held = 0;
-  let bits = 0;
-  for (const sign of text) {
-    const value = ALPHABET.indexOf(sign);
-    if (value < 0) continue;
-    held = ((held << 6) | value) & 0xffffff;
+  return Array.from(decode(text));
+}
+
+/** Like `bytesOfBase64`, but returns a text with one character for each byte. */
+export function latinOfBase64(field: string | undefined): string {
+  return fromByteArray(decode(field ?? ''));
+}
+
+function decode(text: string): Uint8Array {
+  const letters = base64Letters(text);
+  const octets = new Uint8Array(Math.floor((letters.length * 3) / 4));
+  for (let from = 0, to = 0, held = 0, bits = 0; from < letters.length; from++) {
+    held = (held << 6) | (VALUES[letters.charCodeAt(from)] as number);
     bits += 6;
     if (bits < 8) continue;
     bits -= 8;
-    octets.push((held >> bits) & 0xff);
+    octets[to++] = held >> bits;
   }
   return octets;
 }
 
-/** Decodes base64 to a text with one character for each byte, as PEM needs it. */
-export function latinOfBase64(field: string | undefined): string {
-  return bytesOfBase64(field ?? '')
-    .map((byte) => String.fromCharCode(byte))
-    .join('');
+/** The characters of the text that carry data. */
+export function base64Letters(text: string): string {
+  return text.replace(/[^A-Za-z0-9+/]+/g, '');
 }
 
 /** Allows line breaks, like Go's decoder. */

@@ -1,4 +1,5 @@
-// Encodes UTF-8 in plain ECMAScript, because the lab has neither Buffer nor TextEncoder.
+// Encodes and decodes UTF-8 in plain ECMAScript, because the lab has neither Buffer nor TextEncoder.
+import { fromByteArray } from './byte-text.ts';
 
 export function utf8Bytes(text: string): number[] {
   const bytes: number[] = [];
@@ -21,11 +22,7 @@ export function utf8Length(text: string): number {
 
 /** UTF-8 as a text with one character for each byte. */
 export function utf8ByteText(text: string): string {
-  return /^[\0-\x7f]*$/.test(text)
-    ? text
-    : utf8Bytes(text)
-        .map((code) => String.fromCharCode(code))
-        .join('');
+  return /^[\0-\x7f]*$/.test(text) ? text : fromByteArray(utf8Bytes(text));
 }
 
 /** Decodes a text with one character for each byte. If it is not UTF-8, it stays as it is. */
@@ -36,4 +33,24 @@ export function utf8Text(bytes: string): string {
   } catch {
     return bytes;
   }
+}
+
+/** Decodes UTF-8. Invalid bytes become the replacement character, as in Go. */
+export function decodeUtf8(bytes: Uint8Array): string {
+  let text = '';
+  let at = 0;
+  while (at < bytes.length) {
+    const first = bytes[at] as number;
+    const length =
+      first < 0x80 ? 1 : first >= 0xc2 && first < 0xe0 ? 2 : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
+    let code = length === 1 ? first : first & (0xff >> (length + 1));
+    for (let index = 1; index < length; index++) {
+      const next = bytes[at + index];
+      code = next === undefined || (next & 0xc0) !== 0x80 ? Number.NaN : code * 64 + (next & 0x3f);
+    }
+    const valid = length > 0 && code <= 0x10ffff && code >= ([0, 0, 0x80, 0x800, 0x10000][length] ?? 0) && (code < 0xd800 || code > 0xdfff);
+    text += valid ? String.fromCodePoint(code) : '\ufffd';
+    at += valid ? length : 1;
+  }
+  return text;
 }

@@ -1,6 +1,6 @@
 // The cluster's certificate authority, which signs CertificateSigningRequests. Its P-256 key depends only on the cluster's secret, or
 // on its seed if it has none. So its certificate is known before the cluster starts. Models pkg/controller/certificates/authority.
-import { sha256Of } from '../text/sha256.ts';
+import { sha256Of } from '../text/digest.ts';
 import { bytesOf } from './big-bytes.ts';
 import type { CertificateRequest } from './certificate-request.ts';
 import { bitString, type Bytes, integer, latin, octets, oid, sequence, tagged, TAG, time, trueValue, write } from './der.ts';

@@ -1,9 +1,10 @@
 // Reads certificate requests (PKCS#10, RFC 2986): the names, the public key, and whether the signature was made with that key.
-import { sha256Of } from '../text/sha256.ts';
+import { sha256Of } from '../text/digest.ts';
 import { bigOf, power } from './big-bytes.ts';
 import { type Bytes, type Element, elementsOf, oidText, TAG } from './der.ts';
 import { pointFrom, verify } from './p256.ts';
 import { pemBlocks } from './pem.ts';
+import { DIGEST_INFO } from './rsa.ts';
 
 export interface CertificateRequest {
   readonly commonName: string;
@@ -110,10 +111,6 @@ function textOf(bytes: Bytes): string {
 const ECDSA_SHA256 = '1.2.840.10045.4.3.2';
 const RSA_SHA256 = '1.2.840.113549.1.1.11';
 const P256 = '1.2.840.10045.3.1.7';
-/** The DER-encoded `DigestInfo` of SHA-256, without the digest at its end. */
-const DIGEST_INFO: Bytes = [
-  0x30, 0x31, 0x30, 0x0d, 0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, 0x01, 0x05, 0x00, 0x04, 0x20,
-];
 
 /**
  * Limits for RSA keys, because verifying with larger numbers could take hours. Go supports no larger exponents, and such keys are

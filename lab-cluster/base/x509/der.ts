@@ -73,6 +73,8 @@ export const bitString = (content: Bytes, unused = 0): Bytes => write(TAG.bits, 
 export const trueValue = (): Bytes => write(0x01, [0xff]);
 /** Context-specific and constructed: `[tag]`. */
 export const tagged = (tag: number, content: Bytes): Bytes => write(0xa0 + tag, content);
+/** Context-specific and primitive: an implicit `[tag]`. */
+export const implicit = (tag: number, content: Bytes): Bytes => write(0x80 + tag, content);
 
 /**
  * Encodes a whole number of 0 or more, given as big-endian bytes. If the first bit is 1, a zero byte is added, because the number

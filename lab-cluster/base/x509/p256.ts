@@ -1,6 +1,6 @@
 // ECDSA over the curve P-256 with SHA-256: keys, deterministic signatures (RFC 6979), and their verification.
 // It is slow and not protected against timing attacks. This is acceptable, because it only protects simulated clusters.
-import { hmacSha256Of, sha256Of } from '../text/sha256.ts';
+import { hmacSha256Of, sha256Of } from '../text/digest.ts';
 import { bigOf, bytesOf, inverse, modulo } from './big-bytes.ts';
 import { type Bytes, latin } from './der.ts';
 

@@ -1,7 +1,7 @@
 // RSA with SHA-256 and PKCS #1 v1.5 padding: a key of 2,048 bits that is derived from a text, signatures, and their verification.
 // It is slow and not protected against timing attacks. This is acceptable, because it only protects simulated clusters. Creating a
 // key takes a few tenths of a second, so callers create one only when they need a signature.
-import { sha256Of } from '../text/sha256.ts';
+import { sha256Of } from '../text/digest.ts';
 import { bigOf, bytesOf, inverse, modulo, power } from './big-bytes.ts';
 import { bitString, type Bytes, integer, latin, oid, sequence, write } from './der.ts';
 
@@ -9,7 +9,9 @@ const SIZE = 256;
 const PRIME_SIZE = SIZE / 2;
 const PUBLIC_EXPONENT = 65_537n;
 /** The DER-encoded `DigestInfo` of SHA-256, without the digest at its end. */
-const DIGEST_INFO = [0x30, 0x31, 0x30, 0x0d, 0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, 0x01, 0x05, 0x00, 0x04, 0x20];
+export const DIGEST_INFO = [
+  0x30, 0x31, 0x30, 0x0d, 0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, 0x01, 0x05, 0x00, 0x04, 0x20,
+];
 const SIEVE_LIMIT = 8192;
 const NULL_TAG = 5;
 

@@ -1,13 +1,19 @@
 // The parameters of faults. Users give them as texts, in flags, menus and lessons.
+import { type DurationDialect, parseDurationIn } from '../../base/text/duration.ts';
 import type { Parameter } from './fault.ts';
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const DURATION: DurationDialect = {
+  units: ['ms', 's', 'm', 'h', 'd'],
+  resultUnit: 'ms',
+  number: /^\d{1,9}(?:\.\d{1,3})?$/,
+  maxParts: 5,
+  isSigned: true,
+};
 
 /** Reads `200ms`, `-10m` or `1h30m`. NaN for other texts. */
 export function millisOf(text = ''): number {
-  if (!/^[+-]?(\d{1,9}(\.\d{1,3})?(ms|s|m|h|d)){1,5}$/.test(text)) return Number.NaN;
-  const parts = [...text.matchAll(/([\d.]+)([a-z]+)/g)].map(([, count, unit = '']) => Number(count) * (UNITS_MS[unit] ?? 0));
-  return Math.round(parts.reduce((sum, part) => sum + part)) * (text.startsWith('-') ? -1 : 1);
+  const ms = parseDurationIn(text, DURATION) ?? Number.NaN;
+  return Math.sign(ms) * Math.round(Math.abs(ms));
 }
 
 /** Reads `30` or `30%` as 0.3. */

@@ -2,12 +2,13 @@
 import { objectText } from '../../api/shared/go/json-text.ts';
 import { base64Of } from '../../base/text/base64.ts';
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
+import { toByteArray } from '../../base/text/byte-text.ts';
 import { REGISTRY } from '../../components/apiserver/storage/registry-key.ts';
 import { loadEtcdApi } from '../../components/etcd-api/load-etcd-api.ts';
 import { holdsObject, isDeletion, type KeyValue, LAST_KEY } from '../../components/etcd/api.ts';
 import { stateOf } from '../../components/etcd/data.ts';
 import type { StateMachine } from '../../components/etcd/state-machine.ts';
-import { toByteArray, toBytes, toText } from '../../unix/bytes.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Machines } from '../wiring/machines.ts';
 
 export interface KeyRow {

@@ -1,10 +1,9 @@
 // Computes the lines that differ between two versions of an object, with some context.
+import { findEdits } from '../../base/text/line-edits.ts';
 import type { DiffLine } from './picture-types.ts';
 import { yamlLines } from './yaml-lines.ts';
 
 const CONTEXT = 2;
-/** With a larger comparison table, the whole block is shown as replaced, because the exact diff would take too long. */
-const MAX_CELLS = 400_000;
 const MAX_LINES = 80;
 const GAP: DiffLine = { mark: ' ', text: '…' };
 
@@ -28,52 +27,18 @@ function shortened(lines: readonly DiffLine[]): readonly DiffLine[] {
 
 /** All lines of both versions in order. Equal lines appear once. */
 export function diffLines(old: readonly string[], now: readonly string[]): readonly DiffLine[] {
-  let start = 0;
-  while (start < old.length && start < now.length && old[start] === now[start]) start++;
-  let oldEnd = old.length;
-  let nowEnd = now.length;
-  while (oldEnd > start && nowEnd > start && old[oldEnd - 1] === now[nowEnd - 1]) {
-    oldEnd--;
-    nowEnd--;
-  }
-  return [...old.slice(0, start).map(same), ...middle(old.slice(start, oldEnd), now.slice(start, nowEnd)), ...old.slice(oldEnd).map(same)];
-}
-
-function same(text: string): DiffLine {
-  return { mark: ' ', text };
-}
-
-/** Compares with the table of the longest common subsequence. */
-function middle(old: readonly string[], now: readonly string[]): readonly DiffLine[] {
-  const removed = (text: string): DiffLine => ({ mark: '-', text });
-  const added = (text: string): DiffLine => ({ mark: '+', text });
-  if (old.length * now.length > MAX_CELLS) return [...old.map(removed), ...now.map(added)];
-  const width = now.length + 1;
-  const longest = new Uint32Array((old.length + 1) * width);
-  const at = (i: number, j: number): number => longest[i * width + j] as number;
-  for (let i = old.length - 1; i >= 0; i--) {
-    for (let j = now.length - 1; j >= 0; j--) {
-      longest[i * width + j] = old[i] === now[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-    }
-  }
   const lines: DiffLine[] = [];
-  let i = 0;
-  let j = 0;
-  while (i < old.length || j < now.length) {
-    const left = old[i];
-    const right = now[j];
-    if (left !== undefined && left === right) {
-      lines.push(same(left));
-      i++;
-      j++;
-    } else if (left !== undefined && (right === undefined || at(i + 1, j) >= at(i, j + 1))) {
-      lines.push(removed(left));
-      i++;
-    } else if (right !== undefined) {
-      lines.push(added(right));
-      j++;
-    }
+  const add = (mark: DiffLine['mark'], texts: readonly string[]): void => {
+    for (const text of texts) lines.push({ mark, text });
+  };
+  let done = 0;
+  for (const { from, to, newFrom, newTo } of findEdits(old, now)) {
+    add(' ', old.slice(done, from));
+    add('-', old.slice(from, to));
+    add('+', now.slice(newFrom, newTo));
+    done = to;
   }
+  add(' ', old.slice(done));
   return lines;
 }
 

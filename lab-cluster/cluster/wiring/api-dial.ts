@@ -1,5 +1,6 @@
 // Connects the API server with webhooks and aggregated servers: in the simulation through its network, or on the user's computer.
 // Simplified: the certificates of simulated servers are not verified, because most of them show none.
+import { isIpv4 } from '../../base/text/ip.ts';
 import {
   type Dial,
   type DialRequest,
@@ -48,7 +49,7 @@ function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held
   const fail = (problem: string): OutboundAnswer => ({ ok: false, problem });
   if (host.includes(':')) return fail(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
   // The API server uses the DNS server of its machine, which does not know the names of Services.
-  const [address] = /^\d+(?:\.\d+){3}$/.test(host) ? [host] : addressesOf(host.toLowerCase().replace(/\.$/, ''));
+  const [address] = isIpv4(host) ? [host] : addressesOf(host.toLowerCase().replace(/\.$/, ''));
   if (address === undefined) return fail(`dial tcp: lookup ${host}: no such host`);
   const opened = yield* nodeNetwork(sources, sim, ctx).connect(address, port);
   if (!opened.ok) return fail(`dial tcp ${address}:${port}: ${CONNECT_PROBLEMS[opened.error] ?? 'i/o timeout'}`);

@@ -1,5 +1,6 @@
 // Reads the answer of a server in a pod for the API server. An answer of unknown length, or one that changes the protocol,
 // stays connected with the client.
+import { ChunkReader } from '../../base/text/chunk-reader.ts';
 import type { OutboundAnswer, OutboundRequest, RestOfAnswer } from '../../components/apiserver/subresources/outbound.ts';
 import { SessionStream } from '../../components/client/session-stream.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
@@ -7,7 +8,6 @@ import { requestHead } from '../../unix/http/client.ts';
 import { type Headers, headerOf, MessageReader } from '../../unix/http/message.ts';
 import type { Connection } from '../../unix/network.ts';
 import type { Bytes } from '../../unix/program.ts';
-import { ChunkReader } from './chunk-reader.ts';
 
 type Asked = Pick<OutboundRequest, 'method' | 'target' | 'headers' | 'body' | 'canStream'>;
 

@@ -1,12 +1,12 @@
 // Bodies that are small enough to be accepted, but could crash the server or keep it busy for hours. Each gets upstream's answer
 // or a similar one. With these sizes, code whose time grows with their square would take minutes to hours.
 import { beforeEach, describe, expect, test } from 'vitest';
+import { WireWriter } from '../../base/protobuf/wire-writer.ts';
 import { base64Of } from '../../base/text/base64.ts';
 import { bitString, type Bytes, integer, oid, sequence, TAG, tagged, write } from '../../base/x509/der.ts';
 import { pemBlocks, pemOf } from '../../base/x509/pem.ts';
 import { utf8Bytes } from '../../base/text/utf8.ts';
 import { ADMIN, type ApiLab, createApiLab } from '../../testing/fixtures/api-lab.ts';
-import { WireWriter } from './protobuf/wire-writer.ts';
 
 const NS = '/api/v1/namespaces/default';
 const PODS = `${NS}/pods`;

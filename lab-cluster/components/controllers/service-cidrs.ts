@@ -2,7 +2,7 @@
 // Models pkg/controller/servicecidrs.
 import { type IPAddress, ipAddresses } from '../../api/networking/ip-address/kind.ts';
 import { type ServiceCIDR, serviceCidrs } from '../../api/networking/service-cidr/kind.ts';
-import { cidrContains, parseCidr, parseIp } from '../../api/shared/addresses/ip.ts';
+import { cidrContains, parseCidr, parseIp } from '../../base/text/ip.ts';
 import { done, type Outcome, requeueAfter, retry } from '../client/reconcile-loop.ts';
 import type { Context, Task } from '../../base/sim/sim.ts';
 import { finalizerRemoval } from './shared/adoption.ts';

@@ -11,6 +11,7 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { fillStatus } from '../../api/shared/schema/fill-status.ts';
 import { storedKindOf } from '../../api/stored-version.ts';
 import { validateCreate } from '../../api/validate-object.ts';
+import { fromByteArray, toByteArray } from '../../base/text/byte-text.ts';
 import { parseText } from '../apiserver/encoding/body-text.ts';
 import { decodeObject } from '../apiserver/encoding/decode.ts';
 import { PROTOBUF } from '../apiserver/encoding/negotiation.ts';
@@ -19,7 +20,7 @@ import { conformObject } from '../apiserver/rest/shape.ts';
 import { customResourceOfKey, REGISTRY, registryKey, registryPrefix } from '../apiserver/storage/registry-key.ts';
 import { isDeletion, type KeyValue, LAST_KEY } from '../etcd/api.ts';
 import type { Sim } from '../../base/sim/sim.ts';
-import { fromByteArray, toByteArray, toBytes, toText } from '../../unix/bytes.ts';
+import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Bytes, Message } from './messages.ts';
 
 const ENVELOPE = 'k8s\0';

@@ -1,5 +1,6 @@
 // Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It only reads
 // the machines and uses no Service objects.
+import { isIpv4 } from '../../base/text/ip.ts';
 import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
 import { hasService, siteAt } from './internet/sites.ts';
 import { type NodePassage, passNode } from './node-passage.ts';
@@ -181,7 +182,7 @@ class Walk {
 
   /** Simplified: the picture of a request shows the lookup as one hop, though its query passes the nodes like any other packet. */
   #lookUp(from: PacketSender, to: string, source: string): string | undefined {
-    if (/^\d+\.\d+\.\d+\.\d+$/.test(to)) return to;
+    if (isIpv4(to)) return to;
     const { notes } = this;
     const [, sender] = senderOf(from);
     const query: PacketRequest = { title: 'DNS query', from, to: CLUSTER_DNS, port: DNS_PORT, protocol: 'udp' };

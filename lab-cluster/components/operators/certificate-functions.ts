@@ -1,11 +1,11 @@
 // The CEL functions with which operators create keys, certificate requests and certificates. All of them are PEM texts.
-import { parseIp } from '../../api/shared/addresses/ip.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { encodeBase64 } from '../../base/text/base64.ts';
 import { overload, type Overload } from '../../api/cel/overload.ts';
 import { CelError, type CelObject, type CelTimestamp, fromJson, type Value } from '../../api/cel/values.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
 import type { Rng } from '../../base/sim/sim.ts';
+import { parseIp } from '../../base/text/ip.ts';
 import { createRequest, type Issued, issueCertificate, type Names, readCertificate } from '../../base/x509/issue.ts';
 import { keyPairProblem } from '../../base/x509/key-pair.ts';
 import { createPrivateKey } from '../../base/x509/private-key.ts';

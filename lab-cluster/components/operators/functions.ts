@@ -3,11 +3,12 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
 import { encodeBase64, isBase64, latinOfBase64 } from '../../base/text/base64.ts';
+import { hexOf } from '../../base/text/byte-text.ts';
+import { sha256 } from '../../base/text/digest.ts';
 import { utf8Text } from '../../base/text/utf8.ts';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 import { overload, type Overload } from '../../api/cel/overload.ts';
 import { CelError, CelObject, fromJson, type Value } from '../../api/cel/values.ts';
-import { sha256 } from '../../base/text/sha256.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 import { certificateFunctions } from './certificate-functions.ts';
 import { coversObject, type JsonMap, merged, sortedJson, toJson } from './json-values.ts';
@@ -79,9 +80,7 @@ export function operatorFunctions(): readonly Overload[] {
     ),
     overload('base64(string): string', (text: string) => encodeBase64(text)),
     overload('fromBase64(string): string', (text: string) => (isBase64(text) ? utf8Text(latinOfBase64(text)) : new CelError('not base64'))),
-    overload('hash(dyn): string', (value: Value) =>
-      [...sha256(sortedJson(toJson(value)))].map((byte) => byte.toString(16).padStart(2, '0')).join(''),
-    ),
+    overload('hash(dyn): string', (value: Value) => hexOf(sha256(sortedJson(toJson(value))))),
     overload('range(int): list<int>', (length: bigint) =>
       length < 0n || length > MAX_LENGTH ? BAD_LENGTH : Array.from({ length: Number(length) }, (_, index) => BigInt(index)),
     ),

@@ -2,8 +2,8 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compareQuantities, isQuantity } from '../../api/shared/quantities/quantity.ts';
 import { base64Of, encodeBase64 } from '../../base/text/base64.ts';
-import { goDuration } from '../../api/shared/time/go-duration.ts';
 import { CelDuration, CelMap, CelOptional, CelTimestamp, CelUint, isList, keyName, type Value } from '../../api/cel/values.ts';
+import { goDuration } from '../../base/text/duration.ts';
 
 export type JsonMap = Readonly<Record<string, unknown>>;
 

@@ -1,10 +1,10 @@
 // One pass of a rule: runs its steps in order, and collects the status, events and log lines that they ask for.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
-import { parseDuration } from '../../api/cel/functions/time.ts';
-import { CelDuration, CelError, CelTimestamp, fromJson, type Value } from '../../api/cel/values.ts';
+import { CelError, CelTimestamp, fromJson, type Value } from '../../api/cel/values.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
+import { parseDuration } from '../../base/text/duration.ts';
 import { compiled, COST_LIMIT, filled, guarded } from './expressions.ts';
 import { Handle, type PodFacts } from './functions.ts';
 import { type JsonMap, toJson } from './json-values.ts';
@@ -102,8 +102,8 @@ export class Pass {
     if (!(yield* this.#runAll(step.steps))) return false;
     if (step.again !== undefined) {
       const delay = parseDuration(textOf(yield* this.#fill(step, step.again)));
-      if (!(delay instanceof CelDuration)) throw new StepProblem(`${step.path}.again: must be a duration such as 30s`);
-      this.againMs = Math.min(this.againMs ?? Infinity, Number(delay.nanos / 1_000_000n));
+      if (typeof delay === 'string') throw new StepProblem(`${step.path}.again: must be a duration such as 30s`);
+      this.againMs = Math.min(this.againMs ?? Infinity, Number(delay / 1_000_000n));
     }
     this.exitCode = step.exit;
     return !step.stops && step.exit === undefined;

@@ -1,4 +1,5 @@
 // Splits the arguments of a `kubelab` command into words and flags. Every flag has a value, except switches.
+import { type FlagSyntax, scanFlags } from '../../base/text/flags.ts';
 
 export type Values = ReadonlyMap<string, string>;
 
@@ -15,29 +16,22 @@ export function readCommandLine(
 ): CommandLine | string {
   const words: string[] = [];
   const values = new Map<string, string>();
-  for (let i = 0; i < args.length; i++) {
-    const word = args[i] as string;
-    const [flag, inline] = word.startsWith('--') ? splitOnce(word, '=') : [word, undefined];
-    if (!word.startsWith('-') || word === '-') {
-      words.push(word);
-      continue;
-    }
-    if (switches.includes(flag)) {
-      if (inline !== undefined) return `${flag} takes no value`;
-      values.set(flag, '');
-      continue;
-    }
-    if (!flags.has(flag)) return `unknown flag: ${flag}`;
-    const value = inline ?? args[++i];
-    if (value === undefined || value === '') return `flag needs an argument: ${flag}`;
-    values.set(flag, value);
+  const syntax: FlagSyntax<string> = {
+    style: 'words',
+    find: (written) => (flags.has(written) || switches.includes(written) ? written : undefined),
+    valueKind: (flag) => (switches.includes(flag) ? 'none' : 'required'),
+  };
+  for (const token of scanFlags(args, syntax)) {
+    if (token.type === 'unknown') return `unknown flag: ${token.written}`;
+    if (token.type === 'missing-value') return `flag needs an argument: ${token.written}`;
+    if (token.type === 'operand') words.push(token.word);
+    if (token.type !== 'flag') continue;
+    const { flag, value } = token;
+    if (value !== undefined && switches.includes(flag)) return `${flag} takes no value`;
+    if (value === '') return `flag needs an argument: ${flag}`;
+    values.set(flag, value ?? '');
   }
   return { words, values };
-}
-
-function splitOnce(text: string, mark: string): [string, string | undefined] {
-  const at = text.indexOf(mark);
-  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
 }
 
 export function wholeNumber(text: string): number | undefined {

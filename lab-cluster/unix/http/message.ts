@@ -1,5 +1,6 @@
 // Requests and responses of HTTP/1.1 as bytes: the head with its headers, and the reader of bodies.
 import type { Task } from '../../base/sim/sim.ts';
+import { ChunkReader } from '../../base/text/chunk-reader.ts';
 import type { Bytes, OpenFile } from '../open-file.ts';
 
 export type Headers = readonly (readonly [name: Bytes, value: Bytes])[];
@@ -80,17 +81,13 @@ export class MessageReader {
   }
 
   *#chunks(mostBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
-    const parts: Bytes[] = [];
-    for (let left = mostBytes; ; ) {
-      while (!this.#received.includes('\n')) if (!(yield* this.#receive())) return { body: parts.join(''), isComplete: false };
-      const end = this.#received.indexOf('\n');
-      const size = Number.parseInt(this.#received.slice(0, end), 16);
-      this.#received = this.#received.slice(end + 1);
-      const chunk = yield* this.#take((Number.isNaN(size) ? 0 : size) + 2, left + 2);
-      left -= size;
-      parts.push(chunk.body.slice(0, -2));
-      if (!chunk.isComplete || !(size > 0) || left < 0) return { body: parts.join(''), isComplete: chunk.isComplete };
-    }
+    const chunks = new ChunkReader();
+    let body = '';
+    do {
+      body += chunks.take(this.#received);
+      this.#received = chunks.rest;
+    } while (!chunks.isComplete && body.length <= mostBytes && (yield* this.#receive()));
+    return { body, isComplete: chunks.isComplete };
   }
 
   *#receive(): Task<boolean> {

@@ -1,5 +1,6 @@
 // echo-basic, the backend of the Gateway API's examples: answers with the request that arrived, as JSON.
 import type { Task } from '../../base/sim/sim.ts';
+import { parseDurationMs } from '../../base/text/duration.ts';
 import { headerOf } from '../http/message.ts';
 import { formValues } from '../http/paths.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
@@ -7,6 +8,9 @@ import type { Process } from '../program.ts';
 import { defineServer } from '../tool.ts';
 import { runHttpServer } from './http-program.ts';
 import { portNumber } from './option-values.ts';
+
+/** Simplified: longer delays are ignored. */
+const MAX_DELAY_MS = 1e9;
 
 export const echoBasic = defineServer({
   names: ['echo-basic'],
@@ -18,8 +22,8 @@ function* handle({ path, target, query, method, headers, client }: HttpRequest, 
   if (path === '/health') return textResponse('OK');
   if (path.startsWith('/status/')) return { status: Number(/^\/status\/([2-5]\d\d)$/.exec(path)?.[1] ?? 400) };
   yield* worker.print(`Echoing back request made to ${target} to client (${client})\n`);
-  const [, amount, unit] = /^(\d{1,6})(ms|s)$/.exec(formValues(query).get('delay') ?? '') ?? [];
-  if (amount !== undefined) yield* worker.sleep(Number(amount) * (unit === 's' ? 1000 : 1));
+  const delayMs = parseDurationMs(formValues(query).get('delay') ?? '');
+  if (typeof delayMs === 'number' && delayMs >= 0 && delayMs <= MAX_DELAY_MS) yield* worker.sleep(delayMs);
   const values = new Map<string, string[]>();
   for (const [name, value] of headers) {
     const canonical = name.toLowerCase().replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());

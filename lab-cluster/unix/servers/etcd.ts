@@ -1,6 +1,7 @@
 // etcd: keeps keys for clients of its JSON interface, and tells its health over HTTP and gRPC.
 // Simplified: one member, only the newest version of each key, and no gRPC besides its health.
 import type { Task } from '../../base/sim/sim.ts';
+import { latinOfBase64 } from '../../base/text/base64.ts';
 import { healthyServices } from '../http/grpc-health.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';
@@ -102,7 +103,7 @@ class Keys {
 
   run(action: Bytes, { key = '', range_end: end, value = '' }: KeyRequest): object {
     const chosen = [...this.#values].filter(([each]) =>
-      end === undefined ? each === key : decoded(each) >= decoded(key) && isBefore(each, end),
+      end === undefined ? each === key : latinOfBase64(each) >= latinOfBase64(key) && isBefore(each, end),
     );
     if (action === 'put') this.#values.set(key, value);
     else if (action === 'deleterange') for (const [each] of chosen) this.#values.delete(each);
@@ -118,22 +119,14 @@ class Keys {
     };
     if (action === 'put') return { header };
     if (action === 'deleterange') return { header, ...(chosen.length === 0 ? {} : { deleted: String(chosen.length) }) };
-    const found = chosen.sort(([a], [b]) => (decoded(a) < decoded(b) ? -1 : 1)).map(([each, text]) => ({ key: each, value: text }));
+    const found = chosen
+      .sort(([a], [b]) => (latinOfBase64(a) < latinOfBase64(b) ? -1 : 1))
+      .map(([each, text]) => ({ key: each, value: text }));
     return { header, ...(found.length === 0 ? {} : { kvs: found, count: String(found.length) }) };
   }
 }
 
 /** The end `\0` stands for all further keys. */
 function isBefore(key: Bytes, end: Bytes): boolean {
-  return decoded(end) === '\0' || decoded(key) < decoded(end);
-}
-
-function decoded(text: Bytes): Bytes {
-  const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-  const bits = text
-    .replace(/=+$/, '')
-    .split('')
-    .map((each) => digits.indexOf(each).toString(2).padStart(6, '0'))
-    .join('');
-  return (bits.match(/.{8}/g) ?? []).map((byte) => String.fromCharCode(Number.parseInt(byte, 2))).join('');
+  return latinOfBase64(end) === '\0' || latinOfBase64(key) < latinOfBase64(end);
 }

@@ -1,4 +1,5 @@
 // The program of the image vish/stress: takes memory in small parts, then computes until something stops it.
+import { parseDurationMs } from '../../base/text/duration.ts';
 import type { Bytes } from '../program.ts';
 import { defineServer } from '../tool.ts';
 import { cpuHog } from '../tools/processes/stress/hogs.ts';
@@ -16,8 +17,8 @@ export const goStress = defineServer({
     const part = optionValue(argv, 'mem-alloc-size') ?? '4Ki';
     const pause = optionValue(argv, 'mem-alloc-sleep') ?? '1ms';
     const cpus = Math.min(100, Number(optionValue(argv, 'cpus') ?? 0));
-    const [totalBytes, partBytes, pauseMs] = [bytesOf(total), bytesOf(part), milliseconds(pause)];
-    if (totalBytes === undefined || !partBytes || pauseMs === undefined || !Number.isInteger(cpus)) {
+    const [totalBytes, partBytes, pauseMs] = [bytesOf(total), bytesOf(part), parseDurationMs(pause)];
+    if (totalBytes === undefined || !partBytes || typeof pauseMs === 'string' || !Number.isInteger(cpus)) {
       yield* process.complain('invalid value for an option\n');
       return 2;
     }
@@ -28,7 +29,7 @@ export const goStress = defineServer({
     }
     const step = Math.max(partBytes, totalBytes / MAX_PARTS);
     for (let used = step; used <= totalBytes; used += step) {
-      yield* process.sleep((step / partBytes) * pauseMs);
+      yield* process.sleep((step / partBytes) * Math.max(0, pauseMs));
       yield* process.useMemory(used);
     }
     yield* process.complain(`Allocated "${total}" memory\n`);
@@ -40,10 +41,4 @@ function bytesOf(text: Bytes): number | undefined {
   const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)(\w*)$/.exec(text) ?? [];
   const factor = UNITS[unit];
   return digits === undefined || factor === undefined ? undefined : Number(digits) * factor;
-}
-
-/** `10ms`, `1.5s` or `2m`. */
-function milliseconds(text: Bytes): number | undefined {
-  const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(text) ?? [];
-  return digits === undefined ? undefined : Number(digits) * ({ ms: 1, s: 1000, m: 60_000 }[unit] ?? 0);
 }

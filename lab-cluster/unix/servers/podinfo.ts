@@ -1,6 +1,6 @@
 // podinfo: a small web application with probes, whose readiness can be changed by requests.
-import { sha256 } from '../../base/text/sha256.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { sha256 } from '../../base/text/digest.ts';
 import { healthyServices } from '../http/grpc-health.ts';
 import { headerOf } from '../http/message.ts';
 import { type HttpRequest, type HttpResponse, jsonResponse, textResponse } from '../http/server.ts';

@@ -1,6 +1,8 @@
 // Reads what an X.509 certificate says: its owner, its issuer, its dates and the names of servers. It checks no signature.
+import { latinOfBase64 } from '../../base/text/base64.ts';
+import { fromByteArray } from '../../base/text/byte-text.ts';
+import { elementsOf, latin } from '../../base/x509/der.ts';
 import type { Bytes } from '../open-file.ts';
-import { decodeBase64 } from '../text/base64.ts';
 
 export interface Certificate {
   /** `O=Acme Co; CN=shop.example` */
@@ -18,7 +20,7 @@ export interface Certificate {
 /** The first certificate of a PEM text. Undefined if there is none. */
 export function readCertificate(pem: Bytes): Certificate | undefined {
   const [, base64] = /-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/.exec(pem) ?? [];
-  const [whole] = base64 === undefined ? [] : partsOf(decodeBase64(base64.replace(/\s/g, '')));
+  const [whole] = base64 === undefined ? [] : partsOf(latinOfBase64(base64));
   const [body] = partsOf(whole?.content ?? '');
   // The version comes first, and has a default.
   const parts = partsOf(body?.content ?? '').filter(({ tag }) => tag !== 0xa0);
@@ -46,20 +48,9 @@ interface Part {
   readonly content: Bytes;
 }
 
-/** The parts of a DER value, one after another. Ends at the first damaged one. */
+/** The parts of a DER value, one after another. A damaged value has none. */
 function partsOf(bytes: Bytes): readonly Part[] {
-  const parts: Part[] = [];
-  for (let at = 0; at + 2 <= bytes.length; ) {
-    const first = bytes.charCodeAt(at + 1);
-    const lengthBytes = first < 0x80 ? 0 : first - 0x80;
-    let length = lengthBytes === 0 ? first : 0;
-    for (let each = 0; each < lengthBytes; each++) length = length * 256 + bytes.charCodeAt(at + 2 + each);
-    const from = at + 2 + lengthBytes;
-    if (!(from + length <= bytes.length)) return parts;
-    parts.push({ tag: bytes.charCodeAt(at), content: bytes.slice(from, from + length) });
-    at = from + length;
-  }
-  return parts;
+  return (elementsOf(latin(bytes)) ?? []).map(({ tag, content }) => ({ tag, content: fromByteArray(content) }));
 }
 
 /** Names of attributes, by the end of their object identifier 2.5.4.x. */
@@ -100,13 +91,6 @@ function serverNames(extensions: Bytes): readonly string[] {
   const value = all.find(([type]) => type?.content === ALT_NAMES)?.at(-1)?.content ?? '';
   return partsOf(partsOf(value)[0]?.content ?? '').flatMap(({ tag, content }) => {
     if (tag === DNS_NAME) return [content];
-    return tag === IP_ADDRESS && content.length === 4
-      ? [
-          content
-            .split('')
-            .map((byte) => byte.charCodeAt(0))
-            .join('.'),
-        ]
-      : [];
+    return tag === IP_ADDRESS && content.length === 4 ? [latin(content).join('.')] : [];
   });
 }

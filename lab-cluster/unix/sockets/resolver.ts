@@ -1,5 +1,6 @@
 // Resolves host names as the C library does: /etc/hosts first, then the DNS servers and search list of /etc/resolv.conf.
 import type { Task } from '../../base/sim/sim.ts';
+import { isIpv4 } from '../../base/text/ip.ts';
 import type { DnsReply } from '../network.ts';
 import type { Bytes } from '../open-file.ts';
 import type { Process } from '../program.ts';
@@ -15,10 +16,6 @@ export interface ResolverSettings {
 export type Resolved =
   | { readonly ok: true; readonly address: Bytes; readonly name: Bytes }
   | { readonly ok: false; readonly why: 'unknown' | 'try-again' };
-
-export function isAddress(host: Bytes): boolean {
-  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && host.split('.').every((part) => Number(part) <= 255);
-}
 
 export function resolverSettings({ files }: Process): ResolverSettings {
   const found = files.readFile('/etc/resolv.conf');
@@ -43,7 +40,7 @@ export function namesToTry(name: Bytes, { search, ndots }: ResolverSettings): re
 }
 
 export function* resolveHost(process: Process, host: Bytes): Task<Resolved> {
-  if (isAddress(host)) return { ok: true, address: host, name: host };
+  if (isIpv4(host)) return { ok: true, address: host, name: host };
   const name = host.toLowerCase();
   const known = addressInHosts(process, name);
   if (known !== undefined) return { ok: true, address: known, name };
@@ -78,7 +75,7 @@ function addressInHosts({ files }: Process, name: Bytes): Bytes | undefined {
   const hosts = files.readFile('/etc/hosts');
   for (const line of hosts.ok ? hosts.value.split('\n') : []) {
     const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-    if (isAddress(address) && names.some((each) => each.toLowerCase() === name)) return address;
+    if (isIpv4(address) && names.some((each) => each.toLowerCase() === name)) return address;
   }
   return name === 'localhost' ? '127.0.0.1' : undefined;
 }

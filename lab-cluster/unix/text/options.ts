@@ -1,4 +1,5 @@
 // Reads the options of a tool as getopt_long does: `-ab`, `-n5`, `-n 5`, `--name=value`, `--`, and options after operands.
+import { type FlagProblem, type FlagSyntax, scanFlags, type ValueKind } from '../../base/text/flags.ts';
 import type { Bytes } from '../program.ts';
 import { UsageFailure } from './tool-failure.ts';
 
@@ -54,63 +55,33 @@ function readArguments(argv: readonly Bytes[], spec: OptionSpec): Options {
   const words = spec.prepare?.(argv.slice(1)) ?? argv.slice(1);
   const given: GivenOption[] = [];
   const operands: Bytes[] = [];
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] ?? '';
-    if (word === '--') {
-      operands.push(...words.slice(at + 1));
-      break;
-    }
-    if (word.length < 2 || !word.startsWith('-')) {
-      if (spec.stopsAtOperand === true) {
-        operands.push(...words.slice(at));
-        break;
-      }
-      operands.push(word);
-    } else if (word.startsWith('--')) {
-      at += readLong(word.slice(2), words[at + 1], spec, given);
-    } else at += readLetters(word.slice(1), words[at + 1], spec, given);
+  const syntax: FlagSyntax<string> = {
+    style: 'getopt',
+    find: (written) => letterOf(written, spec),
+    valueKind: (letter) => valueKind(spec.letters, letter),
+    stopsAtOperand: spec.stopsAtOperand === true,
+  };
+  for (const token of scanFlags(words, syntax)) {
+    if (token.type === 'operand') operands.push(token.word);
+    else if (token.type === 'flag') given.push({ letter: token.flag, value: token.value ?? '' });
+    else if (token.type !== 'dashes') throw new UsageFailure(problemText(token));
   }
   return new Options(given, operands);
 }
 
-/** Returns how many further arguments were used. */
-function readLong(word: Bytes, next: Bytes | undefined, { letters, long = {} }: OptionSpec, given: GivenOption[]): number {
-  const [, name = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-  const matches = Object.hasOwn(long, name) ? [name] : Object.keys(long).filter((candidate) => candidate.startsWith(name));
-  const letter = matches[0] === undefined ? undefined : long[matches[0]];
-  if (letter === undefined) throw new UsageFailure(`unrecognized option '--${name}'`);
-  const kind = valueKind(letters, letter);
-  if (kind !== 'required' || value !== undefined) {
-    given.push({ letter, value: value ?? '' });
-    return 0;
-  }
-  if (next === undefined) throw new UsageFailure(`option '--${name}' requires an argument`);
-  given.push({ letter, value: next });
-  return 1;
+/** A long name may be shortened. */
+function letterOf(written: Bytes, { letters, long = {} }: OptionSpec): string | undefined {
+  if (written.length === 2) return written !== '-:' && letters.includes(written.charAt(1)) ? written.charAt(1) : undefined;
+  const name = written.slice(2);
+  return Object.hasOwn(long, name) ? long[name] : Object.entries(long).find(([candidate]) => candidate.startsWith(name))?.[1];
 }
 
-function readLetters(word: Bytes, next: Bytes | undefined, { letters }: OptionSpec, given: GivenOption[]): number {
-  for (let at = 0; at < word.length; at++) {
-    const letter = word.charAt(at);
-    if (letter === ':' || !letters.includes(letter)) throw new UsageFailure(`invalid option -- '${letter}'`);
-    const kind = valueKind(letters, letter);
-    const rest = word.slice(at + 1);
-    if (kind === 'none') {
-      given.push({ letter, value: '' });
-      continue;
-    }
-    if (rest !== '' || kind === 'optional') {
-      given.push({ letter, value: rest });
-      return 0;
-    }
-    if (next === undefined) throw new UsageFailure(`option requires an argument -- '${letter}'`);
-    given.push({ letter, value: next });
-    return 1;
-  }
-  return 0;
+function problemText({ type, written }: FlagProblem): Bytes {
+  if (written.length > 2) return type === 'unknown' ? `unrecognized option '${written}'` : `option '${written}' requires an argument`;
+  return `${type === 'unknown' ? 'invalid option' : 'option requires an argument'} -- '${written.charAt(1)}'`;
 }
 
-function valueKind(letters: string, letter: string): 'none' | 'optional' | 'required' {
+function valueKind(letters: string, letter: string): ValueKind {
   const after = letters.slice(letters.indexOf(letter) + 1);
   return after.startsWith('::') ? 'optional' : after.startsWith(':') ? 'required' : 'none';
 }

@@ -1,4 +1,5 @@
 // Parses a CronJob's schedule, with the error messages of upstream's parser. Models robfig/cron v3 ParseStandard.
+import { parseDuration } from '../../../base/text/duration.ts';
 import { timeZoneProblem } from '../../shared/time/time-zone.ts';
 
 /** A schedule in fields, or one with a fixed number of seconds between runs. */
@@ -44,7 +45,6 @@ const DESCRIPTORS: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
 };
 const EVERY = '@every ';
-const UNIT_SECONDS: Readonly<Record<string, number>> = { ns: 1e-9, us: 1e-6, µs: 1e-6, μs: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600 };
 const INT_LIMIT = 2n ** 63n;
 
 /** The parser stops at the first error. Nothing outside this file sees it. */
@@ -73,7 +73,7 @@ function parse(text: string, timeZone: string): Schedule {
     if (problem !== undefined) throw new ScheduleError(`provided bad location ${zone}: ${problem}`);
     return parse(text.slice(text.indexOf(' ')).trim(), zone);
   }
-  if (text.startsWith(EVERY)) return { everySeconds: Math.max(1, Math.floor(parseDuration(text))) };
+  if (text.startsWith(EVERY)) return { everySeconds: Math.max(1, wholeSecondsOf(text)) };
   const descriptor = DESCRIPTORS[text];
   if (text.startsWith('@') && descriptor === undefined) throw new ScheduleError(`unrecognized descriptor: ${text}`);
   const fields = (descriptor ?? text).split(/\s+/).filter((field) => field !== '');
@@ -90,23 +90,11 @@ function parse(text: string, timeZone: string): Schedule {
   };
 }
 
-/** The seconds in `@every 1h30m`. Models time.ParseDuration. */
-function parseDuration(schedule: string): number {
-  const text = schedule.slice(EVERY.length);
-  const fail = (problem: string): never => {
-    throw new ScheduleError(`failed to parse duration ${schedule}: time: ${problem} ${JSON.stringify(text)}`);
-  };
-  const unsigned = text.replace(/^[-+]/, '');
-  if (unsigned === '') fail('invalid duration');
-  let seconds = 0;
-  for (let rest = unsigned === '0' ? '' : unsigned; rest !== ''; ) {
-    const number = /^(\d+\.?\d*|\.\d+)/.exec(rest)?.[0] ?? fail('invalid duration');
-    const unit = /^[^.\d]*/.exec(rest.slice(number.length))?.[0] ?? '';
-    if (unit === '') fail('missing unit in duration');
-    seconds += Number(number) * (UNIT_SECONDS[unit] ?? fail(`unknown unit ${JSON.stringify(unit)} in duration`));
-    rest = rest.slice(number.length + unit.length);
-  }
-  return text.startsWith('-') ? -seconds : seconds;
+/** The seconds in `@every 1h30m`. */
+function wholeSecondsOf(schedule: string): number {
+  const nanos = parseDuration(schedule.slice(EVERY.length));
+  if (typeof nanos === 'string') throw new ScheduleError(`failed to parse duration ${schedule}: ${nanos}`);
+  return Number(nanos / 1_000_000_000n);
 }
 
 function parseField(text: string, bounds: Bounds): CronField {

@@ -1,40 +1,52 @@
 // Functions on IP addresses, ranges and URLs. Models apiserver/pkg/cel/library/{ip,cidr,urls}.go.
-import ipaddr from 'ipaddr.js';
+import {
+  cidrContains,
+  type Ip,
+  isGlobalUnicast,
+  isLinkLocalMulticast,
+  isLinkLocalUnicast,
+  isLoopback,
+  isSameIp,
+  isUnspecified,
+  masked,
+  parseIp,
+  printIp,
+} from '../../../base/text/ip.ts';
+import { hasLeadingZeros, isMapped } from '../../shared/addresses/ip.ts';
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { characters, traverses } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
 import { CelError, CelObject, KeyedMap, type Value } from '../values.ts';
 
-type Address = ReturnType<typeof ipaddr.parse>;
-
 const IP = 'net.IP';
 const CIDR = 'net.CIDR';
 const URL_TYPE = 'kubernetes.URL';
+const LEADING_ZERO = 'IPv4 field has octet with leading zero';
 
 class CelIp extends CelObject {
   readonly typeName = IP;
-  readonly address: Address;
+  readonly address: Ip;
 
-  constructor(address: Address) {
+  constructor(address: Ip) {
     super();
     this.address = address;
   }
 
   override get size(): number {
-    return this.address.toByteArray().length;
+    return this.address.bytes.length;
   }
 
   equals(other: CelObject): boolean {
-    return other instanceof CelIp && addressText(other.address) === addressText(this.address);
+    return other instanceof CelIp && isSameIp(other.address, this.address);
   }
 }
 
 class CelCidr extends CelObject {
   readonly typeName = CIDR;
-  readonly address: Address;
+  readonly address: Ip;
   readonly bits: number;
 
-  constructor(address: Address, bits: number) {
+  constructor(address: Ip, bits: number) {
     super();
     this.address = address;
     this.bits = bits;
@@ -45,12 +57,8 @@ class CelCidr extends CelObject {
   }
 
   equals(other: CelObject): boolean {
-    return other instanceof CelCidr && other.bits === this.bits && addressText(other.address) === addressText(this.address);
+    return other instanceof CelCidr && other.bits === this.bits && isSameIp(other.address, this.address);
   }
-}
-
-function addressText(address: Address): string {
-  return address.kind() === 'ipv6' ? (address as ipaddr.IPv6).toRFC5952String() : address.toString();
 }
 
 function ipv6Problem(text: string): string {
@@ -70,11 +78,15 @@ function ipv6Problem(text: string): string {
 function addressProblem(text: string): string | undefined {
   const failed = (why: string): string => `ParseAddr(${goQuote(text)}): ${why}`;
   if (!/[.:%]/.test(text)) return failed('unable to parse IP');
-  if (text.includes(':')) return ipaddr.IPv6.isValid(text.replace(/%.*$/, '')) ? undefined : failed(ipv6Problem(text));
+  if (text.includes(':')) {
+    const address = text.replace(/%.*$/, '');
+    if (parseIp(address) === undefined) return failed(ipv6Problem(text));
+    return hasLeadingZeros(address) ? failed(LEADING_ZERO) : undefined;
+  }
   const fields = text.split('.');
   const stray = /[^0-9.]/.exec(text)?.[0];
   if (stray !== undefined) return `ParseAddr(${goQuote(text)}): unexpected character (at ${goQuote(text.slice(text.indexOf(stray)))})`;
-  if (fields.some((field) => field.length > 1 && field.startsWith('0'))) return failed('IPv4 field has octet with leading zero');
+  if (fields.some((field) => field.length > 1 && field.startsWith('0'))) return failed(LEADING_ZERO);
   if (fields.some((field) => Number(field) > 255)) return failed('IPv4 field has value >255');
   if (fields.some((field) => field === '')) return failed('IPv4 field must have at least one digit');
   if (fields.length !== 4) return failed(fields.length < 4 ? 'IPv4 address too short' : 'IPv4 address too long');
@@ -85,13 +97,9 @@ function readIp(text: string): CelIp | CelError {
   const problem = addressProblem(text);
   if (problem !== undefined) return new CelError(`IP Address ${goQuote(text)} parse error during conversion from string: ${problem}`);
   if (text.includes('%')) return new CelError(`IP address ${goQuote(text)} with zone value is not allowed`);
-  const address = ipaddr.parse(text);
-  if (isMapped(address)) return new CelError(`IPv4-mapped IPv6 address ${goQuote(text)} is not allowed`);
+  const address = parseIp(text) as Ip;
+  if (isMapped(text, address)) return new CelError(`IPv4-mapped IPv6 address ${goQuote(text)} is not allowed`);
   return new CelIp(address);
-}
-
-function isMapped(address: Address): boolean {
-  return address.kind() === 'ipv6' && (address as ipaddr.IPv6).isIPv4MappedAddress();
 }
 
 function readCidr(text: string): CelCidr | CelError {
@@ -106,9 +114,9 @@ function readCidr(text: string): CelCidr | CelError {
   if (problem !== undefined) return failed(problem);
   if (before.includes('%')) return failed('IPv6 zones cannot be present in a prefix');
   if (!/^(?:0|[1-9]\d*)$/.test(after)) return failed(`bad bits after slash: ${goQuote(after)}`);
-  const address = ipaddr.parse(before);
-  if (Number(after) > address.toByteArray().length * 8) return failed('prefix length out of range');
-  if (isMapped(address)) {
+  const address = parseIp(before) as Ip;
+  if (Number(after) > (before.includes(':') ? 128 : 32)) return failed('prefix length out of range');
+  if (isMapped(before, address)) {
     return new CelError(
       `network address parse error during conversion from string: IPv4-mapped IPv6 address ${goQuote(text)} is not allowed`,
     );
@@ -116,43 +124,18 @@ function readCidr(text: string): CelCidr | CelError {
   return new CelCidr(address, Number(after));
 }
 
-function inRange(...ranges: readonly string[]): (ip: CelIp) => Value {
-  return ({ address }) => ranges.includes(address.range());
-}
-
-function isLinkLocalMulticast({ address }: CelIp): boolean {
-  const bytes = address.toByteArray();
-  return address.kind() === 'ipv4'
-    ? bytes[0] === 224 && bytes[1] === 0 && bytes[2] === 0
-    : bytes[0] === 0xff && ((bytes[1] ?? 0) & 15) === 2;
-}
-
-/** Only the address of zeros. The library would count all of 0.0.0.0/8. */
-function isUnspecified({ address }: CelIp): boolean {
-  return address.toByteArray().every((byte) => byte === 0);
-}
-
-function isGlobalUnicast(ip: CelIp): boolean {
-  return !isUnspecified(ip) && !['loopback', 'linkLocal', 'multicast', 'broadcast'].includes(ip.address.range());
-}
-
-function contains({ address, bits }: CelCidr, other: Address): boolean {
-  return address.kind() === other.kind() && (other as ipaddr.IPv4).match(address as ipaddr.IPv4, bits);
+function asks(question: (ip: Ip) => boolean): (ip: CelIp) => Value {
+  return ({ address }) => question(address);
 }
 
 function holdsIp(range: CelCidr, ip: Value): Value {
   const read = typeof ip === 'string' ? readIp(ip) : (ip as CelIp);
-  return read instanceof CelError ? new CelError('no such overload') : contains(range, read.address);
+  return read instanceof CelError ? new CelError('no such overload') : cidrContains({ ip: range.address, bits: range.bits }, read.address);
 }
 
 function holdsRange(range: CelCidr, other: Value): Value {
   const read = typeof other === 'string' ? readCidr(other) : (other as CelCidr);
-  return read instanceof CelError ? read : read.bits >= range.bits && contains(range, read.address);
-}
-
-function masked({ address, bits }: CelCidr): Value {
-  const bytes = address.toByteArray().map((byte, index) => byte & (0xff00 >> Math.max(0, Math.min(8, bits - index * 8))) & 0xff);
-  return new CelCidr(ipaddr.fromByteArray(bytes), bits);
+  return read instanceof CelError ? read : read.bits >= range.bits && cidrContains({ ip: range.address, bits: range.bits }, read.address);
 }
 
 /** The cost of comparing two addresses, and of parsing an argument that is a text. */
@@ -170,27 +153,27 @@ const ADDRESS_FUNCTIONS: readonly Overload[] = [
     'ip.isCanonical(string): bool',
     (text: string) => {
       const read = readIp(text);
-      return read instanceof CelError ? read : addressText(read.address) === text;
+      return read instanceof CelError ? read : printIp(read.address) === text;
     },
     traverses(0, 2),
   ),
-  overload(`string(${IP}): string`, ({ address }: CelIp) => addressText(address)),
-  overload(`(${IP}).family(): int`, ({ address }: CelIp) => (address.kind() === 'ipv4' ? 4n : 6n)),
-  overload(`(${IP}).isUnspecified(): bool`, isUnspecified),
-  overload(`(${IP}).isLoopback(): bool`, inRange('loopback')),
-  overload(`(${IP}).isLinkLocalMulticast(): bool`, isLinkLocalMulticast),
-  overload(`(${IP}).isLinkLocalUnicast(): bool`, inRange('linkLocal')),
-  overload(`(${IP}).isGlobalUnicast(): bool`, isGlobalUnicast),
+  overload(`string(${IP}): string`, ({ address }: CelIp) => printIp(address)),
+  overload(`(${IP}).family(): int`, ({ address }: CelIp) => BigInt(address.family)),
+  overload(`(${IP}).isUnspecified(): bool`, asks(isUnspecified)),
+  overload(`(${IP}).isLoopback(): bool`, asks(isLoopback)),
+  overload(`(${IP}).isLinkLocalMulticast(): bool`, asks(isLinkLocalMulticast)),
+  overload(`(${IP}).isLinkLocalUnicast(): bool`, asks(isLinkLocalUnicast)),
+  overload(`(${IP}).isGlobalUnicast(): bool`, asks(isGlobalUnicast)),
   overload(`cidr(string): ${CIDR}`, readCidr, traverses(0)),
   overload('isCIDR(string): bool', (text: string) => readCidr(text) instanceof CelCidr, traverses(0)),
-  overload(`string(${CIDR}): string`, ({ address, bits }: CelCidr) => `${addressText(address)}/${bits}`),
+  overload(`string(${CIDR}): string`, ({ address, bits }: CelCidr) => `${printIp(address)}/${bits}`),
   overload(`(${CIDR}).containsIP(string): bool`, holdsIp, compares(2, 0)),
   overload(`(${CIDR}).containsIP(${IP}): bool`, holdsIp, compares(2, 0)),
   overload(`(${CIDR}).containsCIDR(string): bool`, holdsRange, compares(3, 1)),
   overload(`(${CIDR}).containsCIDR(${CIDR}): bool`, holdsRange, compares(3, 1)),
   overload(`(${CIDR}).ip(): ${IP}`, ({ address }: CelCidr) => new CelIp(address)),
   overload(`(${CIDR}).prefixLength(): int`, ({ bits }: CelCidr) => BigInt(bits)),
-  overload(`(${CIDR}).masked(): ${CIDR}`, masked),
+  overload(`(${CIDR}).masked(): ${CIDR}`, ({ address, bits }: CelCidr) => new CelCidr(masked({ ip: address, bits }), bits)),
 ];
 
 interface UrlParts {

@@ -6,7 +6,7 @@ import { overload, type Overload } from '../overload.ts';
 import { goRegex } from '../regex.ts';
 import { type CelDuration, CelError, type CelTimestamp, CelTypeValue, CelUint, sizeOf, typeNameOf, type Value } from '../values.ts';
 import { timestampOf } from './operators.ts';
-import { durationText, parseDuration, parseTimestamp, timestampText } from './time.ts';
+import { celDurationOf, durationText, parseTimestamp, timestampText } from './time.ts';
 
 const NANOS = 1_000_000_000n;
 
@@ -26,7 +26,7 @@ export const STANDARD: readonly Overload[] = [
   overload('double(string): double', doubleFrom),
   overload('double(uint): double', ({ value }: CelUint) => Number(value)),
   overload('duration(duration): duration', (value: Value) => value),
-  overload('duration(string): duration', (text: string) => parseDuration(text) ?? conversion('string', 'google.protobuf.Duration')),
+  overload('duration(string): duration', (text: string) => celDurationOf(text) ?? conversion('string', 'google.protobuf.Duration')),
   overload('int(int): int', (value: Value) => value),
   overload('int(double): int', (value: number) => wholeOf(value, MIN_INT, MAX_INT) ?? new CelError('integer overflow')),
   overload('int(duration): int', ({ nanos }: CelDuration) => nanos),

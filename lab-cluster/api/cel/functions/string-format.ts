@@ -1,4 +1,5 @@
 // Formats texts with values, as in `'%s has %d'.format([…])`. Models cel-go's ext/formatting.go.
+import { hexOf } from '../../../base/text/byte-text.ts';
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { utf8Bytes } from '../../../base/text/utf8.ts';
 import type { CelIssue } from '../syntax.ts';
@@ -140,7 +141,7 @@ function radixText(radix: number, value: Value): string | undefined {
 
 function hexText(verb: string, value: Value): Printed {
   const bytes = typeof value === 'string' ? utf8Bytes(value) : value instanceof Uint8Array ? [...value] : undefined;
-  const digits = bytes?.map((byte) => byte.toString(16).padStart(2, '0')).join('') ?? radixText(16, value);
+  const digits = bytes === undefined ? radixText(16, value) : hexOf(bytes);
   if (digits === undefined) return wrong(verb, value);
   return verb === 'X' ? digits.toUpperCase() : digits;
 }

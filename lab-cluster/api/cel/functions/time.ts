@@ -1,4 +1,5 @@
 // Timestamps and durations in CEL. Models cel-go's common/types/{timestamp,duration}.go.
+import { parseDuration } from '../../../base/text/duration.ts';
 import { timeZoneProblem } from '../../shared/time/time-zone.ts';
 import { utcOffset } from '../../shared/time/wall-clock.ts';
 import { overload, type Overload } from '../overload.ts';
@@ -6,29 +7,11 @@ import { type CelDuration, CelError, type CelTimestamp, type Value } from '../va
 import { durationOf, timestampOf } from './operators.ts';
 
 const NANOS = 1_000_000_000n;
-const UNITS: Readonly<Record<string, bigint>> = {
-  ns: 1n,
-  us: 1000n,
-  µs: 1000n,
-  μs: 1000n,
-  ms: 1_000_000n,
-  s: NANOS,
-  m: 60n * NANOS,
-  h: 3600n * NANOS,
-};
-const DURATION = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
 
-/** Parses a duration like `1h30m`, as Go does. Undefined for other texts. */
-export function parseDuration(text: string): Value | undefined {
-  const match = DURATION.exec(text);
-  if (match === null) return undefined;
-  let nanos = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(/(\d*)\.?(\d*)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g)) {
-    const size = UNITS[unit] ?? 1n;
-    nanos += BigInt(whole === '' ? '0' : whole) * size;
-    if (fraction !== '') nanos += (BigInt(fraction) * size) / 10n ** BigInt(fraction.length);
-  }
-  return durationOf(match[1] === '-' ? -nanos : nanos);
+/** Reads a duration like `1h30m`, as Go does. Undefined for other texts. */
+export function celDurationOf(text: string): Value | undefined {
+  const nanos = parseDuration(text);
+  return typeof nanos === 'string' ? undefined : durationOf(nanos);
 }
 
 /** Prints a duration in seconds, for example `5400s`. */

@@ -1,6 +1,7 @@
 // Rules for Nodes. Models pkg/apis/core/validation ValidateNode and ValidateNodeUpdate.
 // Simplified: does not check the old annotations for taints and for pods to avoid, which fields have replaced.
-import { legacyCidr, parseCidr } from '../../shared/addresses/ip.ts';
+import { parseCidr } from '../../../base/text/ip.ts';
+import { legacyCidr } from '../../shared/addresses/ip.ts';
 import { type FieldError, duplicate, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { labelValue, qualifiedName } from '../../shared/names/names.ts';

@@ -3,8 +3,8 @@
 // The RSA key (RS256) is derived from a text, which `tokenKey` returns. Inside the simulation tokens are not verified, so the key
 // is computed only when a token leaves the cluster or comes from outside.
 import { slot } from '../../../base/sim/machine.ts';
-import { sha256Of } from '../../../base/text/sha256.ts';
 import type { Now, Sim } from '../../../base/sim/sim.ts';
+import { sha256Of } from '../../../base/text/digest.ts';
 import { latin } from '../../../base/x509/der.ts';
 import { modulusBytes, type RsaKey, rsaKeyFrom, rsaPublicKeyDer, rsaSign, rsaVerify } from '../../../base/x509/rsa.ts';
 import { base64Of, bytesOfBase64 } from '../../../base/text/base64.ts';

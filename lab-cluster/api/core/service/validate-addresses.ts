@@ -1,6 +1,7 @@
 // Validates a Service's cluster IPs and IP families.
 // Models pkg/apis/core/validation ValidateServiceClusterIPsRelatedFields and the checks when the number of IP families changes.
-import { legacyIp, parseIp } from '../../shared/addresses/ip.ts';
+import { parseIp } from '../../../base/text/ip.ts';
+import { legacyIp } from '../../shared/addresses/ip.ts';
 import { duplicate, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { isHeadless } from './derived-properties.ts';

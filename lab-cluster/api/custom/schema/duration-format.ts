@@ -1,7 +1,6 @@
 // Reads a string of the format `duration`: Go's form, such as `1h30m`, or one with words, such as `3 days`.
 // Models kube-openapi/pkg/validation/strfmt/duration.go.
-import { parseDuration } from '../../cel/functions/time.ts';
-import { CelDuration } from '../../cel/values.ts';
+import { parseDuration } from '../../../base/text/duration.ts';
 
 const MAX_GO_DURATION = 100;
 const SECOND = 1_000_000_000n;
@@ -18,7 +17,7 @@ const UNITS: readonly (readonly [RegExp, bigint])[] = [
 
 export function durationNanos(text: string): bigint | undefined {
   const plain = text.length > MAX_GO_DURATION ? undefined : parseDuration(text);
-  if (plain instanceof CelDuration) return plain.nanos;
+  if (typeof plain === 'bigint') return plain;
   let nanos: bigint | undefined;
   for (const [, count = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-z\u00b5]+)/g)) {
     if (Number(count) >= 2 ** 63) return undefined;

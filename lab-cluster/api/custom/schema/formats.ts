@@ -1,7 +1,7 @@
 // The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32` and `k8s-short-name`.
 // Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
+import { parseCidr, parseIp } from '../../../base/text/ip.ts';
 import { goRegex } from '../../cel/regex.ts';
-import { parseCidr, parseIp } from '../../shared/addresses/ip.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';

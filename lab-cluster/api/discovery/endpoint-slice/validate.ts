@@ -1,5 +1,6 @@
 // Rules for EndpointSlices. Models pkg/apis/discovery/validation/validation.go.
-import { legacyIp, parseIp, specialIp } from '../../shared/addresses/ip.ts';
+import { parseIp } from '../../../base/text/ip.ts';
+import { legacyIp, specialIp } from '../../shared/addresses/ip.ts';
 import { duplicate, type FieldError, forbidden, invalid, notSupported, required, tooMany } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
 import { type Errors, follow, IMMUTABLE, validateLabels } from '../../shared/validation/common-rules.ts';

@@ -1,5 +1,6 @@
 // Rules for Ingresses. Models pkg/apis/networking/validation/validation.go.
-import { legacyIp, parseIp } from '../../shared/addresses/ip.ts';
+import { parseIp } from '../../../base/text/ip.ts';
+import { legacyIp } from '../../shared/addresses/ip.ts';
 import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label, dns1123Label, dns1123Subdomain, portName, portNumber, wildcardSubdomain } from '../../shared/names/names.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';

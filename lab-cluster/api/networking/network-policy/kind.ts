@@ -1,8 +1,9 @@
 // NetworkPolicy: which connections a group of pods can accept and open.
 // Models pkg/apis/networking/validation/validation.go ValidateNetworkPolicy.
+import { cidrContains, parseCidr } from '../../../base/text/ip.ts';
 import type { IntOrString, Protocol } from '../../core/pod/spec/container.ts';
 import { defineKind, type Kind } from '../../kind.ts';
-import { cidrContains, legacyCidr, parseCidr, warningsOfCidr } from '../../shared/addresses/ip.ts';
+import { legacyCidr, warningsOfCidr } from '../../shared/addresses/ip.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { portName, portNumber } from '../../shared/names/names.ts';

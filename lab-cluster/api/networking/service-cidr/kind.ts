@@ -1,7 +1,8 @@
 // ServiceCIDR: a range of addresses for Services.
 // Models pkg/apis/networking/validation/validation.go.
+import { parseCidr } from '../../../base/text/ip.ts';
 import { defineKind, type Kind } from '../../kind.ts';
-import { parseCidr, strictCidr } from '../../shared/addresses/ip.ts';
+import { strictCidr } from '../../shared/addresses/ip.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { type FieldError, invalid, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';

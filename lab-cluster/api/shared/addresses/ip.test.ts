@@ -1,19 +1,7 @@
 // Tests how IP addresses and ranges are parsed, printed and validated.
 import { describe, expect, it } from 'vitest';
-import {
-  cidrContains,
-  legacyCidr,
-  legacyIp,
-  parseCidr,
-  parseIp,
-  printCidr,
-  printIp,
-  specialIp,
-  strictCidr,
-  strictIp,
-  warningsOfCidr,
-  warningsOfIp,
-} from './ip.ts';
+import { cidrContains, parseCidr, parseIp, printCidr, printIp } from '../../../base/text/ip.ts';
+import { legacyCidr, legacyIp, specialIp, strictCidr, strictIp, warningsOfCidr, warningsOfIp } from './ip.ts';
 
 const printed = (text: string): string | undefined => {
   const ip = parseIp(text);

@@ -1,9 +1,10 @@
 // Reads the fields of a parsed YAML map one by one, and reports fields that are missing, unknown or of the wrong type.
+import { type DurationDialect, parseDurationIn } from '../../../base/text/duration.ts';
 import { nearestName } from '../names/nearest-name.ts';
 import { isPlainObject } from '../object/plain-object.ts';
 import { milliValue, parseQuantity } from '../quantities/quantity.ts';
 
-const UNITS_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 } as const;
+const DURATION: DurationDialect = { units: ['ms', 's', 'm', 'h'], resultUnit: 'ms', number: /^\d{1,6}(?:\.\d{1,6})?$/ };
 const MAX_ITEMS = 1_000;
 
 export class FieldReader {
@@ -83,8 +84,8 @@ export class FieldReader {
   duration(field: string): number | undefined {
     const value = this.#take(field);
     if (value === undefined) return undefined;
-    const [, amount, unit] = /^(\d{1,6}(?:\.\d{1,6})?)(ms|s|m|h)$/.exec(typeof value === 'string' ? value : '') ?? [];
-    if (unit !== undefined) return Number(amount) * UNITS_MS[unit as keyof typeof UNITS_MS];
+    const ms = typeof value === 'string' ? parseDurationIn(value, DURATION) : undefined;
+    if (ms !== undefined) return ms;
     this.addProblem(field, `must be a duration such as 150ms, 2s or 5m, not ${shown(value)}`);
     return undefined;
   }

@@ -9,6 +9,7 @@ import type { NetFault, Task } from '../../../base/sim/sim.ts';
 import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
 import { MAX_RETRIES, throttledMs } from '../../../api/shared/requests/throttling.ts';
 import { Promised } from '../../../base/sim/task.ts';
+import { parseDurationMs } from '../../../base/text/duration.ts';
 import { atExit } from '../../../unix/at-exit.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
@@ -17,7 +18,6 @@ import type { ClusterLink, RequestResult, SessionLink } from '../cluster-link.ts
 import { type ClientConfig, clientConfig } from '../config/client-config.ts';
 import { SERVER } from '../config/kubeconfig.ts';
 import { fail, KubectlError, statusError } from './errors.ts';
-import { parseDurationMs } from './flags.ts';
 import type { GlobalFlags } from './global-flags.ts';
 import { Inbox } from './inbox.ts';
 import { requestLog, responseLog, urlOf } from './request-log.ts';

@@ -1,6 +1,8 @@
 // Defines and parses the flags of a command line.
 // Models spf13/pflag.
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
+import { parseDurationMs } from '../../../base/text/duration.ts';
+import { type FlagSyntax, pflagProblem, scanFlags } from '../../../base/text/flags.ts';
 import { fail } from './errors.ts';
 
 interface FlagTypes {
@@ -42,13 +44,11 @@ export interface CommandLine<F extends Flags = Flags> {
 }
 
 const EMPTY: FlagTypes = { string: '', boolean: false, int: 0, duration: 0, strings: [], array: [] };
-const UNIT_MS: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 export function parseFlags<F extends Flags>(known: F, words: readonly string[]): CommandLine<F> {
   const values = new Map(Object.entries(known).map(([name, flag]) => [name, flag.default ?? EMPTY[flag.type]]));
   const given = new Set<string>();
   const args: string[] = [];
-  const rest = [...words];
   let dashAt: number | undefined;
   const set = (name: string, flag: Flag, text: string): void => {
     const value = readValue(name, flag, text);
@@ -56,27 +56,26 @@ export function parseFlags<F extends Flags>(known: F, words: readonly string[]):
     values.set(name, typeof value === 'object' && typeof before === 'object' ? [...before, ...value] : value);
     given.add(name);
   };
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') {
-      dashAt = args.length;
-      args.push(...rest.splice(0));
-    } else if (word.startsWith('--')) {
-      const [, written, text] = /^--([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-      const name = written?.replaceAll('_', '-') ?? fail(`bad flag syntax: ${word}`);
-      const flag = flagNamed(known, name) ?? fail(`unknown flag: --${written}`);
-      set(name, flag, text ?? bareValue(flag) ?? rest.shift() ?? fail(`flag needs an argument: ${word}`));
-    } else if (word.startsWith('-') && word.length > 1) {
-      for (let letters = word.slice(1); letters !== ''; ) {
-        const [name, flag] = shortFlag(known, letters.charAt(0)) ?? fail(`unknown shorthand flag: '${letters[0]}' in -${letters}`);
-        const hasValue = letters.length > 2 && letters[1] === '=';
-        const bare = hasValue ? undefined : bareValue(flag);
-        const attached = letters.slice(hasValue ? 2 : 1) || undefined;
-        set(name, flag, bare ?? attached ?? rest.shift() ?? fail(`flag needs an argument: '${letters[0]}' in -${letters}`));
-        letters = bare === undefined ? '' : letters.slice(1);
-      }
-    } else args.push(word);
+  for (const token of scanFlags(words, syntaxOf(known))) {
+    if (token.type === 'operand') args.push(token.word);
+    else if (token.type === 'dashes') dashAt = args.length;
+    else if (token.type === 'flag') set(...token.flag, token.value ?? bareValue(token.flag[1]) ?? '');
+    else fail(pflagProblem(token));
   }
   return { args, dashAt, given, flags: Object.fromEntries(values) as FlagValues<F> };
+}
+
+function syntaxOf(known: Flags): FlagSyntax<readonly [string, Flag]> {
+  return {
+    style: 'pflag',
+    find(written) {
+      if (written.length === 2) return shortFlag(known, written.slice(1));
+      const name = written.slice(2).replaceAll('_', '-');
+      const flag = flagNamed(known, name);
+      return flag === undefined ? undefined : [name, flag];
+    },
+    valueKind: ([, flag]) => (bareValue(flag) === undefined ? 'required' : 'none'),
+  };
 }
 
 export function flagNamed(known: Flags, name: string): Flag | undefined {
@@ -89,22 +88,6 @@ export function shortFlag(known: Flags, letter: string): readonly [string, Flag]
 
 export function bareValue(flag: Flag): string | undefined {
   return flag.bare ?? (flag.type === 'boolean' ? 'true' : undefined);
-}
-
-/** Models time.ParseDuration. Returns milliseconds, or Go's error text. */
-export function parseDurationMs(text: string): number | string {
-  let rest = text.replace(/^[-+]/, '');
-  if (rest === '0') return 0;
-  let ms = 0;
-  do {
-    const [part, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([^\d.]*)/.exec(rest) ?? [];
-    if (part === undefined) return `time: invalid duration ${goQuote(text)}`;
-    if (unit === '') return `time: missing unit in duration ${goQuote(text)}`;
-    if (!Object.hasOwn(UNIT_MS, unit)) return `time: unknown unit ${goQuote(unit)} in duration ${goQuote(text)}`;
-    ms += Number(number) * (UNIT_MS[unit] ?? 0);
-    rest = rest.slice(part.length);
-  } while (rest !== '');
-  return text.startsWith('-') ? -ms : ms;
 }
 
 function readValue(name: string, flag: Flag, text: string): FlagTypes[keyof FlagTypes] {

@@ -1,6 +1,6 @@
 // Writes the help of a command, in kubectl's layout.
 // Simplified: the texts are shorter than those of a stock kubectl.
-import { goDuration } from '../../../api/shared/time/go-duration.ts';
+import { goDuration } from '../../../base/text/duration.ts';
 import type { Command } from './command.ts';
 import type { Flag, Flags } from './flags.ts';
 

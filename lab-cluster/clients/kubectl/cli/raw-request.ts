@@ -2,7 +2,7 @@
 import { objectText } from '../../../api/shared/go/json-text.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import { fromByteArray } from '../../../unix/bytes.ts';
+import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { accepted, type Context } from './context.ts';
 
 export function* printRaw(ctx: Context, target: string, request: Omit<ApiRequest, 'path' | 'query'> = { method: 'GET' }): Task<void> {

@@ -1,6 +1,7 @@
 // The subcommands of `kubectl config` that set fields of contexts, clusters and users.
 import { base64Of } from '../../../base/text/base64.ts';
-import { toByteArray, toText } from '../../../unix/bytes.ts';
+import { toByteArray } from '../../../base/text/byte-text.ts';
+import { toText } from '../../../unix/bytes.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { fail } from '../cli/errors.ts';

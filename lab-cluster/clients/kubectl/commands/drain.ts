@@ -3,9 +3,9 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { goDuration } from '../../../api/shared/time/go-duration.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Task } from '../../../base/sim/sim.ts';
+import { goDuration } from '../../../base/text/duration.ts';
 import { findObjects, selectorFlag, type Target } from '../cli/builder.ts';
 import { type Command, defineCommand } from '../cli/command.ts';
 import { type Context, statusOf } from '../cli/context.ts';

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { TaskGroup } from '../../../base/sim/task-group.ts';
 import { Promised } from '../../../base/sim/task.ts';
+import { isIpv4, parseIp } from '../../../base/text/ip.ts';
 import type { Connection, Listener } from '../../../unix/network.ts';
 import { keepSocket } from '../../../unix/sockets/descriptors.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -65,8 +66,8 @@ curl localhost:8080`,
 
 function hostsOf(address: string): readonly string[] {
   if (address === 'localhost') return ['127.0.0.1', '[::1]'];
-  if (/^\d+(\.\d+){3}$/.test(address)) return [address];
-  return /^[\da-f]*:[\da-f:]+$/i.test(address) ? [`[${address}]`] : fail(`${address} is not a valid IP`);
+  if (isIpv4(address)) return [address];
+  return parseIp(address) !== undefined ? [`[${address}]`] : fail(`${address} is not a valid IP`);
 }
 
 function forwardOf(text: string, object: KubeObject, pod: Pod): Forward {

@@ -1,6 +1,6 @@
 // `kubectl create configmap` and `secret`.
 import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
-import { encodeBase64 } from '../../../base/text/base64.ts';
+import { base64OfLatin, encodeBase64 } from '../../../base/text/base64.ts';
 import type { Bytes } from '../../../unix/program.ts';
 import { pemBlocks } from '../../../base/x509/pem.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -8,7 +8,7 @@ import type { Context } from '../cli/context.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { readBytes } from '../cli/files.ts';
 import type { JsonMap } from '../values.ts';
-import { base64, contentHash, dataFields, type DataSources } from './data-sources.ts';
+import { contentHash, dataFields, type DataSources } from './data-sources.ts';
 import { defineGenerator } from './generator.ts';
 
 const hashFlag = { 'append-hash': { type: 'boolean', help: 'Append a hash of the data to the name.' } } as const;
@@ -86,7 +86,7 @@ const tls = defineGenerator({
       fail('tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched');
     if (!has(key, '')) fail('tls: failed to find any PEM data in key input');
     if (!has(key, 'PRIVATE KEY')) fail('tls: found a certificate rather than a key in the PEM for the private key');
-    const data = { 'tls.crt': base64(certificate), 'tls.key': base64(key) };
+    const data = { 'tls.crt': base64OfLatin(certificate), 'tls.key': base64OfLatin(key) };
     return hashed({ kind: 'Secret', name, type: 'kubernetes.io/tls', data }, flags);
   },
 });

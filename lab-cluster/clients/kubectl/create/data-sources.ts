@@ -1,10 +1,10 @@
 // Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create` and kustomize.
 import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
 import { configMapKey, environmentVariableName } from '../../../api/shared/names/names.ts';
-import { base64Of } from '../../../base/text/base64.ts';
-import { toByteArray, toBytes, toText } from '../../../unix/bytes.ts';
-import { BlockHash } from '../../../unix/digest/block-hash.ts';
-import { sha256 } from '../../../unix/digest/sha256.ts';
+import { base64OfLatin } from '../../../base/text/base64.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { digestOf } from '../../../base/text/digest.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
 import { fail } from '../cli/errors.ts';
@@ -43,21 +43,15 @@ export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', na
   }
   const mapOf = (some: readonly Entry[], encode: (value: Bytes) => string): JsonMap =>
     Object.fromEntries(some.map(([key, value]) => [key, encode(value)]));
-  if (kind === 'Secret') return { data: mapOf(entries, base64) };
+  if (kind === 'Secret') return { data: mapOf(entries, base64OfLatin) };
   const isText = ([, value]: Entry): boolean => toBytes(toText(value)) === value;
   const binary = entries.filter((entry) => !isText(entry));
-  return { data: mapOf(entries.filter(isText), toText), ...(binary.length > 0 && { binaryData: mapOf(binary, base64) }) };
-}
-
-export function base64(bytes: Bytes): string {
-  return base64Of(toByteArray(bytes));
+  return { data: mapOf(entries.filter(isText), toText), ...(binary.length > 0 && { binaryData: mapOf(binary, base64OfLatin) }) };
 }
 
 /** The suffix of a name that changes with the content. Vowels and digits that look like them are replaced, so that it spells no word. */
 export function contentHash(content: JsonMap): string {
-  const hash = new BlockHash(sha256);
-  hash.add(toBytes(escapedForHtml(sortedJson(content))));
-  const hex = hash.finish().slice(0, 10);
+  const hex = hexOf(digestOf('sha256', toBytes(escapedForHtml(sortedJson(content))))).slice(0, 10);
   return hex.replace(/[013ae]/g, (digit) => 'ghkmt'.charAt('013ae'.indexOf(digit)));
 }
 

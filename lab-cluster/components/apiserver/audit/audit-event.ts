@@ -1,12 +1,12 @@
 // Builds the events of the audit log. Models apiserver/pkg/audit/request.go.
 // Simplified: Secrets and tokens are redacted, while upstream logs them. An object applied as YAML is logged as JSON, while
 // upstream fails to write the event. Events of slow requests do not say how long each layer took.
-import { parseIp, printIp } from '../../../api/shared/addresses/ip.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Calendar } from '../../../base/sim/calendar.ts';
 import type { Now } from '../../../base/sim/sim.ts';
+import { parseIp, printIp } from '../../../base/text/ip.ts';
 import type { AuditEvent, AuditObjectRef, AuditRecord, AuditUser } from './audit-record.ts';
 import { type KindWithSecrets, Redaction, REDACTED } from './audit-redaction.ts';
 import { accessOf } from '../authz/access.ts';

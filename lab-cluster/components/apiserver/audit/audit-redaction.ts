@@ -1,11 +1,11 @@
 // Replaces the contents of Secrets, and tokens, before they reach the audit log. Upstream logs them. Keys, metadata and all other
 // fields stay.
 import { encodeBase64, bytesOfBase64, isBase64 } from '../../../base/text/base64.ts';
+import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { LAST_APPLIED } from '../fields/last-applied.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { withoutSecrets } from './secrets-in-text.ts';
-import { textOf } from '../protobuf/wire-reader.ts';
 
 /** Valid base64, so that a redacted Secret is still a valid one. */
 export const REDACTED = 'REDACTED';
@@ -175,7 +175,7 @@ function remember(hidden: Hidden, value: unknown): void {
   hidden.add(text);
   if (text.length > MAX_VARIANT) return;
   hidden.add(encodeBase64(text));
-  if (text !== '' && isBase64(text)) hidden.add(textOf(new Uint8Array(bytesOfBase64(text))));
+  if (text !== '' && isBase64(text)) hidden.add(decodeUtf8(new Uint8Array(bytesOfBase64(text))));
 }
 
 /** Redacts a field without reading it, because reading a token signs it. */

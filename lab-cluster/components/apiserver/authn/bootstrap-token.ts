@@ -4,7 +4,7 @@ import { secrets } from '../../../api/core/secret/kind.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import type { Now } from '../../../base/sim/sim.ts';
-import { textOf } from '../protobuf/wire-reader.ts';
+import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 
@@ -21,7 +21,7 @@ export function bootstrapUser({ cache, sim }: Server, token: string): UserInfo |
   if (id === '') return undefined;
   const secret = cache.get(secrets, registryKey(secrets, NAMESPACE, `bootstrap-token-${id}`));
   if (secret === undefined || secret.metadata.deletionTimestamp !== undefined || secret.type !== TYPE) return undefined;
-  const valueOf = (field: string): string => textOf(new Uint8Array(bytesOfBase64(secret.data?.[field] ?? '')));
+  const valueOf = (field: string): string => decodeUtf8(new Uint8Array(bytesOfBase64(secret.data?.[field] ?? '')));
   const isGood = valueOf('token-secret') === proof && valueOf('token-id') === id && valueOf('usage-bootstrap-authentication') === 'true';
   if (!isGood || hasExpired(valueOf('expiration'), sim.clock)) return undefined;
   const groups = groupsOf(valueOf('auth-extra-groups'));

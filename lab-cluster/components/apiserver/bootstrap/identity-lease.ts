@@ -5,8 +5,9 @@ import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
 import { userAgentOf } from '../../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { base32, sha256 } from '../../../base/text/sha256.ts';
+import { base32 } from '../../../base/text/base32.ts';
 import { sleep } from '../../../base/sim/task.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 

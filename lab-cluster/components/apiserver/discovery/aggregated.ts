@@ -1,7 +1,8 @@
 // Discovery in one document: all resources below /api or /apis. Its ETag tells clients whether something changed.
 // Models apiserver/pkg/endpoints/discovery/aggregated.
 import type { Catalog } from '../../../api/catalog.ts';
-import { sha256 } from '../../../base/text/sha256.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import type { Conversion } from '../encoding/negotiation.ts';
 import { type Group, groups } from './groups.ts';
 import { type ResourceFacts, resourceFacts } from './resources.ts';
@@ -43,7 +44,7 @@ export function aggregatedDocument(root: 'api' | 'apis', version: string, catalo
 
 /** Simplified: uses SHA-256 instead of upstream's SHA-512. Clients only compare the result. */
 export function fingerprint(text: string): string {
-  return [...sha256(text)].map((byte) => byte.toString(16).padStart(2, '0').toUpperCase()).join('');
+  return hexOf(sha256(text)).toUpperCase();
 }
 
 function describeGroup({ name, versions }: Group, catalog: Catalog): object {

@@ -3,7 +3,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import { base64Of } from '../../../base/text/base64.ts';
 import { storedKindOf } from '../../../api/stored-version.ts';
-import { sha256 } from '../../../base/text/sha256.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 
 /** Kinds that upstream stores in a version that the lab does not have. */
 const STORED_AS: Readonly<Record<string, string>> = {

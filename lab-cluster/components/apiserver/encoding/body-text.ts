@@ -6,9 +6,8 @@ import { jsonProblem } from '../../../api/shared/go/json-problem.ts';
 import { duplicateKeys, keyCount, nestsDeeperThan } from './json-keys.ts';
 import { copyJson, inspectJson } from './json-value.ts';
 import { decodeProtobuf } from '../protobuf/decode-protobuf.ts';
-import { textOf } from '../protobuf/wire-reader.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
-import { utf8Bytes } from '../../../base/text/utf8.ts';
+import { decodeUtf8, utf8Bytes } from '../../../base/text/utf8.ts';
 
 export interface ParsedText {
   readonly value: unknown;
@@ -39,11 +38,11 @@ export function mediaTypeOf(contentType: string): string {
 
 /** Parses bytes: either protobuf, which typed clients send, or text. */
 export function parseBytes(bytes: Uint8Array, contentType: string, kind: Pick<Kind, 'kind'>): ReadBody {
-  if (mediaTypeOf(contentType) !== PROTOBUF) return parseBody(textOf(bytes), contentType, kind);
+  if (mediaTypeOf(contentType) !== PROTOBUF) return parseBody(decodeUtf8(bytes), contentType, kind);
   if (bytes.length > MAX_BYTES) return { ok: false, status: requestTooLarge(MAX_BYTES) };
   const decoded = decodeProtobuf(bytes);
   if (decoded.ok) return { ok: true, value: { value: decoded.value, duplicates: [], isYaml: false } };
-  return { ok: false, status: unrecognised(kind, decoded.problem, shownBytes(textOf(bytes))), problem: decoded.problem };
+  return { ok: false, status: unrecognised(kind, decoded.problem, shownBytes(decodeUtf8(bytes))), problem: decoded.problem };
 }
 
 /** A body without a type counts as JSON. Models NegotiateInputSerializer. */

@@ -10,10 +10,10 @@ import { kindOf } from '../../../api/registry.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { asStored, internalTypeName, storedKindOf } from '../../../api/stored-version.ts';
+import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { mediaTypeOf, type ParsedText, parseBody, parseBytes, parseText, type ReadBody, shownBody, unrecognised } from './body-text.ts';
 import { copyJson, jsonTypeName } from './json-value.ts';
 import { strictProblems } from './strict-json.ts';
-import { textOf } from '../protobuf/wire-reader.ts';
 import type { FieldValidation } from '../rest/options.ts';
 import { conformObject } from '../rest/shape.ts';
 
@@ -52,7 +52,7 @@ export function readBody(request: ApiRequest, kind: Pick<Kind, 'kind'>): ReadBod
 export function readPatchBody(request: ApiRequest, language: 'json' | 'yaml', kind: Pick<Kind, 'kind'>): ReadBody {
   const { body } = request;
   if (typeof body === 'string') return parseText(body, language, kind);
-  if (body instanceof Uint8Array) return parseText(textOf(body), language, kind);
+  if (body instanceof Uint8Array) return parseText(decodeUtf8(body), language, kind);
   return readValue(body, kind);
 }
 

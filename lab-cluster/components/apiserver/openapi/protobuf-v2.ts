@@ -1,7 +1,7 @@
 // Encodes the OpenAPI version 2 document as protobuf, the only format that kubectl up to 1.28 requests.
 // Models google/gnostic-models' OpenAPIv2.proto, but only the parts that this document has.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
-import { WireWriter } from '../protobuf/wire-writer.ts';
+import { WireWriter } from '../../../base/protobuf/wire-writer.ts';
 import type { DocumentV2 } from './document-v2.ts';
 import type { Schema } from './schema-description.ts';
 

@@ -10,10 +10,11 @@ import {
   type ValueSchema,
 } from '../../../api/shared/schema/schema-types.ts';
 import { isSchemaUnion, unionFormAt } from '../../../api/shared/schema/schema-unions.ts';
+import { Malformed, readFields, readPacked, type Varint, type WireValue } from '../../../base/protobuf/wire-reader.ts';
 import { base64Of } from '../../../base/text/base64.ts';
+import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { inspectJson } from '../encoding/json-value.ts';
 import { fieldNumbers } from './field-numbers.ts';
-import { Malformed, readFields, readPacked, textOf, type WireValue } from './wire-reader.ts';
 
 export type Decoded = { readonly ok: true; readonly value: Record<string, unknown> } | { readonly ok: false; readonly problem: string };
 
@@ -38,7 +39,7 @@ export function decodeProtobuf(body: Uint8Array): Decoded {
   try {
     return { ok: true, value: readEnvelope(body.subarray(MAGIC.length)) };
   } catch (stop) {
-    if (stop instanceof Malformed) return { ok: false, problem: stop.problem };
+    if (stop instanceof Malformed) return { ok: false, problem: stop.message };
     throw stop;
   }
 }
@@ -51,8 +52,8 @@ function readEnvelope(bytes: Uint8Array): Record<string, unknown> {
     if (number === ENVELOPE_RAW) raw = bytesOf(value);
     if (number !== ENVELOPE_TYPE) return;
     readFields(bytesOf(value), (part, text) => {
-      if (part === 1) apiVersion = textOf(bytesOf(text));
-      if (part === 2) kind = textOf(bytesOf(text));
+      if (part === 1) apiVersion = decodeUtf8(bytesOf(text));
+      if (part === 2) kind = decodeUtf8(bytesOf(text));
     });
   });
   const object: Record<string, unknown> = { apiVersion, kind };
@@ -105,7 +106,7 @@ function readEntry(item: ValueSchema, wire: WireValue, map: Record<string, unkno
   let key = '';
   let value: unknown = emptyOf(item);
   readFields(bytesOf(wire), (number, part) => {
-    if (number === 1) key = textOf(bytesOf(part));
+    if (number === 1) key = decodeUtf8(bytesOf(part));
     if (number === 2) value = valueOf(item, part);
   });
   // As in JSON, assigning this name would change the prototype instead of setting a field.
@@ -157,7 +158,7 @@ function scalarOf(scalar: Scalar, schema: ValueSchema, wire: WireValue): unknown
       if (wire.wire !== 'fixed64') throw new Malformed('proto: wrong wireType for field of type double');
       return new DataView(wire.bytes.buffer, wire.bytes.byteOffset, 8).getFloat64(0, true);
     case 'string':
-      return textOf(bytesOf(wire));
+      return decodeUtf8(bytesOf(wire));
     case 'bytes':
       return base64Of(bytesOf(wire));
     case 'Quantity':
@@ -185,9 +186,9 @@ function isVarint(schema: ValueSchema): boolean {
   return schema.form === 'scalar' && (schema.scalar === 'bool' || schema.scalar === 'int32' || schema.scalar === 'int64');
 }
 
-function varintOf(value: number, schema: ValueSchema): number | boolean {
-  if (schema.form === 'scalar' && schema.scalar === 'bool') return value !== 0;
-  return value;
+function varintOf(value: Varint, schema: ValueSchema): number | boolean {
+  if (schema.form === 'scalar' && schema.scalar === 'bool') return Number(value) !== 0;
+  return Number(value);
 }
 
 function bytesOf(wire: WireValue): Uint8Array {
@@ -199,7 +200,7 @@ function bytesOf(wire: WireValue): Uint8Array {
 function firstText(bytes: Uint8Array): string {
   let text = '';
   readFields(bytes, (number, value) => {
-    if (number === 1) text = textOf(bytesOf(value));
+    if (number === 1) text = decodeUtf8(bytesOf(value));
   });
   return text;
 }
@@ -210,8 +211,8 @@ function intOrString(bytes: Uint8Array): number | string {
   let text = '';
   readFields(bytes, (field, value) => {
     if (field === 1 && value.wire === 'varint') isText = value.value === 1;
-    if (field === 2 && value.wire === 'varint') number = value.value;
-    if (field === 3) text = textOf(bytesOf(value));
+    if (field === 2 && value.wire === 'varint') number = Number(value.value);
+    if (field === 3) text = decodeUtf8(bytesOf(value));
   });
   return isText ? text : number;
 }
@@ -223,8 +224,8 @@ function instant(bytes: Uint8Array, scalar: 'Time' | 'MicroTime'): string | null
   let nanos = 0;
   readFields(bytes, (field, value) => {
     if (value.wire !== 'varint') return;
-    if (field === 1) seconds = value.value;
-    if (field === 2) nanos = value.value;
+    if (field === 1) seconds = Number(value.value);
+    if (field === 2) nanos = Number(value.value);
   });
   if (seconds < EARLIEST_SECOND || seconds > LATEST_SECOND) throw new Malformed('the time is outside of the years 1 to 9999');
   if (nanos < 0 || nanos >= 1e9) throw new Malformed('the nanoseconds of the time are not between 0 and 999999999');

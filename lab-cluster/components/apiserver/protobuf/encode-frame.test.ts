@@ -1,8 +1,9 @@
 // Tests of watches in protobuf, for clients that accept nothing else.
 import { describe, expect, it } from 'vitest';
+import { readFields } from '../../../base/protobuf/wire-reader.ts';
+import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { createApiLab, type WatchedStream } from '../../../testing/fixtures/api-lab.ts';
 import { decodeProtobuf } from './decode-protobuf.ts';
-import { readFields, textOf } from './wire-reader.ts';
 
 const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -34,7 +35,7 @@ function frameOf(bytes: Uint8Array): Frame {
     if (number === 1 && value.wire !== 'varint') raw = new Uint8Array(value.bytes);
   });
   const decoded = decodeProtobuf(raw);
-  return { type: textOf(fields.get(1) ?? raw), object: decoded.ok ? decoded.value : decoded.problem };
+  return { type: decodeUtf8(fields.get(1) ?? raw), object: decoded.ok ? decoded.value : decoded.problem };
 }
 
 const withoutTimes = (object: unknown): unknown => JSON.parse(JSON.stringify(object)) as unknown;

@@ -12,10 +12,10 @@ import {
   type ValueSchema,
 } from '../../../api/shared/schema/schema-types.ts';
 import { isSchemaUnion, unionFormOf } from '../../../api/shared/schema/schema-unions.ts';
+import { WireWriter } from '../../../base/protobuf/wire-writer.ts';
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { fieldNumbers } from './field-numbers.ts';
-import { WireWriter } from './wire-writer.ts';
 
 const MAGIC = [0x6b, 0x38, 0x73, 0];
 

@@ -3,10 +3,11 @@
 // Allocations in progress are kept in memory. Between several API servers, etcd decides (hooks.ts).
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { parseIp, printIp } from '../../../api/shared/addresses/ip.ts';
 import { HEADLESS } from '../../../api/core/service/derived-properties.ts';
+import { addressNumber, formatAddress } from '../../../base/sim/address.ts';
 import type { Rng } from '../../../base/sim/sim.ts';
-import { addressAt, contains, numberOf, ServiceRanges } from './ranges.ts';
+import { parseIp, printIp } from '../../../base/text/ip.ts';
+import { contains, ServiceRanges } from './ranges.ts';
 
 const NODE_PORT_MIN = 30_000;
 const NODE_PORT_MAX = 32_767;
@@ -66,10 +67,10 @@ export class ServiceAllocator {
   }
 
   freeIp(): string | undefined {
-    const isFree = (number: number): boolean => !this.isIpTaken(addressAt(number));
+    const isFree = (number: number): boolean => !this.isIpTaken(formatAddress(number));
     for (const { first, dynamic, last } of this.ranges.ready) {
       const number = this.#draw(dynamic, last, isFree) ?? this.#draw(first, dynamic - 1, isFree);
-      if (number !== undefined) return addressAt(number);
+      if (number !== undefined) return formatAddress(number);
     }
     return undefined;
   }
@@ -132,7 +133,7 @@ export class Allocation implements Taken {
   /** Allocates the requested address, or returns an error. A dry run only checks the range. */
   takeIp(address: string): string | undefined {
     const ip = canonicalIp(address);
-    const number = numberOf(parseIp(address)?.bytes ?? []);
+    const number = addressNumber(parseIp(address)?.bytes ?? []);
     const { ranges } = this.#allocator;
     const around = this.#dryRun ? [ranges.primary] : ranges.ready.filter((range) => contains(range, number));
     const [one] = around;
@@ -147,7 +148,7 @@ export class Allocation implements Taken {
 
   /** Returns a free address. Undefined if the range is full. */
   allocateIp(): string | undefined {
-    if (this.#dryRun) return addressAt(this.#allocator.ranges.primary.base);
+    if (this.#dryRun) return formatAddress(this.#allocator.ranges.primary.base);
     const ip = this.#allocator.freeIp();
     if (ip !== undefined) this.#hold([ip], []);
     return ip;

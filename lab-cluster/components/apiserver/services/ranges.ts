@@ -2,7 +2,8 @@
 // used.
 // Models pkg/registry/core/service/ipallocator/{cidrallocator,ipallocator}.go.
 import type { ServiceCIDR } from '../../../api/networking/service-cidr/kind.ts';
-import { parseCidr, printCidr } from '../../../api/shared/addresses/ip.ts';
+import { addressNumber } from '../../../base/sim/address.ts';
+import { parseCidr, printCidr } from '../../../base/text/ip.ts';
 
 /** The range in kube-apiserver's command line. */
 export const SERVICE_RANGE = '10.96.0.0/16';
@@ -68,7 +69,7 @@ function rangeOf(text: string): AddressRange | undefined {
   const cidr = parseCidr(text);
   if (cidr?.ip.family !== 4) return undefined;
   const size = 2 ** (IPV4_BITS - cidr.bits);
-  const base = Math.floor(numberOf(cidr.ip.bytes) / size) * size;
+  const base = Math.floor(addressNumber(cidr.ip.bytes) / size) * size;
   const hosts = Math.max(0, size - 2);
   const reserved = hosts < MIN_STATIC ? 0 : Math.min(MAX_STATIC, Math.max(MIN_STATIC, Math.floor(hosts / STATIC_SHARE)));
   return { text: printCidr(cidr), base, first: base + 1, last: base + size - 2, dynamic: base + 1 + reserved };
@@ -76,12 +77,4 @@ function rangeOf(text: string): AddressRange | undefined {
 
 export function contains({ base, last }: AddressRange, address: number): boolean {
   return address >= base && address <= last + 1;
-}
-
-export function numberOf(bytes: readonly number[]): number {
-  return bytes.reduce((sum, byte) => sum * 256 + byte, 0);
-}
-
-export function addressAt(number: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(number / 2 ** shift) % 256).join('.');
 }

@@ -11,8 +11,9 @@ import { uniqueVolumeName } from '../../../api/core/persistent-volume/binding.ts
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { csiDrivers } from '../../../api/storage/csi-driver/kind.ts';
 import { type VolumeAttachment, volumeAttachments } from '../../../api/storage/volume-attachment/kind.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import { done, type Outcome, requeueAfter, retry } from '../../client/reconcile-loop.ts';
-import { sha256 } from '../../../base/text/sha256.ts';
 import type { Context, Micros, Task } from '../../../base/sim/sim.ts';
 import { BY_CLAIM } from './claim-use.ts';
 import type { Tools } from '../define-controller.ts';
@@ -119,10 +120,6 @@ function* attach({ client }: AttachTools, ctx: Context, volume: PersistentVolume
     spec: { attacher: driver, nodeName, source: { persistentVolumeName: volume.metadata.name } },
   });
   return created.ok || created.status.reason === 'AlreadyExists' ? undefined : created.status;
-}
-
-function hexOf(bytes: Uint8Array): string {
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /** Writes into the node's status that the volume is attached, which the kubelet waits for, and tells the pods. */

@@ -1,5 +1,7 @@
 // Reads the command line of etcdctl and etcdutl as cobra does, and prints their help.
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
+import { parseDurationMs } from '../../../base/text/duration.ts';
+import { type FlagSyntax, pflagProblem, scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes } from '../messages.ts';
 
 /** Models pkg/cobrautl. */
@@ -37,25 +39,20 @@ export class CommandLine {
   constructor(words: readonly Bytes[], flags: readonly string[], defaults: ReadonlyMap<string, Bytes> = new Map()) {
     const operands: Bytes[] = [];
     const values = new Map<string, Bytes>();
-    const rest = [...words];
-    for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
-      if (!/^-./.test(word)) {
-        operands.push(word);
-        continue;
-      }
-      const [, long, letter, attached] = /^(?:--([^=]*)(?:=|$)|-(.)=?)([^]*)$/.exec(word) ?? [];
-      const flag = flags.find((each) => each.replace('=', '').split(',')[long === undefined ? 1 : 0] === (long ?? letter));
-      if (flag === undefined)
-        throw new Failure(long === undefined ? `unknown shorthand flag: '${letter}' in ${word}` : `unknown flag: --${long}`);
-      const hasValue = attached !== '' || word.endsWith('=');
-      const value = hasValue ? attached : flag.endsWith('=') ? rest.shift() : 'true';
-      if (value === undefined) throw new Failure(`flag needs an argument: ${word}`);
-      const name = flag.split(/[,=]/)[0] ?? '';
+    const set = (name: string, value: Bytes): void => {
       if (defaults.has(name))
         throw new Failure(
           `conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag): ${variableOf(name)}`,
         );
       values.set(name, name === 'endpoints' && values.has(name) ? `${values.get(name)},${value}` : value);
+    };
+    const rest: Bytes[] = [];
+    let hasDashes = false;
+    for (const token of scanFlags(words, syntaxOf(flags))) {
+      if (token.type === 'dashes') hasDashes = true;
+      else if (token.type === 'operand') (hasDashes ? rest : operands).push(token.word);
+      else if (token.type === 'flag') set(token.flag.split(/[,=]/)[0] ?? '', token.value ?? 'true');
+      else throw new Failure(pflagProblem(token));
     }
     this.operands = operands;
     this.rest = rest;
@@ -86,9 +83,9 @@ export class CommandLine {
   durationMs(name: string, absentMs: number): number {
     const text = this.text(name);
     if (text === undefined) return absentMs;
-    const parts = [...text.matchAll(/(\d{1,6}(?:\.\d+)?)(ms|s|m|h)/gy)];
-    if (text === '' || parts.map(([part]) => part).join('') !== text) throw this.#invalid(name, `time: invalid duration ${goQuote(text)}`);
-    return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (UNITS_MS[unit] ?? 0), 0);
+    const ms = parseDurationMs(text);
+    if (typeof ms === 'string') throw this.#invalid(name, ms);
+    return Math.max(0, ms);
   }
 
   #invalid(name: string, problem: string): Failure {
@@ -96,7 +93,18 @@ export class CommandLine {
   }
 }
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+function syntaxOf(flags: readonly string[]): FlagSyntax<string> {
+  const namesOf = (flag: string): readonly string[] =>
+    flag
+      .replace('=', '')
+      .split(',')
+      .map((name, at) => (at === 0 ? `--${name}` : `-${name}`));
+  return {
+    style: 'pflag',
+    find: (written) => flags.find((flag) => namesOf(flag).includes(written)),
+    valueKind: (flag) => (flag.endsWith('=') ? 'required' : 'none'),
+  };
+}
 
 /** The environment variable that stands for a flag of etcdctl. */
 export function variableOf(flag: string): string {

@@ -1,6 +1,6 @@
 // The output formats of etcdctl and etcdutl: tables, Go's JSON, fields, sizes and log lines.
 import { base64Of } from '../../../base/text/base64.ts';
-import { toByteArray } from '../../../unix/bytes.ts';
+import { toByteArray } from '../../../base/text/byte-text.ts';
 import type { Process } from '../../../unix/program.ts';
 import type { Bytes, Message, MessageName } from '../messages.ts';
 import { fieldsOf, isDefault, isMessageName } from '../wire.ts';

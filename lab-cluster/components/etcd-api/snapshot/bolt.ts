@@ -1,5 +1,5 @@
 // Writes and reads the file format of bbolt, etcd's database: two meta pages, and a B+ tree of pages for each bucket.
-import { fromByteArray, toByteArray } from '../../../unix/bytes.ts';
+import { fromByteArray, toByteArray } from '../../../base/text/byte-text.ts';
 import type { Bytes } from '../messages.ts';
 
 export type Entry = readonly [key: Bytes, value: Bytes];

@@ -1,10 +1,9 @@
 // The file that `etcdctl snapshot save` writes: etcd's buckets in a bbolt database, followed by its SHA-256.
 // Models server/storage/schema and etcdutl/snapshot.
 // Simplified: a file that the lab writes has only the newest version of each key, as after a compaction.
+import { fromByteArray, toByteArray } from '../../../base/text/byte-text.ts';
+import { digestOf } from '../../../base/text/digest.ts';
 import { crc32c } from '../../etcd/hash.ts';
-import { fromByteArray, toByteArray } from '../../../unix/bytes.ts';
-import { BlockHash } from '../../../unix/digest/block-hash.ts';
-import { sha256 } from '../../../unix/digest/sha256.ts';
 import type { Bytes, Message } from '../messages.ts';
 import { decode, encode } from '../wire.ts';
 import { type Buckets, type Entry, readBolt, writeBolt } from './bolt.ts';
@@ -67,9 +66,7 @@ export function writeDatabase({ revision, keys, leases, foreignKeys }: SnapshotC
 }
 
 export function hashOf(database: Bytes): Bytes {
-  const hash = new BlockHash(sha256);
-  hash.add(database);
-  return hash.finish().replace(/../g, (digits) => String.fromCharCode(Number.parseInt(digits, 16)));
+  return fromByteArray(digestOf('sha256', database));
 }
 
 /** Why the hash at the end of the file does not confirm its content. Undefined if it does. */

@@ -2,6 +2,7 @@
 import { RE2JS, RE2JSException } from 're2js';
 import type { BackendReference } from '../../../api/gateway/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
+import { parseDurationMs } from '../../../base/text/duration.ts';
 import { coversHost, type RouteMatch, type RoutingTable, type TableEntry, type ValueMatch } from '../../../unix/servers/gateway/table.ts';
 import type { Problem } from './conditions.ts';
 import type { Filter, Known, Route, Rule } from './kinds.ts';
@@ -16,7 +17,6 @@ export interface ResolvedRoute {
   readonly unresolved: Problem | undefined;
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
 /** The specification leaves the place of regular expressions open. This is Envoy Gateway's. */
 const PATH_RANKS = { Exact: 2, RegularExpression: 1, PathPrefix: 0 } as const;
 
@@ -60,10 +60,8 @@ function unknownFilter({ extensionRef }: Filter): readonly Problem[] {
 
 /** The shorter of the two. `0s` means none. */
 function timeoutMsOf({ timeouts = {} }: Rule): number | undefined {
-  const limits = [timeouts.request, timeouts.backendRequest].map((text = '') =>
-    [...text.matchAll(/(\d+)(ms|[hms])/g)].reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_MS[unit] ?? 0), 0),
-  );
-  return limits.filter((ms) => ms > 0).sort((a, b) => a - b)[0];
+  const limits = [timeouts.request, timeouts.backendRequest].map((text = '') => parseDurationMs(text));
+  return limits.filter((ms): ms is number => typeof ms === 'number' && ms > 0).sort((a, b) => a - b)[0];
 }
 
 /** Of several matches for one header, only the first counts. */

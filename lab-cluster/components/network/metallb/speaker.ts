@@ -7,9 +7,10 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import { done, type Outcome, startReconcileLoop } from '../../client/reconcile-loop.ts';
 import { createWorkQueue } from '../../client/work-queue.ts';
-import { sha256 } from '../../../base/text/sha256.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { arpAnswers } from '../arp.ts';
 import { BgpSessions } from './bgp-sessions.ts';
@@ -126,7 +127,7 @@ function readyNodes({ informers }: State, service: Service): readonly string[] {
 
 /** All speakers compute the same winner. Another address has another one, so that the load is spread. */
 export function elect(nodes: readonly string[], ip: string): string | undefined {
-  const rankOf = (node: string): string => [...sha256(`${node}#${ip}`)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  const rankOf = (node: string): string => hexOf(sha256(`${node}#${ip}`));
   const ranked = nodes.map((node) => ({ node, rank: rankOf(node) }));
   return ranked.sort((a, b) => (a.rank < b.rank ? -1 : 1))[0]?.node;
 }

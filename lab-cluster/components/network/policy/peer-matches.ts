@@ -2,7 +2,8 @@
 import type { NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/networking/network-policy/kind.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { AddressSet, Match, Protocol, Rule } from '../../../base/sim/netfilter.ts';
-import { base32, sha256 } from '../../../base/text/sha256.ts';
+import { base32 } from '../../../base/text/base32.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import type { PolicyPod, PolicyState } from './policy-state.ts';
 
 type Direction = 'ingress' | 'egress';

@@ -1,7 +1,8 @@
 // Names of kube-proxy's chains: a prefix and 16 characters of a hash, because the kernel allows 28 characters.
 // Models pkg/proxy/iptables/proxier.go (servicePortPolicyClusterChainName, servicePortEndpointChainName).
 import type { Protocol } from '../../../base/sim/netfilter.ts';
-import { base32, sha256 } from '../../../base/text/sha256.ts';
+import { base32 } from '../../../base/text/base32.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 
 /** One port of one Service, named as upstream prints it. */
 export interface ServicePortName {

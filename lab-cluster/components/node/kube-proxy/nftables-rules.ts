@@ -1,7 +1,8 @@
 // kube-proxy's mode nftables: maps find the chain of a Service in one step, and a random number chooses its endpoint.
 // Models pkg/proxy/nftables/proxier.go. Simplified: the range of cluster IPs is fixed, and does not follow ServiceCIDR objects.
 import type { Chain, Match, Rule, Ruleset, Target, Verdict, VerdictMap } from '../../../base/sim/netfilter.ts';
-import { base32, sha256 } from '../../../base/text/sha256.ts';
+import { base32 } from '../../../base/text/base32.ts';
+import { sha256 } from '../../../base/text/digest.ts';
 import { ProxyRuleset } from './proxy-ruleset.ts';
 import { MASQUERADE_MARK, drop, jump, reject, rule } from './rules.ts';
 import type { ServiceBlock } from './service-block.ts';

@@ -3,12 +3,12 @@
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { imageNameProblem, readImageTag } from '../../../api/core/pod/image-reference.ts';
+import { goDuration } from '../../../base/text/duration.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
-import { goDuration } from '../../../api/shared/time/go-duration.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;

@@ -1,12 +1,12 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { goDuration } from '../../../base/text/duration.ts';
 import type { CriSandbox } from '../runtime/cri.ts';
 import type { WaitingReason } from './container-status.ts';
 import { containerConfig, rootProblem } from './container-config.ts';
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
-import { goDuration } from '../../../api/shared/time/go-duration.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import type { StartAction } from './pod-actions.ts';

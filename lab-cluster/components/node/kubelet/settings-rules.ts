@@ -1,5 +1,6 @@
 // Checks a KubeletConfiguration. Models pkg/kubelet/apis/config/validation and ParseThresholdConfig of pkg/kubelet/eviction/helpers.go.
 import { isQuantity, milliValue } from '../../../api/shared/quantities/quantity.ts';
+import { parseDuration } from '../../../base/text/duration.ts';
 import { type Amounts, defaultSettings, durationUs, type KubeletConfiguration, machineResources, unreserved } from './settings.ts';
 
 type Field = keyof KubeletConfiguration;
@@ -20,7 +21,13 @@ export function decodingProblem(name: Field, value: unknown): string | undefined
   }
   const example = defaultSettings[name];
   const isDuration = typeof example === 'string' && durationUs(example) > 0;
-  return isDuration && Number.isNaN(durationUs(value as string)) ? `${name}: time: invalid duration "${value as string}"` : undefined;
+  return isDuration && Number.isNaN(durationUs(value as string)) ? `${name}: ${durationProblem(value as string)}` : undefined;
+}
+
+/** Go's error text. Negative durations, which Go can read, get the general one. */
+function durationProblem(text: string): string {
+  const read = parseDuration(text);
+  return typeof read === 'string' ? read : `time: invalid duration "${text}"`;
 }
 
 function goTypeOf(name: Field): string {
@@ -67,7 +74,7 @@ function* evictionProblems(settings: KubeletConfiguration): Iterable<string> {
   for (const signal of Object.keys(settings.evictionSoft)) {
     const period = periods[signal];
     if (period === undefined) yield `evictionSoftGracePeriod: grace period must be specified for the soft eviction threshold ${signal}`;
-    else if (Number.isNaN(durationUs(period))) yield `evictionSoftGracePeriod: time: invalid duration "${period}"`;
+    else if (Number.isNaN(durationUs(period))) yield `evictionSoftGracePeriod: ${durationProblem(period)}`;
   }
 }
 

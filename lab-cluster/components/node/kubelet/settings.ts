@@ -1,5 +1,6 @@
 // The fields of a KubeletConfiguration that have an effect, their defaults, and the resources that they leave for pods.
 import { milliValue, subtractQuantities } from '../../../api/shared/quantities/quantity.ts';
+import { parseDuration } from '../../../base/text/duration.ts';
 import { STATIC_POD_PATH } from '../pod-volumes.ts';
 
 export type Amounts = Readonly<Record<string, string>>;
@@ -113,14 +114,10 @@ export function shareOf(percentage: string, whole: number): number {
   return percentage === '100%' ? 0 : Math.floor((whole * Number(percentage.slice(0, -1))) / 100);
 }
 
-const UNITS_US: Readonly<Record<string, number>> = { h: 3_600_000_000, m: 60_000_000, s: 1_000_000, ms: 1_000, us: 1, ns: 0.001 };
-
-/** `1m30s` in microseconds. NaN if the text is no duration. */
+/** `1m30s` in microseconds. NaN if the text is no duration. Simplified: no setting may be negative. */
 export function durationUs(text: string): number {
-  if (!/^(?:0|(?:\d+(?:\.\d+)?(?:[mun]s|[hms]))+)$/.test(text)) return Number.NaN;
-  let us = 0;
-  for (const [, value, unit = ''] of text.matchAll(/([\d.]+)([a-z]+)/g)) us += Number(value) * (UNITS_US[unit] ?? 0);
-  return Math.round(us);
+  const nanos = parseDuration(text);
+  return typeof nanos === 'string' || nanos < 0n ? Number.NaN : Math.round(Number(nanos) / 1000);
 }
 
 const MIN_MS = 1_000;

@@ -3,6 +3,7 @@
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import { exchange } from '../../../unix/http/client.ts';
@@ -97,7 +98,7 @@ function* download({ settings }: Kubelet, network: Network, opened: Connection[]
 
 /** A node does not use the cluster's DNS, so it cannot resolve the names of Services. */
 function* addressOf(network: Network, host: Bytes): Task<Bytes | undefined> {
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(host)) return host;
+  if (isIpv4(host)) return host;
   if (host === 'localhost') return '127.0.0.1';
   const { records } = yield* network.lookUp(host, 'A', MACHINE_DNS);
   return records.find(({ type }) => type === 'A')?.data;

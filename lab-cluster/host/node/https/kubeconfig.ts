@@ -1,4 +1,5 @@
 // Creates the kubeconfig of a server: a cluster, its administrator, and the context for both.
+import { encodeBase64 } from '../../../base/text/base64.ts';
 import type { KeyPair } from './certificates.ts';
 
 interface Contents {
@@ -24,7 +25,7 @@ clusters:
 - name: ${cluster}
   cluster:
     server: ${server}
-    certificate-authority-data: ${base64(authority)}
+    certificate-authority-data: ${encodeBase64(authority)}
 contexts:
 - name: ${context}
   context:
@@ -35,11 +36,7 @@ preferences: {}
 users:
 - name: ${user}
   user:
-    client-certificate-data: ${base64(admin.certificate)}
-    client-key-data: ${base64(admin.key)}
+    client-certificate-data: ${encodeBase64(admin.certificate)}
+    client-key-data: ${encodeBase64(admin.key)}
 `;
-}
-
-function base64(text: string): string {
-  return Buffer.from(text).toString('base64');
 }

@@ -1,9 +1,8 @@
 // The global objects of JavaScript: Object, Array, Math, JSON, Promise …
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Task } from '../../../base/sim/sim.ts';
+import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { toBytes, toText as decode } from '../../bytes.ts';
-import { decodeBase64 } from '../../text/base64.ts';
-import { base64Of } from '../../tools/network/base64-text.ts';
 import { formatTime } from '../../tools/shared/time-text.ts';
 import { className } from '../inspect.ts';
 import { itemsOf } from '../iteration.ts';
@@ -443,7 +442,7 @@ function addBuffer(realm: Realm): void {
       [TO_STRING]: (self, [encoding]) => {
         const bytes = self instanceof JsBuffer ? self.bytes : '';
         if (encoding === 'hex') return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
-        return encoding === 'base64' ? base64Of(bytes) : decode(bytes);
+        return encoding === 'base64' ? base64OfLatin(bytes) : decode(bytes);
       },
     },
     statics: {
@@ -458,7 +457,7 @@ function addBuffer(realm: Realm): void {
       from(_, [source, encoding]) {
         if (source instanceof JsArray) return make(String.fromCharCode(...source.items.map(Number)));
         const text = toText(realm, source);
-        return make(encoding === 'base64' ? decodeBase64(text) : toBytes(text));
+        return make(encoding === 'base64' ? latinOfBase64(text) : toBytes(text));
       },
       isBuffer: (_, [value]) => value instanceof JsBuffer,
     },

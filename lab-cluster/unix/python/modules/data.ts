@@ -1,8 +1,7 @@
 // The modules json, random, math and base64.
 import type { Task } from '../../../base/sim/sim.ts';
+import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { toText } from '../../bytes.ts';
-import { decodeBase64 } from '../../text/base64.ts';
-import { base64Of } from '../../tools/network/base64-text.ts';
 import { createException, exceptions, PyError, raise, typeName } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { itemsOf } from '../iteration.ts';
@@ -241,10 +240,10 @@ export function mathModule(run: Interpreter): Module {
 
 export function base64Module(run: Interpreter): Module {
   return defineModule(run, 'base64', {
-    b64decode: ({ given: [text = null] }) => new PyBytes(decodeBase64(text instanceof PyBytes ? text.data : plain(text))),
+    b64decode: ({ given: [text = null] }) => new PyBytes(latinOfBase64(text instanceof PyBytes ? text.data : plain(text))),
     b64encode: ({ given: [data = null] }) =>
       data instanceof PyBytes
-        ? new PyBytes(base64Of(data.data))
+        ? new PyBytes(base64OfLatin(data.data))
         : raise('TypeError', `a bytes-like object is required, not '${typeName(data)}'`),
   });
 }

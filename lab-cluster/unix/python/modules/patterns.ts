@@ -1,8 +1,6 @@
 // What the modules re and hashlib need of the interpreter.
-import { BlockHash } from '../../digest/block-hash.ts';
-import { md5 } from '../../digest/md5.ts';
-import { sha1 } from '../../digest/sha1.ts';
-import { sha256 } from '../../digest/sha256.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { digestOf, isDigestName } from '../../../base/text/digest.ts';
 import { isRiskyPattern } from '../../text/safe-pattern.ts';
 import { NotSimulated, raise } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
@@ -52,15 +50,11 @@ export function patternModule(run: Interpreter): Module {
 }
 
 export function digestModule(run: Interpreter): Module {
-  const functions = { md5, sha1, sha256 };
   return defineModule(run, '_digest', {
     digest(call) {
       const [name = null, data = null] = call.given;
-      const hash = typeof name === 'string' && Object.hasOwn(functions, name) ? functions[name as keyof typeof functions] : undefined;
-      if (hash === undefined) throw new NotSimulated(`the digest ${String(typeof name === 'string' ? name : '')}`);
-      const state = new BlockHash(hash);
-      state.add(data instanceof PyBytes ? data.data : '');
-      return state.finish();
+      if (!isDigestName(name)) throw new NotSimulated(`the digest ${typeof name === 'string' ? name : ''}`);
+      return hexOf(digestOf(name, data instanceof PyBytes ? data.data : ''));
     },
   });
 }

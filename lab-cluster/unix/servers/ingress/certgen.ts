@@ -1,10 +1,10 @@
 // kube-webhook-certgen: stores a certificate for a webhook in a Secret, and writes its authority into the webhook's configuration.
 // Simplified: the certificate is that of the cluster's authority, because TLS in the lab shows none.
 import type { Task } from '../../../base/sim/sim.ts';
+import { base64OfLatin } from '../../../base/text/base64.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { defineServer } from '../../tool.ts';
 import { optionValue } from '../option-values.ts';
-import { base64Of } from '../../tools/network/base64-text.ts';
 import { ApiClient, SERVICE_ACCOUNT } from './api-client.ts';
 
 export const webhookCertgen = defineServer({
@@ -34,9 +34,9 @@ function* createSecret(process: Process, api: ApiClient): Task<number> {
   const present = yield* api.ask('GET', `${secretPath(process)}/${name}`);
   if (present.status === 200) return yield* say(process, 0, 'info', 'secret already exists');
   const authority = files.readFile(`${SERVICE_ACCOUNT}/ca.crt`);
-  const certificate = base64Of(authority.ok ? authority.value : '');
+  const certificate = base64OfLatin(authority.ok ? authority.value : '');
   const names = { cert: optionValue(argv, 'cert-name') ?? 'cert', key: optionValue(argv, 'key-name') ?? 'key' };
-  const data = { ca: certificate, [names.cert]: certificate, [names.key]: base64Of('not a real key\n') };
+  const data = { ca: certificate, [names.cert]: certificate, [names.key]: base64OfLatin('not a real key\n') };
   const created = yield* api.ask('POST', secretPath(process), {
     apiVersion: 'v1',
     kind: 'Secret',

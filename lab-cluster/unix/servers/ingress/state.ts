@@ -1,7 +1,7 @@
 // Reads the Ingresses that belong to a controller, and the Services and endpoints behind them.
 import type { Task } from '../../../base/sim/sim.ts';
+import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { type Certificate, readCertificate } from '../../sockets/certificate.ts';
-import { decodeBase64 } from '../../text/base64.ts';
 import type { ApiClient } from './api-client.ts';
 import {
   type IngressBackend,
@@ -52,7 +52,7 @@ function* readCertificates(api: ApiClient, ingresses: readonly IngressObject[]):
   const secrets = named.size === 0 ? [] : ((yield* list<SecretObject>(api, '/api/v1/secrets')) ?? []);
   const certificates = new Map<string, Certificate>();
   for (const secret of secrets) {
-    const certificate = named.has(keyOf(secret)) ? readCertificate(decodeBase64(secret.data?.['tls.crt'] ?? '')) : undefined;
+    const certificate = named.has(keyOf(secret)) ? readCertificate(latinOfBase64(secret.data?.['tls.crt'] ?? '')) : undefined;
     if (certificate !== undefined && secret.data?.['tls.key']) certificates.set(keyOf(secret), certificate);
   }
   return certificates;

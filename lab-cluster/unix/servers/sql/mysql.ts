@@ -1,7 +1,7 @@
 // mysqld: speaks MySQL's protocol, so that other clients than mysql can use it too.
 import type { Task } from '../../../base/sim/sim.ts';
-import { BlockHash } from '../../digest/block-hash.ts';
-import { sha1 } from '../../digest/sha1.ts';
+import { fromByteArray } from '../../../base/text/byte-text.ts';
+import { digestOf } from '../../../base/text/digest.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { serveConnections } from '../../sockets/serve-connections.ts';
@@ -163,9 +163,7 @@ export function passwordToken(password: Bytes, salt: Bytes): Bytes {
 }
 
 function digest(bytes: Bytes): Bytes {
-  const hash = new BlockHash(sha1);
-  hash.add(bytes);
-  return hash.finish().replace(/../g, (digits) => String.fromCharCode(Number.parseInt(digits, 16)));
+  return fromByteArray(digestOf('sha1', bytes));
 }
 
 function okPacket(changed: number): Bytes {

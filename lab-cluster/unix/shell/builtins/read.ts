@@ -1,5 +1,6 @@
 // Builtins that read input and options: `read`, `getopts`, and bash's `mapfile`.
 import type { Task } from '../../../base/sim/sim.ts';
+import { type FlagSyntax, scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes } from '../../program.ts';
 import { ShellError } from '../errors.ts';
 import { type LineOptions, readLine, readLineInTime } from '../run/read-line.ts';
@@ -23,26 +24,22 @@ interface GivenOptions {
 function parseOptions(words: readonly Bytes[], letters: string, withValue: string): GivenOptions {
   const flags = new Set<string>();
   const values = new Map<string, Bytes>();
-  let at = 0;
-  for (; at < words.length && /^-./.test(words[at] ?? ''); at++) {
-    const word = words[at] ?? '';
-    if (word === '--') {
-      at++;
-      break;
-    }
-    for (let next = 1; next < word.length; next++) {
-      const letter = word.charAt(next);
-      if (withValue.includes(letter)) {
-        const value = next + 1 < word.length ? word.slice(next + 1) : words[++at];
-        if (value === undefined) throw new ShellError(`no arg for -${letter} option`);
-        values.set(letter, value);
-        break;
-      }
-      if (!letters.includes(letter)) throw new ShellError(`illegal option -${letter}`);
-      flags.add(letter);
-    }
+  const operands: Bytes[] = [];
+  const syntax: FlagSyntax<string> = {
+    style: 'letters',
+    find: (written) => ((letters + withValue).includes(written.charAt(1)) ? written.charAt(1) : undefined),
+    valueKind: (letter) => (withValue.includes(letter) ? 'required' : 'none'),
+    stopsAtOperand: true,
+  };
+  for (const token of scanFlags(words, syntax)) {
+    if (token.type === 'unknown') throw new ShellError(`illegal option ${token.written}`);
+    if (token.type === 'missing-value') throw new ShellError(`no arg for ${token.written} option`);
+    if (token.type === 'operand') operands.push(token.word);
+    if (token.type !== 'flag') continue;
+    if (token.value === undefined) flags.add(token.flag);
+    else values.set(token.flag, token.value);
   }
-  return { flags, values, operands: words.slice(at) };
+  return { flags, values, operands };
 }
 
 function* runRead(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {

@@ -1,8 +1,9 @@
 // nslookup of BIND, which comes with dig: it uses the search list for every name.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import type { DnsRecord, DnsReply } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
-import { askServers, isAddress, namesToTry, resolverSettings, resolveHost } from '../../sockets/resolver.ts';
+import { askServers, namesToTry, resolveHost, resolverSettings } from '../../sockets/resolver.ts';
 import { reverseName } from './reverse-name.ts';
 
 /** Simplified: without a name it ends at once, and does not ask for names. */
@@ -20,11 +21,11 @@ export function* runBindNslookup(process: Process): Task<number> {
     return 1;
   }
   const servers = found === undefined ? settings.servers : [found.address];
-  const names = isAddress(name) ? [reverseName(name)] : namesToTry(name, settings);
+  const names = isIpv4(name) ? [reverseName(name)] : namesToTry(name, settings);
   return yield* ask(process, {
     shown: name,
     names,
-    types: isAddress(name) ? ['PTR'] : type === undefined ? ['A', 'AAAA'] : [type],
+    types: isIpv4(name) ? ['PTR'] : type === undefined ? ['A', 'AAAA'] : [type],
     servers,
   });
 }

@@ -1,8 +1,9 @@
 // dig and host: ask a DNS server, and print its answer in full or in words.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import type { DnsRecord, DnsReply } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
-import { askServers, isAddress, namesToTry, resolveHost, resolverSettings } from '../../sockets/resolver.ts';
+import { askServers, namesToTry, resolveHost, resolverSettings } from '../../sockets/resolver.ts';
 import { defineTool } from '../../tool.ts';
 import { reverseName } from './reverse-name.ts';
 
@@ -129,8 +130,8 @@ export const host = defineTool({
     }
     const settings = resolverSettings(process);
     const servers = server === undefined ? settings.servers : [server];
-    const names = isAddress(name) ? [reverseName(name)] : namesToTry(name, settings);
-    return yield* describeHost(process, name, { names, type: type ?? (isAddress(name) ? 'PTR' : 'A'), servers });
+    const names = isIpv4(name) ? [reverseName(name)] : namesToTry(name, settings);
+    return yield* describeHost(process, name, { names, type: type ?? (isIpv4(name) ? 'PTR' : 'A'), servers });
   },
 });
 

@@ -1,7 +1,8 @@
 // getent: looks hosts, users and groups up as the C library does it.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import type { Bytes, Process } from '../../program.ts';
-import { askServers, isAddress, resolverSettings, resolveHost } from '../../sockets/resolver.ts';
+import { askServers, resolveHost, resolverSettings } from '../../sockets/resolver.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
@@ -45,7 +46,7 @@ function* findHost(process: Process, rows: readonly Bytes[], key: Bytes): Task<B
   // It asks for an IPv6 address first.
   const row = known.find(([address = '']) => address.includes(':')) ?? known[0];
   if (row !== undefined) return hostLine(row);
-  if (isAddress(key)) {
+  if (isIpv4(key)) {
     const { records } = yield* askServers(process, reverseName(key), 'PTR', resolverSettings(process).servers);
     const name = records.find(({ type }) => type === 'PTR')?.data;
     return name === undefined ? undefined : hostLine([key, name.replace(/\.$/, '')]);

@@ -1,5 +1,6 @@
 // GNU Wget: downloads a page, tries again after timeouts, and has an exit code for each kind of failure.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
 import { headerOf } from '../../http/message.ts';
@@ -7,7 +8,7 @@ import { hostWithPort, parseUrl, resolveLocation, type Url } from '../../http/ur
 import type { Bytes, Process } from '../../program.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
 import { openConnection } from '../../sockets/descriptors.ts';
-import { isAddress, resolveHost } from '../../sockets/resolver.ts';
+import { resolveHost } from '../../sockets/resolver.ts';
 import { startTls } from '../../sockets/tls.ts';
 import { parseCount, parseDecimal } from '../../text/numbers.ts';
 import type { Options } from '../../text/options.ts';
@@ -78,7 +79,7 @@ class Download {
   }
 
   *#resolve(host: Bytes): Task<Bytes | undefined> {
-    if (isAddress(host)) return host;
+    if (isIpv4(host)) return host;
     yield* this.#note(`Resolving ${host} (${host})... `);
     const found = yield* resolveHost(this.#process, host);
     if (found.ok) {

@@ -1,8 +1,9 @@
 // nslookup of busybox: asks a DNS server for a name or address.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import type { DnsRecord } from '../../network.ts';
 import type { Bytes } from '../../program.ts';
-import { askServers, isAddress, resolverSettings, resolveHost } from '../../sockets/resolver.ts';
+import { askServers, resolveHost, resolverSettings } from '../../sockets/resolver.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
@@ -46,7 +47,7 @@ export const nslookup = defineTool({
 
 /** Only names without a dot are searched: this is why `nslookup kubernetes.default` fails in newer images of busybox. */
 function questions(host: Bytes, types: readonly Bytes[], search: readonly Bytes[]): readonly Question[] {
-  if (isAddress(host)) return [{ name: reverseName(host), type: 'PTR' }];
+  if (isIpv4(host)) return [{ name: reverseName(host), type: 'PTR' }];
   const names = host.includes('.') || search.length === 0 ? [host.replace(/\.$/, '')] : search.map((domain) => `${host}.${domain}`);
   return (types.length > 0 ? types : ['A', 'AAAA']).flatMap((type) => names.map((name) => ({ name, type })));
 }

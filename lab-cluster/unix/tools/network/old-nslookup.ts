@@ -1,7 +1,8 @@
 // nslookup of busybox before 1.29: it resolves a name as all programs do, and looks up the names of the addresses.
 import type { Task } from '../../../base/sim/sim.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 import type { Bytes, Process } from '../../program.ts';
-import { askServers, isAddress, namesToTry, resolverSettings } from '../../sockets/resolver.ts';
+import { askServers, namesToTry, resolverSettings } from '../../sockets/resolver.ts';
 import { reverseName } from './reverse-name.ts';
 
 export function* runOldNslookup(process: Process): Task<number> {
@@ -24,7 +25,7 @@ export function* runOldNslookup(process: Process): Task<number> {
 }
 
 function* addressesOf(process: Process, host: Bytes, servers: readonly Bytes[]): Task<readonly Bytes[]> {
-  if (isAddress(host)) return [host];
+  if (isIpv4(host)) return [host];
   for (const name of namesToTry(host, resolverSettings(process))) {
     const { records } = yield* askServers(process, name, 'A', servers);
     const found = records.filter(({ type }) => type === 'A').map(({ data }) => data);

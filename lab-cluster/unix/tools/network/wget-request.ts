@@ -1,10 +1,10 @@
 // The request that both versions of wget send for a command line.
+import { base64OfLatin } from '../../../base/text/base64.ts';
 import type { ClientRequest } from '../../http/client.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
 import type { Url } from '../../http/url.ts';
 import type { Bytes } from '../../program.ts';
 import type { Options } from '../../text/options.ts';
-import { base64Of } from './base64-text.ts';
 
 /** The long options of both, with the letters that stand for them. */
 export const WGET_OPTIONS = {
@@ -35,7 +35,7 @@ export function wgetRequest(url: Url, options: Options, agent: Bytes): ClientReq
     ...unlessGiven('Host', url.authority),
     ...unlessGiven('User-Agent', options.value('U') ?? agent),
     ['Connection', 'close'],
-    ...(url.user === '' ? [] : [['Authorization', `Basic ${base64Of(url.user)}`] as const]),
+    ...(url.user === '' ? [] : [['Authorization', `Basic ${base64OfLatin(url.user)}`] as const]),
     ...given,
   ];
   if (data === undefined) return { method: options.has('s') ? 'HEAD' : 'GET', target: url.target, headers };

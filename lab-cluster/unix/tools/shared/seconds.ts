@@ -1,14 +1,13 @@
 // Durations as sleep and timeout read them, and waiting for a child with a limit.
 import type { Task } from '../../../base/sim/sim.ts';
+import { type DurationDialect, parseDurationIn } from '../../../base/text/duration.ts';
 import type { Bytes, Child, Process } from '../../program.ts';
 
-const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
+const DURATION: DurationDialect = { units: ['', 's', 'm', 'h', 'd'], resultUnit: 's' };
 
 /** `1.5`, `5m` or `infinity`. */
 export function parseSeconds(text: Bytes): number | undefined {
-  if (/^inf(inity)?$/.test(text)) return Number.POSITIVE_INFINITY;
-  const [, number, unit = ''] = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text) ?? [];
-  return number === undefined ? undefined : Number(number) * (UNITS[unit] ?? 1);
+  return /^inf(inity)?$/.test(text) ? Number.POSITIVE_INFINITY : parseDurationIn(text, DURATION);
 }
 
 /** A year. The simulation has no infinite time. */

@@ -1,9 +1,7 @@
 // md5sum, sha1sum and sha256sum: print digests of files, and check them.
 import type { Task } from '../../../base/sim/sim.ts';
-import { BlockHash, type HashFunction } from '../../digest/block-hash.ts';
-import { md5 } from '../../digest/md5.ts';
-import { sha1 } from '../../digest/sha1.ts';
-import { sha256 } from '../../digest/sha256.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { createDigest, type DigestName } from '../../../base/text/digest.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes } from '../../program.ts';
 import type { Options } from '../../text/options.ts';
@@ -14,7 +12,7 @@ import { openInput, readBytes } from '../shared/open-input.ts';
 
 const LINE = /^([0-9a-fA-F]+) [ *](.+)$/;
 
-const functions: Readonly<Record<Bytes, HashFunction>> = { md5sum: md5, sha1sum: sha1, sha256sum: sha256 };
+const functions: Readonly<Record<Bytes, DigestName>> = { md5sum: 'md5', sha1sum: 'sha1', sha256sum: 'sha256' };
 
 export const checksums = defineTool({
   names: ['md5sum', 'sha1sum', 'sha256sum'],
@@ -44,10 +42,10 @@ function* digestOf(io: ToolIo, path: Bytes): Task<Bytes | undefined> {
     yield* io.complain(`can't ${file.error === 'EISDIR' ? 'read' : 'open'} '${path}': ${errorText(file.error)}`);
     return undefined;
   }
-  const hash = new BlockHash(functions[io.name] ?? sha256);
+  const hash = createDigest(functions[io.name] ?? 'sha256');
   for (;;) {
     const bytes = yield* readBytes(io, file.value);
-    if (bytes === '') return hash.finish();
+    if (bytes === '') return hexOf(hash.finish());
     hash.add(bytes);
     yield* io.process.work(bytes.length >> 10);
   }

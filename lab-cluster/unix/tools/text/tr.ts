@@ -1,5 +1,5 @@
 // tr: translates, squeezes or deletes bytes.
-import { fromByteArray } from '../../bytes.ts';
+import { fromByteArray } from '../../../base/text/byte-text.ts';
 import type { Bytes } from '../../program.ts';
 import { byteClass } from '../../text/regex/byte-set.ts';
 import type { Options } from '../../text/options.ts';

@@ -1,5 +1,6 @@
 // Validates the status that kubelets report for a pod. Models pkg/apis/core/validation ValidatePodStatusUpdate.
-import { legacyIp, parseIp } from '../../../shared/addresses/ip.ts';
+import { parseIp } from '../../../../base/text/ip.ts';
+import { legacyIp } from '../../../shared/addresses/ip.ts';
 import { type FieldError, duplicate, forbidden, invalid } from '../../../shared/errors/field-errors.ts';
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { dns1123Subdomain, qualifiedName } from '../../../shared/names/names.ts';

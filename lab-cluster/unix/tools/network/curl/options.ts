@@ -1,4 +1,5 @@
 // The options of curl that are simulated.
+import { base64OfLatin } from '../../../../base/text/base64.ts';
 import { headerOf, type Headers } from '../../../http/message.ts';
 import { encodePath } from '../../../http/paths.ts';
 import { hostWithPort, type Url } from '../../../http/url.ts';
@@ -6,7 +7,6 @@ import type { Bytes, Process } from '../../../program.ts';
 import { multipart } from './multipart.ts';
 import { type Options, parseOptions } from '../../../text/options.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
-import { base64Of } from '../base64-text.ts';
 
 export const CURL_VERSION = '8.14.1';
 
@@ -165,7 +165,7 @@ export class CurlOptions {
     });
     const defaults: (readonly [Bytes, Bytes | undefined])[] = [
       ['Host', hostWithPort(url)],
-      ['Authorization', this.has('u') || url.user !== '' ? `Basic ${base64Of(this.value('u') ?? url.user)}` : undefined],
+      ['Authorization', this.has('u') || url.user !== '' ? `Basic ${base64OfLatin(this.value('u') ?? url.user)}` : undefined],
       ['User-Agent', this.value('A') ?? `curl/${CURL_VERSION}`],
       ['Accept', this.has('θ') ? 'application/json' : '*/*'],
       ['Accept-Encoding', this.has('β') ? 'deflate, gzip, br, zstd' : undefined],

@@ -1,4 +1,5 @@
 // One request of curl: resolves, connects, sends, and reports failures with curl's exit codes.
+import { isIpv4 } from '../../../../base/text/ip.ts';
 import { errorText } from '../../../files/error-text.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { type ClientResponse, exchange, requestHead } from '../../../http/client.ts';
@@ -7,7 +8,7 @@ import type { Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
 import { withDeadline } from '../../../sockets/deadline.ts';
 import { openConnection, type OpenConnection } from '../../../sockets/descriptors.ts';
-import { isAddress, resolveHost } from '../../../sockets/resolver.ts';
+import { resolveHost } from '../../../sockets/resolver.ts';
 import { askForCertificate } from '../../../sockets/tls.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import { relay } from '../relay.ts';
@@ -150,13 +151,13 @@ export class Transfer {
   *#resolve(host: Bytes, port: number): Task<Bytes> {
     const found = yield* resolveHost(this.#process, host);
     if (!found.ok) throw new ToolFailure(`Could not resolve host: ${host}`, 6);
-    if (!isAddress(host)) yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
+    if (!isIpv4(host)) yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
     return found.address;
   }
 
   /** Simplified: curl knows only the authorities of public sites. With --cacert, it trusts any. */
   *#startTls({ connection, close }: OpenConnection, { host }: Url): Task<void> {
-    const begun = yield* askForCertificate(connection, isAddress(host) ? '' : host);
+    const begun = yield* askForCertificate(connection, isIpv4(host) ? '' : host);
     if (begun === undefined) {
       close();
       throw new ToolFailure('TLS connect error: error:0A00010B:SSL routines::wrong version number', 35);

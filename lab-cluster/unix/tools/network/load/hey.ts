@@ -1,4 +1,5 @@
 // hey, a load generator that counts the status codes of the answers.
+import { parseDurationMs } from '../../../../base/text/duration.ts';
 import { errorText } from '../../../files/error-text.ts';
 import { parseUrl } from '../../../http/url.ts';
 import type { Bytes } from '../../../program.ts';
@@ -8,8 +9,6 @@ import { ToolFailure, UsageFailure } from '../../../text/tool-failure.ts';
 import { textTool } from '../../../text/tool-io.ts';
 import { defineTool } from '../../../tool.ts';
 import { type LoadResult, sendLoad } from './send-load.ts';
-
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 export const hey = defineTool({
   names: ['hey'],
@@ -44,7 +43,7 @@ export const hey = defineTool({
         body: options.value('d') ?? '',
         requests,
         threads,
-        durationMs: duration === undefined ? Number.POSITIVE_INFINITY : parseDurationMs(duration),
+        durationMs: duration === undefined ? Number.POSITIVE_INFINITY : durationMsOf(duration),
         timeoutMs: parseCount(options.value('t') ?? '20', 1) * 1000,
         intervalMs: perSecond > 0 ? 1000 / perSecond : 0,
         endsAtError: false,
@@ -55,12 +54,10 @@ export const hey = defineTool({
   }),
 });
 
-/** `90s` or `1m30s`. */
-function parseDurationMs(text: Bytes): number {
-  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)];
-  if (text === '' || parts.map(([part]) => part).join('') !== text)
-    throw new ToolFailure(`invalid value "${text}" for flag -z: parse error`, 2);
-  return parts.reduce((sum, [, number, unit = '']) => sum + Number(number) * (UNITS_MS[unit] ?? 0), 0);
+function durationMsOf(text: Bytes): number {
+  const ms = parseDurationMs(text);
+  if (typeof ms === 'string') throw new ToolFailure(`invalid value "${text}" for flag -z: parse error`, 2);
+  return ms;
 }
 
 /** Simplified: without the histogram and the tables of times. */

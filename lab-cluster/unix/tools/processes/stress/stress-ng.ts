@@ -1,5 +1,6 @@
 // stress-ng: like stress, with more options and percentages. Simplified: all kinds of workers but `vm` and those of disks compute.
 import type { Task } from '../../../../base/sim/sim.ts';
+import { type FlagSyntax, scanFlags } from '../../../../base/text/flags.ts';
 import type { Bytes, Process, Program } from '../../../program.ts';
 import { defineTool } from '../../../tool.ts';
 import { parseBytes, parseTimeMs } from './amounts.ts';
@@ -9,6 +10,7 @@ const SHORT: Readonly<Record<string, string>> = { c: 'cpu', m: 'vm', i: 'io', d:
 /** Options without a value. */
 const FLAGS =
   /^(?:quiet|verbose|metrics|metrics-brief|times|tz|vm-keep|vm-populate|verify|aggressive|no-rand-seed|oomable|perf|version|help)$/;
+const SYNTAX: FlagSyntax<Bytes> = { style: 'getopt', find: nameOf, valueKind: (name) => (FLAGS.test(name) ? 'none' : 'required') };
 /** Kinds of workers, besides cpu, vm and those of disks. */
 const COMPUTING = ['matrix', 'memcpy', 'cache', 'bsearch', 'qsort', 'fork', 'switch', 'stream'];
 const DISKS = ['io', 'hdd', 'iomix'];
@@ -40,14 +42,15 @@ export const stressNg = defineTool({
 /** Options by their long names: `-c 2`, `-c2`, `--cpu 2` and `--cpu=2` are the same. */
 function readOptions(argv: readonly Bytes[]): ReadonlyMap<Bytes, Bytes> {
   const options = new Map<Bytes, Bytes>();
-  for (let at = 1; at < argv.length; at++) {
-    const [, long, given] = /^--([^=]+)(?:=(.*))?$/s.exec(argv[at] ?? '') ?? [];
-    const [, letter = '', joined = ''] = /^-(\w)(.*)$/s.exec(argv[at] ?? '') ?? [];
-    const name = long ?? SHORT[letter] ?? (argv[at] ?? '').replace(/^-+/, '');
-    const value = given ?? joined;
-    options.set(name, value === '' && !FLAGS.test(name) ? (argv[++at] ?? '') : value);
+  for (const token of scanFlags(argv.slice(1), SYNTAX)) {
+    if (token.type === 'flag') options.set(token.flag, token.value ?? '');
+    else if (token.type !== 'dashes') options.set(nameOf(token.word), '');
   }
   return options;
+}
+
+function nameOf(written: Bytes): Bytes {
+  return (/^-\w$/.test(written) ? SHORT[written.charAt(1)] : undefined) ?? written.replace(/^-+/, '');
 }
 
 function problemOf(name: Bytes, value: Bytes): boolean {

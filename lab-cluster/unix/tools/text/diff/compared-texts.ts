@@ -1,6 +1,6 @@
 // Two texts in lines, and the edits that make one of the other. All formats of diff print this.
+import { type Edit, findEdits } from '../../../../base/text/line-edits.ts';
 import type { Bytes } from '../../../program.ts';
-import { type Edit, findEdits } from './edits.ts';
 
 export interface Comparison {
   /** Lines of context. */

@@ -1,7 +1,7 @@
 // The formats of diff that only the GNU one has: the normal one, that with context, and two columns.
+import type { Edit } from '../../../../base/text/line-edits.ts';
 import type { Bytes } from '../../../program.ts';
 import { type ComparedTexts, groupEdits, marked } from './compared-texts.ts';
-import type { Edit } from './edits.ts';
 
 /** `3c3`, the old lines after `<`, and the new ones after `>`. */
 export function normalDiff({ edits, oldLines, newLines }: ComparedTexts): Bytes {

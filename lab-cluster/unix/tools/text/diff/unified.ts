@@ -1,7 +1,7 @@
 // Prints the differences of two texts in the unified format.
+import type { Edit } from '../../../../base/text/line-edits.ts';
 import type { Bytes } from '../../../program.ts';
 import { type ComparedTexts, groupEdits, marked } from './compared-texts.ts';
-import type { Edit } from './edits.ts';
 
 /** `''`: no difference. */
 export function unifiedDiff(texts: ComparedTexts, context: number): Bytes {

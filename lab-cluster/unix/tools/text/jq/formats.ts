@@ -1,9 +1,9 @@
 // The formats `@json`, `@csv`, `@base64` and others.
+import { base64Letters, base64OfLatin, latinOfBase64 } from '../../../../base/text/base64.ts';
 import { toBytes, toText } from '../../../bytes.ts';
 import { isArray, JqError, type Json, typeOf } from './json.ts';
 import { printJson } from './print-json.ts';
 
-const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const htmlNames: Readonly<Record<string, string>> = { '<': '&lt;', '>': '&gt;', '&': '&amp;', "'": '&#39;', '"': '&quot;' };
 
 export function formatValue(format: string, value: Json): string {
@@ -30,7 +30,7 @@ export function formatValue(format: string, value: Json): string {
     case 'sh':
       return (isArray(value) ? value : [value]).map(shellWord).join(' ');
     case 'base64':
-      return encodeBase64(toBytes(asText(value)));
+      return base64OfLatin(toBytes(asText(value)));
     case 'base64d':
       return toText(decodeBase64(asText(value)));
     default:
@@ -63,25 +63,8 @@ function shellWord(value: Json): string {
   throw new JqError(`${typeOf(value)} (${printJson(value)}) can not be escaped for shell`);
 }
 
-function encodeBase64(bytes: string): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const group = (bytes.charCodeAt(at) << 16) | ((bytes.charCodeAt(at + 1) || 0) << 8) | (bytes.charCodeAt(at + 2) || 0);
-    for (let index = 0; index < 4; index++) text += at + index > bytes.length ? '=' : base64.charAt((group >> (18 - 6 * index)) & 63);
-  }
-  return text;
-}
-
 function decodeBase64(text: string): string {
-  let [bytes, bits, count] = ['', 0, 0];
-  for (const letter of text.replace(/=+$/, '')) {
-    const value = base64.indexOf(letter);
-    if (value === -1) throw new JqError(`string (${printJson(text)}) is not valid base64 data`);
-    bits = ((bits << 6) | value) & 0xffffff;
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes += String.fromCharCode((bits >> count) & 255);
-  }
-  return bytes;
+  const letters = text.replace(/=+$/, '');
+  if (base64Letters(letters) !== letters) throw new JqError(`string (${printJson(text)}) is not valid base64 data`);
+  return latinOfBase64(letters);
 }

@@ -1,9 +1,6 @@
 // Writes a message in protobuf's wire format, field by field. Nested messages are copied only once, when `bytes` is read.
-import { utf8Bytes } from '../../../base/text/utf8.ts';
-
-const VARINT = 0;
-const FIXED64 = 1;
-const LENGTH = 2;
+import { utf8Bytes } from '../text/utf8.ts';
+import { WIRE_TYPES } from './wire-reader.ts';
 
 export class WireWriter {
   readonly #parts: (ArrayLike<number> | WireWriter)[] = [];
@@ -25,27 +22,27 @@ export class WireWriter {
   }
 
   flag(field: number, value: boolean): this {
-    return value ? this.#add([...varint(field * 8 + VARINT), 1]) : this;
+    return value ? this.#add([...tag(field, 'varint'), 1]) : this;
   }
 
   /** Encodes negative numbers as the two's complement of 64 bits. */
-  integer(field: number, value: number): this {
-    return this.#add([...varint(field * 8 + VARINT), ...(value < 0 ? negative(value) : varint(value))]);
+  integer(field: number, value: number | bigint): this {
+    return this.#add([...tag(field, 'varint'), ...(typeof value === 'bigint' || value < 0 ? varint64(value) : varint(value))]);
   }
 
   double(field: number, value: number): this {
     const view = new DataView(new ArrayBuffer(8));
     view.setFloat64(0, value, true);
-    return this.#add([...varint(field * 8 + FIXED64), ...new Uint8Array(view.buffer)]);
+    return this.#add([...tag(field, 'fixed64'), ...new Uint8Array(view.buffer)]);
   }
 
   binary(field: number, bytes: ArrayLike<number>): this {
-    return this.#add([...varint(field * 8 + LENGTH), ...varint(bytes.length)]).#add(bytes);
+    return this.#add([...tag(field, 'bytes'), ...varint(bytes.length)]).#add(bytes);
   }
 
   /** After this call, `value` must not change any more. */
   message(field: number, value: WireWriter): this {
-    this.#add([...varint(field * 8 + LENGTH), ...varint(value.#length)]);
+    this.#add([...tag(field, 'bytes'), ...varint(value.#length)]);
     this.#parts.push(value);
     this.#length += value.#length;
     return this;
@@ -70,6 +67,10 @@ export class WireWriter {
   }
 }
 
+function tag(field: number, type: keyof typeof WIRE_TYPES): number[] {
+  return varint(field * 8 + WIRE_TYPES[type]);
+}
+
 function varint(value: number): number[] {
   const bytes: number[] = [];
   let rest = value;
@@ -78,7 +79,7 @@ function varint(value: number): number[] {
   return bytes;
 }
 
-function negative(value: number): number[] {
+function varint64(value: number | bigint): number[] {
   const bytes: number[] = [];
   let rest = BigInt.asUintN(64, BigInt(value));
   for (; rest >= 0x80n; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);

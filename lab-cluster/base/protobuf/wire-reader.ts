@@ -1,45 +1,46 @@
 // Reads protobuf's wire format: tags, varints and lengths. It handles bytes, and does not know the messages.
 
 /** The bytes are truncated, or are not a protobuf message. The functions that read a whole body catch this error. */
-export class Malformed {
-  readonly problem: string;
-  constructor(problem: string) {
-    this.problem = problem;
-  }
-}
+export class Malformed extends Error {}
+
+/** The numbers of the wire types in a tag. */
+export const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
+
+/** A signed number of 64 bits. It is a bigint only if it is negative or needs more than 49 bits. */
+export type Varint = number | bigint;
 
 export type WireValue =
-  | { readonly wire: 'varint'; readonly value: number }
+  | { readonly wire: 'varint'; readonly value: Varint }
   | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Uint8Array };
 
-/** Calls `field` for every field of a message, in the order they came. */
-export function readFields(bytes: Uint8Array, field: (number: number, value: WireValue) => void): void {
+/** Calls `field` for every field of a message, in the order they came. `name` is that of the message, for errors. */
+export function readFields(bytes: Uint8Array, field: (number: number, value: WireValue) => void, name?: string): void {
   const cursor = { at: 0 };
   while (cursor.at < bytes.length) {
-    const tag = readVarint(bytes, cursor);
+    const tag = Number(readVarint(bytes, cursor));
     const number = Math.floor(tag / 8);
-    if (number <= 0) throw new Malformed(`proto: illegal tag ${number} (wire type ${tag % 8})`);
+    if (number <= 0) throw new Malformed(`proto: ${name === undefined ? '' : `${name}: `}illegal tag ${number} (wire type ${tag % 8})`);
     field(number, readValue(bytes, cursor, tag % 8));
   }
 }
 
 /** Reads the varints of a packed list. */
-export function readPacked(bytes: Uint8Array): readonly number[] {
+export function readPacked(bytes: Uint8Array): readonly Varint[] {
   const cursor = { at: 0 };
-  const values: number[] = [];
+  const values: Varint[] = [];
   while (cursor.at < bytes.length) values.push(readVarint(bytes, cursor));
   return values;
 }
 
 function readValue(bytes: Uint8Array, cursor: { at: number }, type: number): WireValue {
   switch (type) {
-    case 0:
+    case WIRE_TYPES.varint:
       return { wire: 'varint', value: readVarint(bytes, cursor) };
-    case 1:
+    case WIRE_TYPES.fixed64:
       return { wire: 'fixed64', bytes: take(bytes, cursor, 8) };
-    case 2:
-      return { wire: 'bytes', bytes: take(bytes, cursor, readVarint(bytes, cursor)) };
-    case 5:
+    case WIRE_TYPES.bytes:
+      return { wire: 'bytes', bytes: take(bytes, cursor, Number(readVarint(bytes, cursor))) };
+    case WIRE_TYPES.fixed32:
       return { wire: 'fixed32', bytes: take(bytes, cursor, 4) };
     default:
       throw new Malformed(`proto: illegal wireType ${type}`);
@@ -56,7 +57,7 @@ function take(bytes: Uint8Array, cursor: { at: number }, length: number): Uint8A
 const MAX_VARINT_BYTES = 10;
 
 /** Negative numbers are encoded as the two's complement of 64 bits. */
-function readVarint(bytes: Uint8Array, cursor: { at: number }): number {
+function readVarint(bytes: Uint8Array, cursor: { at: number }): Varint {
   let value = 0;
   let high = 0n;
   for (let index = 0; index < MAX_VARINT_BYTES; index++) {
@@ -64,27 +65,7 @@ function readVarint(bytes: Uint8Array, cursor: { at: number }): number {
     if (byte === undefined) throw new Malformed('unexpected EOF');
     if (index < 7) value += (byte & 0x7f) * 2 ** (7 * index);
     else high |= BigInt(byte & 0x7f) << BigInt(7 * index);
-    if (byte < 0x80) return high === 0n ? value : Number(BigInt.asIntN(64, high | BigInt(value)));
+    if (byte < 0x80) return high === 0n ? value : BigInt.asIntN(64, high | BigInt(value));
   }
   throw new Malformed('proto: integer overflow');
-}
-
-/** Decodes UTF-8. Invalid bytes become the replacement character, as in Go. */
-export function textOf(bytes: Uint8Array): string {
-  let text = '';
-  let at = 0;
-  while (at < bytes.length) {
-    const first = bytes[at] as number;
-    const length =
-      first < 0x80 ? 1 : first >= 0xc2 && first < 0xe0 ? 2 : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
-    let code = length === 1 ? first : first & (0xff >> (length + 1));
-    for (let index = 1; index < length; index++) {
-      const next = bytes[at + index];
-      code = next === undefined || (next & 0xc0) !== 0x80 ? Number.NaN : code * 64 + (next & 0x3f);
-    }
-    const valid = length > 0 && code <= 0x10ffff && code >= ([0, 0, 0x80, 0x800, 0x10000][length] ?? 0) && (code < 0xd800 || code > 0xdfff);
-    text += valid ? String.fromCodePoint(code) : '\ufffd';
-    at += valid ? length : 1;
-  }
-  return text;
 }

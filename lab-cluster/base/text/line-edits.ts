@@ -33,38 +33,44 @@ function editsBetween(before: readonly string[], after: readonly string[]): read
   return rounds === undefined ? [whole] : mergeSteps(walkBack(rounds, before.length, after.length));
 }
 
-/** For each number of changes: how far each diagonal reaches in the first list. */
-function searchRounds(before: readonly string[], after: readonly string[]): readonly ReadonlyMap<number, number>[] | undefined {
-  const rounds: Map<number, number>[] = [];
-  let reached = new Map<number, number>([[1, 0]]);
-  for (let changes = 0; changes <= Math.min(before.length + after.length, MAX_CHANGES); changes++) {
-    const next = new Map<number, number>();
-    for (let diagonal = -changes; diagonal <= changes; diagonal += 2) {
-      const [below, above] = [reached.get(diagonal - 1) ?? -1, reached.get(diagonal + 1) ?? -1];
-      let x = diagonal === -changes || (diagonal !== changes && below < above) ? above : below + 1;
-      while (x < before.length && x - diagonal < after.length && before[x] === after[x - diagonal]) x += 1;
-      next.set(diagonal, x);
-      if (x >= before.length && x - diagonal >= after.length) return [...rounds, next];
-    }
+/** How far the diagonals reach in the first list after a number of changes. Diagonal `d` is at `(d + changes) / 2`. */
+type Round = Int32Array;
+
+function searchRounds(before: readonly string[], after: readonly string[]): readonly Round[] | undefined {
+  const rounds: Round[] = [];
+  for (let changes = 0; changes <= MAX_CHANGES; changes++) {
+    const next = new Int32Array(changes + 1);
+    const reached = rounds.at(-1);
     rounds.push(next);
-    reached = next;
+    for (let place = 0; place <= changes; place++) {
+      const diagonal = 2 * place - changes;
+      let x = reached === undefined ? 0 : isInsertion(reached, place) ? (reached[place] as number) : (reached[place - 1] as number) + 1;
+      while (x < before.length && x - diagonal < after.length && before[x] === after[x - diagonal]) x += 1;
+      next[place] = x;
+      if (x >= before.length && x - diagonal >= after.length) return rounds;
+    }
   }
   return undefined;
 }
 
+/** Whether the furthest way to a place of the next round inserts a line. Otherwise it deletes one. */
+function isInsertion(reached: Round, place: number): boolean {
+  return place === 0 || (place < reached.length && (reached[place - 1] as number) < (reached[place] as number));
+}
+
 /** Single deletions and insertions, the last one first. */
-function walkBack(rounds: readonly ReadonlyMap<number, number>[], beforeLength: number, afterLength: number): readonly Edit[] {
+function walkBack(rounds: readonly Round[], beforeLength: number, afterLength: number): readonly Edit[] {
   const steps: Edit[] = [];
   let [x, y] = [beforeLength, afterLength];
   for (let changes = rounds.length - 1; changes > 0; changes--) {
-    const reached = rounds[changes - 1];
+    const reached = rounds[changes - 1] as Round;
     const diagonal = x - y;
-    const [below, above] = [reached?.get(diagonal - 1) ?? -1, reached?.get(diagonal + 1) ?? -1];
-    const isInsertion = diagonal === -changes || (diagonal !== changes && below < above);
-    const previousX = isInsertion ? above : below;
-    const previousY = previousX - (isInsertion ? diagonal + 1 : diagonal - 1);
+    const place = (diagonal + changes) / 2;
+    const inserts = isInsertion(reached, place);
+    const previousX = reached[inserts ? place : place - 1] as number;
+    const previousY = previousX - (inserts ? diagonal + 1 : diagonal - 1);
     steps.push(
-      isInsertion
+      inserts
         ? { from: previousX, to: previousX, newFrom: previousY, newTo: previousY + 1 }
         : { from: previousX, to: previousX + 1, newFrom: previousY, newTo: previousY },
     );
