@@ -1,8 +1,9 @@
 // Writes lab-cluster/components/node/generated/images.ts from container-images/*.yaml, so that clusters read no files at run time.
 // Usage: node scripts/generate-images.mjs
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { writeGenerated } from './lib/generated-file.mjs';
 import { root } from './lib/paths.mjs';
 
 const folder = path.join(root, 'container-images');
@@ -15,8 +16,4 @@ const text =
   'export interface ImageFileContent {\n  readonly image: string;\n  readonly aliases?: readonly string[];\n  readonly [field: string]: unknown;\n}\n\n' +
   '/** The content of each image file, by its name. */\n' +
   `export const imageFiles: Readonly<Record<string, ImageFileContent>> = ${JSON.stringify(Object.fromEntries(images), undefined, 1)};\n`;
-// Do not write an unchanged file, because a new date would cause a rebuild.
-if (!existsSync(file) || readFileSync(file, 'utf8') !== text) {
-  mkdirSync(path.dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}
+writeGenerated(file, text);

@@ -1,3 +1,4 @@
 // Generates all code that is not committed. This is fast if it is up to date.
 import './generate-descriptions.mjs';
 import './generate-images.mjs';
+import './generate-python.mjs';

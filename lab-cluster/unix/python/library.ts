@@ -1,11 +1,9 @@
-// The modules that the interpreter has.
+// The modules that the interpreter has: those that are built in, and those of the folder library/.
 import type { Task } from '../../base/sim/sim.ts';
 import { NotSimulated, PyError, raise } from './errors.ts';
+import { pythonSources } from './generated/library.ts';
 import type { Library, RunModule } from './imports.ts';
 import type { Interpreter } from './interpreter.ts';
-import * as general from './library/general.ts';
-import * as more from './library/more.ts';
-import * as web from './library/web.ts';
 import { collectionsModule } from './modules/collections.ts';
 import { base64Module, jsonModule, mathModule, randomModule } from './modules/data.ts';
 import { osModule, osPathModule } from './modules/os.ts';
@@ -22,8 +20,6 @@ interface LibraryOptions {
   /** Prints an exception with its traceback. */
   readonly report: (error: PyError) => Task<void>;
 }
-
-const TYPING = 'Any = Callable = Dict = Iterable = Iterator = List = Optional = Sequence = Set = Tuple = Union = object\n';
 
 export function library({ argv, folder, runModule, report }: LibraryOptions): Library {
   return {
@@ -56,36 +52,7 @@ export function library({ argv, folder, runModule, report }: LibraryOptions): Li
       sys: (run) => sysModule(run, argv),
       time: timeModule,
     },
-    written: {
-      argparse: more.argparse,
-      collections: general.collections,
-      contextlib: more.contextlib,
-      copy: more.copy,
-      dataclasses: more.dataclasses,
-      datetime: general.datetime,
-      functools: general.functools,
-      hashlib: more.hashlib,
-      'http.server': web.httpServer,
-      io: more.io,
-      itertools: general.itertools,
-      logging: general.logging,
-      multiprocessing: more.multiprocessing,
-      platform: general.platform,
-      re: more.re,
-      shutil: more.shutil,
-      socketserver: web.socketserver,
-      ssl: more.ssl,
-      statistics: more.statistics,
-      string: general.string,
-      subprocess: general.subprocess,
-      threading: general.threading,
-      traceback: general.traceback,
-      typing: TYPING,
-      'urllib.error': web.urllibError,
-      'urllib.parse': web.urllibParse,
-      'urllib.request': web.urllibRequest,
-      uuid: general.uuid,
-    },
+    written: pythonSources,
     runModule,
     folder,
   };

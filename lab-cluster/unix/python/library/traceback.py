@@ -1,0 +1,2 @@
+# Prints exceptions with their tracebacks.
+from _traceback import format_exc, print_exc, print_exception
