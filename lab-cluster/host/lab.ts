@@ -4,7 +4,7 @@ import { ClusterGateway } from './cluster-gateway.ts';
 import type { CurrentCluster } from './gateway-sessions.ts';
 import type { LabExtras } from './lab-extras.ts';
 import type { LabFeature } from './lab-feature.ts';
-import type { LabMessage, LabState, Past } from './lab-messages.ts';
+import type { LabMessage, LabState } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
@@ -18,7 +18,6 @@ const RESUME_LIMIT_US = 30_000_000;
 const BOOT_MS = 5_000;
 const STATE_EVERY_MS = 250;
 const NO_CLUSTER = 'no cluster is running: start one first';
-const NO_PAST: Past = { timeline: 0, bookmarks: [] };
 
 /** Its constructor must not use the lab yet. */
 export type FeatureClass<Feature extends object = object> = new (lab: Lab) => Feature;
@@ -242,7 +241,6 @@ export class Lab {
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
       boot: this.#isBooting ? (cluster?.boot() ?? []) : [],
-      past: NO_PAST,
       ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
     for (const feature of this.#features) Object.assign(state, feature.stateFields?.());
