@@ -141,7 +141,9 @@ class Autoscaler {
     note(`Scale-up: group ${GROUP} size set to ${size} instead of ${before} (max: ${limits.maximum})`);
     const message = `pod triggered scale-up: [{${GROUP} ${before}->${size} (max: ${limits.maximum})}]`;
     for (const pod of plan.triggers) this.#recorder.event(span, pod, 'Normal', 'TriggeredScaleUp', message);
-    this.#sim.trace.end(span, { did: `ordered ${plan.machines} more machines, because pods fit on no node` });
+    this.#sim.trace.end(span, {
+      did: `ordered ${plan.machines} more machine${plan.machines === 1 ? '' : 's'}, because pods fit on no node`,
+    });
     this.#grownUs = nowUs;
     return plan.machines;
   }

@@ -74,6 +74,7 @@ export function* startDueRun(pass: CronPass, schedule: Schedule, now: number): T
     pass.decided = 'start no Job yet, because the one before still runs';
     return atSchedule;
   }
+  pass.decided = 'start the run that is due';
   const kept = spec.concurrencyPolicy === 'Replace' ? yield* deleteActive(pass) : undefined;
   return kept === undefined ? yield* createRun(pass, date) : { problem: kept };
 }
@@ -106,7 +107,6 @@ function* createRun(pass: CronPass, date: number): Task<Started> {
     reportCron(pass, 'Normal', 'SuccessfulCreate', `Created job ${job.metadata.name}`);
     const time = new Date(date * 1000).toISOString().slice(11, 16);
     pass.did.push(`created Job ${job.metadata.name}, because it was due at ${time} UTC`);
-    pass.decided = 'start the run that is due';
   } else if (created.status.reason === 'AlreadyExists') {
     // The controller was killed after it had created the Job.
     const found = yield* tools.client.get(ctx, jobs, cronJob.metadata.namespace, draft.metadata.name ?? '');

@@ -82,7 +82,7 @@ function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<O
     ...(pass.did.length === 0 ? {} : { did: listed(pass.did) }),
     saw: `${counted(children.length, 'Job')}, ${(cronJob.status.active ?? []).length} active`,
     decided: pass.decided,
-    wrote: pass.changed ? `status of cronjobs/${key}` : '',
+    wrote: pass.changed && unwritten === undefined ? `status of cronjobs/${key}` : '',
   };
   const problem = unwritten ?? lost ?? ('problem' in started ? started.problem : undefined);
   if (problem !== undefined) return retry(problem, report);

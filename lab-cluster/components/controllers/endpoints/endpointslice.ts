@@ -95,7 +95,9 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const problem = yield* carryOut(tools, ctx, service, plan, labels);
   const changes = plan.create.length + plan.update.length + plan.remove.length;
   const report = {
-    ...(changes === 0 ? {} : { did: `listed ${counted(endpointCount, 'pod')} behind Service ${service.metadata.name}` }),
+    ...(changes === 0 || problem !== undefined
+      ? {}
+      : { did: `listed ${counted(endpointCount, 'pod')} behind Service ${service.metadata.name}` }),
     saw: `${counted(endpointCount, 'endpoint')} behind service ${key}, ${counted(present.length, 'slice')}`,
     decided: decidedText(plan),
     wrote: problem === undefined ? wroteText(plan) : '',

@@ -34,9 +34,12 @@ export function* deletePods(pass: JobPass, victims: readonly Pod[], kind: 'unnee
     counts.terminating += 1;
     if (isPodReady(pod)) counts.ready -= 1;
   });
-  pass.did.push(`deleted ${counted(victims.length, 'pod')}, because ${why}`);
   pass.decided.push(`delete ${counted(victims.length, 'pod')}`);
-  pass.wrote.push(`deleted ${listed(victims.map((pod) => pod.metadata.name))}`);
+  const names = victims.filter((_, position) => problems[position] === undefined).map((pod) => pod.metadata.name);
+  if (names.length > 0) {
+    pass.did.push(`deleted ${counted(names.length, 'pod')}, because ${why}`);
+    pass.wrote.push(`deleted ${listed(names)}`);
+  }
   return problems.find((problem) => problem !== undefined && problem.reason !== 'NotFound');
 }
 

@@ -5,6 +5,7 @@ import type { KubeNode } from '../../../api/core/node/types.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
+import { counted } from '../shared/trace-texts.ts';
 
 interface Memory {
   /** The index of the current entry in `steps`. It changes only when the cluster's size leaves that entry's range. */
@@ -36,7 +37,7 @@ export const ttlController = defineController<Memory>({
     if (node === undefined) return done({ saw: `node ${name} is gone`, decided: 'nothing to do' });
     const wanted = wantedText(tools);
     if (node.metadata.annotations?.[annotation] === wanted) return done({ saw: `node ${name} has ${wanted} s`, decided: 'nothing to do' });
-    const report = { saw: `${tools.informer(nodes).size} nodes`, decided: `let its kubelet cache objects for ${wanted} s` };
+    const report = { saw: counted(tools.informer(nodes).size, 'node'), decided: `let its kubelet cache objects for ${wanted} s` };
     const patched = yield* tools.client.patch(
       ctx,
       nodes,

@@ -15,6 +15,7 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { limitReplicas, noteChange, type ScaleHistory } from './autoscaler-limits.ts';
 import { measure } from './autoscaler-metrics.ts';
 import { defineController, type Tools, watchWith } from '../define-controller.ts';
+import { counted } from '../shared/trace-texts.ts';
 
 const PERIOD_MS = 15_000;
 
@@ -80,7 +81,7 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   yield* writeStatus(pass);
   for (const { reason, message } of scaled.later) tools.recorder.event(ctx, stored, 'Warning', reason, message);
   tools.queue.addAfter(key, PERIOD_MS, tools.memory.causes.get(key) ?? ctx, 'background');
-  const saw = `${kind} ${name} with ${pass.status.currentReplicas ?? 0} replicas`;
+  const saw = `${kind} ${name} with ${counted(pass.status.currentReplicas ?? 0, 'replica')}`;
   return done({ ...(pass.did === '' ? {} : { did: pass.did }), saw, decided: pass.decided });
 }
 

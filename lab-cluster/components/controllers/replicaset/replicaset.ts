@@ -207,11 +207,11 @@ function* deleteSurplus(tools: Tools<Memory>, ctx: Context, replicaSet: Replicat
     expectations.deletionObserved(key, keyOf(victims[index] as Pod));
     if (result.status.reason !== 'NotFound') problem ??= result.status;
   });
-  const act = {
-    did: `deleted ${counted(count, 'pod')}, because ${replicaSet.spec.replicas ?? 1} ${replicaSet.spec.replicas === 1 ? 'is' : 'are'} wanted`,
-    decided: `delete ${counted(count, 'surplus pod')}`,
-    wrote: `deleted ${listed(victims.map((pod) => pod.metadata.name))}`,
-  };
+  const names = victims.filter((_, index) => results[index]?.ok).map((pod) => pod.metadata.name);
+  const { replicas = 1 } = replicaSet.spec;
+  const did = `deleted ${counted(names.length, 'pod')}, because ${replicas} ${replicas === 1 ? 'is' : 'are'} wanted`;
+  const decided = `delete ${counted(count, 'surplus pod')}`;
+  const act = names.length === 0 ? { decided, wrote: '' } : { did, decided, wrote: `deleted ${listed(names)}` };
   return problem === undefined ? act : { ...act, failure: { reason: 'FailedDelete', problem } };
 }
 

@@ -1,8 +1,8 @@
 // Formats counts and lists for the texts in the trace.
 
-/** For example `1 pod` or `3 pods`. */
+/** For example `1 pod`, `3 pods` or `2 addresses`. */
 export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+  return `${count} ${noun}${count === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`;
 }
 
 /** For example `a`, `a and b` or `a, b and 4 more`. */
