@@ -1,17 +1,17 @@
 // Types the recorded kubectl sessions of a real 1.34 cluster again. The same actors must make the same writes in the same order.
-// Those in testdata/sessions/ always run, and those in ORACLE_DIR if it is set. `npm run oracle -- --only traces/NAME` prints the
+// Those in testing/testdata/sessions/ always run, and those in ORACLE_DIR if it is set. `npm run oracle -- --only traces/NAME` prints the
 // differences.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { readTrace } from '../traces/recording.ts';
-import { replayTrace } from '../traces/replay-trace.ts';
+import { readTrace } from '../../testing/traces/recording.ts';
+import { replayTrace } from '../../testing/traces/replay-trace.ts';
 
 const oracle = process.env['ORACLE_DIR'];
 const folders = [
-  fileURLToPath(new URL('../testdata/sessions/', import.meta.url)),
+  fileURLToPath(new URL('../../testing/testdata/sessions/', import.meta.url)),
   ...(oracle === undefined ? [] : [join(oracle, 'traces')]),
 ];
 const sessions = new Map(folders.flatMap((folder) => readdirSync(folder).map((file) => [file.replace(/\.json$/, ''), join(folder, file)])));
