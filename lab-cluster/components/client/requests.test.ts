@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { nodes } from '../../api/core/node/kind.ts';
 import { pods } from '../../api/core/pod/kind.ts';
-import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { createKernel } from '../../base/sim/kernel.ts';
 import type { Context, Exchange, Sim, Task } from '../../base/sim/sim.ts';
 import { namesOf, plainPod } from '../../testing/fixtures/plain-objects.ts';
@@ -15,17 +15,19 @@ import { API_ADDRESS, createNetTransport } from './net-transport.ts';
 import { type ClientOptions, createClient } from './rest-client.ts';
 import { createSeriesRecorder } from './series-recorder.ts';
 
+interface Answer {
+  readonly code: number;
+  readonly body: unknown;
+}
+
 const ctx: Context = { span: 0, background: false };
 const pod = plainPod('a');
 const PODS = '/api/v1/namespaces/default/pods';
-const OK: ApiResponse = { code: 200, body: { metadata: { resourceVersion: '7' }, items: [] } };
-const failure = (code: number, reason = ''): ApiResponse => ({ code, body: { code, reason, message: reason } });
+const OK: Answer = { code: 200, body: { metadata: { resourceVersion: '7' }, items: [] } };
+const failure = (code: number, reason = ''): Answer => ({ code, body: { code, reason, message: reason } });
 
 /** A client, and a server that answers as the test says. Without an answer, the server closes the connection. */
-function connected(
-  answer: (request: ApiRequest, number: number) => ApiResponse | undefined = () => OK,
-  options: Partial<ClientOptions> = {},
-) {
+function connected(answer: (request: ApiRequest, number: number) => Answer | undefined = () => OK, options: Partial<ClientOptions> = {}) {
   const kernel = createKernel({ seed: 1 });
   const machine = kernel.machine('m', '10.0.0.1');
   const requests: (ApiRequest & { atSeconds: number })[] = [];

@@ -48,7 +48,7 @@ export class ControlPlaneStory extends Story {
 
   /** Plays a server behind the API server. A later answer replaces an earlier one. */
   answer(pattern: RegExp, body: unknown, code = 200): void {
-    this.#answers.unshift({ pattern, response: { code, body } });
+    this.#answers.unshift({ pattern, response: { code, body: body as ApiResponse['body'] } });
   }
 
   /** Makes writes that the component sees only together, in its first list after a restart. */
