@@ -1,9 +1,11 @@
-// Writes package.json's `contributes`, `capabilities` and `activationEvents` from the extension's registries.
+// Writes package.json's `contributes`, `capabilities` and `activationEvents` from the extension's registries, and the manual's
+// pages of settings and commands.
 // --check only reports whether they are up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from './lib/paths.mjs';
+import { referencePages } from './lib/reference-pages.mjs';
 
 const file = path.join(root, 'package.json');
 
@@ -38,13 +40,16 @@ export async function committedContribution() {
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
   const generated = await generatedContribution();
-  const isCurrent = JSON.stringify(await committedContribution()) === JSON.stringify(generated);
-  if (process.argv.includes('--check')) {
-    console.log(isCurrent ? 'package.json is up to date.' : 'package.json is out of date: run node scripts/contributes.mjs');
-    process.exitCode = isCurrent ? 0 : 1;
-  } else if (!isCurrent) {
-    const manifest = JSON.parse(await readFile(file, 'utf8'));
-    await writeFile(file, `${JSON.stringify({ ...manifest, ...generated }, null, 2)}\n`);
-    console.log('package.json: contributes, capabilities and activationEvents written.');
+  const manifest = JSON.parse(await readFile(file, 'utf8'));
+  const texts = { 'package.json': `${JSON.stringify({ ...manifest, ...generated }, null, 2)}\n`, ...referencePages(generated) };
+  for (const [name, text] of Object.entries(texts)) {
+    if ((await readFile(path.join(root, name), 'utf8').catch(() => '')) === text) console.log(`${name} is up to date.`);
+    else if (process.argv.includes('--check')) {
+      console.log(`${name} is out of date: run npm run contributes`);
+      process.exitCode = 1;
+    } else {
+      await writeFile(path.join(root, name), text);
+      console.log(`${name} written.`);
+    }
   }
 }

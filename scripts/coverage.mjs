@@ -1,8 +1,8 @@
-// npm run coverage: writes docs/coverage.md from the registries.
+// npm run coverage: writes docs/reference/coverage.md from the registries.
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { root } from './lib/paths.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
 await mustRun(process.execPath, [await bundleForNode('lab-cluster/testing/coverage/coverage.node.ts')], { cwd: root });
-console.log('docs/coverage.md written');
+console.log('docs/reference/coverage.md written');

@@ -7,7 +7,7 @@ export const showCoverage = defineCommand({
   id: 'kubelab.showCoverage',
   title: 'Show Which Kubernetes Features Are Simulated',
   async run(app) {
-    const table = vscode.Uri.file(path.join(app.extension.extensionPath, 'docs', 'coverage.md'));
+    const table = vscode.Uri.file(path.join(app.extension.extensionPath, 'docs', 'reference', 'coverage.md'));
     await vscode.commands.executeCommand('markdown.showPreview', table);
   },
 });

@@ -47,7 +47,7 @@ FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
   --trace FILE       write every step to FILE as JSON
 
 Exits with 0 if the cluster got that far, otherwise with 1.`;
@@ -76,25 +76,25 @@ ${PRESET_LINES}
   --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
                      can while it has something to do, and its clock stands still in between
   --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
-  --images DIR       folder with YAML files that describe your own container images (docs/images.md)
+  --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
   --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
                      grows without limit; remove it while no server uses it
   --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
   --import FILE      first create the objects of another cluster: the output of kubectl get -o yaml or -o json
-  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (docs/keys.md)
+  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (docs/use/keys.md)
   --allow-ports N,N  let a cluster from a session file or import call webhooks and APIServices on these ports of this computer
   --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
                      the file gets only the stored state
   --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
                      port). The line of JSON names it as "etcd". Without --etcd-tls, every user of the computer can use it
-  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (docs/etcdctl.md)
+  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (docs/use/etcdctl.md)
   --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
 
 const SAVE_USAGE = `kubelab save FILE [--kubeconfig FILE] [--context NAME]
 
-Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (docs/time.md).
+Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (docs/use/time.md).
 The file holds the cluster's Secrets and keys without encryption. "kubelab serve --session FILE" and the editor open it.
 
   --kubeconfig FILE  the kubeconfig of the served cluster (default: $KUBECONFIG, or ~/.kube/config)
@@ -138,7 +138,7 @@ const LESSON_USAGE = `kubelab lesson check FOLDER…
 
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
 mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
-docs/teachers.md describes the format.
+docs/teach/teachers.md describes the format.
 
 Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
 

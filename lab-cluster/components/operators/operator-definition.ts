@@ -1,4 +1,4 @@
-// Describes an operator as plain data: the `operator` section of an image file. docs/operators.md describes the format.
+// Describes an operator as plain data: the `operator` section of an image file. docs/use/operators.md describes the format.
 
 export interface OperatorDefinition {
   /** The source of its events, and its field manager. */

@@ -1,4 +1,4 @@
-// A lesson or drill, as `read-lesson.ts` returns it. docs/teachers.md describes the fields for authors.
+// A lesson or drill, as `read-lesson.ts` returns it. docs/teach/teachers.md describes the fields for authors.
 import type { Check } from './check.ts';
 import type { Selection } from './selection.ts';
 

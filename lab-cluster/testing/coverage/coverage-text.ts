@@ -1,4 +1,4 @@
-// Builds docs/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
+// Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
 import { coverage, type CoverageRow } from '../../components/apiserver/coverage/coverage.ts';
 
 const INTRODUCTION = `# What kubelab implements of Kubernetes 1.34

@@ -1,7 +1,7 @@
-// `npm run coverage`: writes docs/coverage.md.
+// `npm run coverage`: writes docs/reference/coverage.md.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { coverageText } from './coverage-text.ts';
 
-mkdirSync('docs', { recursive: true });
-writeFileSync('docs/coverage.md', coverageText());
-console.log('docs/coverage.md written');
+mkdirSync('docs/reference', { recursive: true });
+writeFileSync('docs/reference/coverage.md', coverageText());
+console.log('docs/reference/coverage.md written');

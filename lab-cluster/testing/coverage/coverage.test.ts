@@ -1,4 +1,4 @@
-// Tests that docs/coverage.md is complete and up to date, and that the tests it names exist.
+// Tests that docs/reference/coverage.md is complete and up to date, and that the tests it names exist.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -12,8 +12,8 @@ const recorded = join(oracleFolder(), 'discovery');
 describe('coverage', () => {
   const rows = coverage();
 
-  test('in docs/coverage.md is up to date', () => {
-    expect(readFileSync(new URL('docs/coverage.md', root), 'utf8')).toBe(coverageText());
+  test('in docs/reference/coverage.md is up to date', () => {
+    expect(readFileSync(new URL('docs/reference/coverage.md', root), 'utf8')).toBe(coverageText());
   });
 
   test('has no duplicate names, and a reason for each feature that is simplified or absent', () => {

@@ -1,5 +1,5 @@
 // What a real Kubernetes 1.34 answered and did, as two folders. They are committed as one archive, which is unpacked on first use.
-// ORACLE_DIR and OPENAPI_DIR name other folders, for example newer recordings. docs/development.md says how to record them.
+// ORACLE_DIR and OPENAPI_DIR name other folders, for example newer recordings. docs/internals/development.md says how to record them.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

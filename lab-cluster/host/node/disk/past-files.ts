@@ -1,5 +1,5 @@
 // The files of a kept past: a list of bookmarks, a stored state for each of them, and a log of inputs for each timeline.
-// docs/data-directory.md describes them.
+// docs/reference/data-directory.md describes them.
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Bookmark } from '../../bookmarks.ts';

@@ -1,4 +1,4 @@
-// The lines of a state file in format 2. Each line is a JSON array of a checksum and a record; docs/data-directory.md describes
+// The lines of a state file in format 2. Each line is a JSON array of a checksum and a record; docs/reference/data-directory.md describes
 // both.
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';

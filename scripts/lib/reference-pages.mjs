@@ -1,0 +1,84 @@
+// Writes the text of the manual's pages of settings and commands, from what the extension contributes to VS Code.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { root } from './paths.mjs';
+
+const GENERATED = '`npm run contributes` writes this page from the code.';
+
+/** The menus of VS Code in which a command can stand, in the user's words. */
+const PLACES = {
+  'editor/title': 'above an editor',
+  'editor/title/run': 'above an editor',
+  'editor/context': 'menu of an editor',
+  'explorer/context': 'menu of a file',
+  'view/title': 'above a view',
+  'view/item/context': 'menu of a row in a view',
+};
+
+/** Returns the text of each page by its path. */
+export function referencePages({ contributes, capabilities }) {
+  return {
+    'docs/reference/settings.md': settingsPage(
+      contributes.configuration.properties,
+      capabilities.untrustedWorkspaces.restrictedConfigurations,
+    ),
+    'docs/reference/editor-commands.md': commandsPage(contributes),
+  };
+}
+
+function settingsPage(settings, restricted) {
+  const rows = Object.entries(settings).map(([name, setting]) => [
+    `\`${name}\``,
+    `\`${JSON.stringify(setting.default)}\``,
+    valuesOf(setting),
+    `${setting.description ?? setting.markdownDescription}${restricted.includes(name) ? ' Only a trusted folder can set it.' : ''}`,
+  ]);
+  return `# Settings\n\nIn VS Code, open the settings and search for \`kubelab\`. ${GENERATED}\n\n${table(['setting', 'default', 'values', 'meaning'], rows)}`;
+}
+
+function valuesOf({ type, minimum, maximum, enum: values, enumDescriptions = [] }) {
+  if (values !== undefined)
+    return values.map((value, at) => `\`${value}\`${enumDescriptions[at] ? `: ${enumDescriptions[at]}` : ''}`).join('<br>');
+  if (minimum !== undefined) return maximum === undefined ? `${minimum} or more` : `${minimum} to ${maximum}`;
+  return { boolean: '`true` or `false`', string: 'text', array: 'a list' }[type] ?? type;
+}
+
+function commandsPage({ commands, menus }) {
+  const descriptions = commandDescriptions();
+  const rows = commands.map(({ command, title }) => {
+    const isIn = (menu) => menus[menu]?.some((item) => item.command === command);
+    const isHidden = menus.commandPalette.some((item) => item.command === command && item.when === 'false');
+    const places = new Set([
+      ...(isHidden ? [] : ['palette']),
+      ...Object.keys(PLACES)
+        .filter(isIn)
+        .map((menu) => PLACES[menu]),
+    ]);
+    if (!descriptions.has(command)) throw new Error(`no file in extension/commands/ defines ${command}`);
+    return [`**${title}**<br>\`${command}\``, descriptions.get(command), [...places].join(', ') || 'links and buttons'];
+  });
+  const opening =
+    'In the command palette, each name begins with **Kubelab:**. Most commands appear only while a cluster runs. The id is for key bindings.';
+  return `# Commands in VS Code\n\n${opening}\n${GENERATED}\n\n${table(['command', 'what it does', 'where'], rows)}`;
+}
+
+/** The opening comment of a command's file describes it. */
+function commandDescriptions() {
+  const folder = path.join(root, 'extension/commands');
+  const texts = readdirSync(folder).flatMap((name) => (/(?<!\.test)\.ts$/.test(name) ? readFileSync(path.join(folder, name), 'utf8') : []));
+  return new Map(
+    texts.flatMap((text) => {
+      const comment = /^(?:\/\/ .*\n)*/
+        .exec(text)[0]
+        .replaceAll(/^\/\/ /gm, '')
+        .trim()
+        .replaceAll('\n', ' ');
+      return [...text.matchAll(/\bid: '(kubelab\.\w+)'/g)].map(([, id]) => [id, comment]);
+    }),
+  );
+}
+
+function table(head, rows) {
+  const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |\n`;
+  return `${line(head)}|${'---|'.repeat(head.length)}\n${rows.map(line).join('')}`;
+}

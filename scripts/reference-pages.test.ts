@@ -1,0 +1,24 @@
+// Tests that the manual's pages of settings and commands are up to date, and name everything.
+import { expect, test } from 'vitest';
+import { referencePages } from './lib/reference-pages.mjs';
+import { readSource } from './tidy/sources.ts';
+
+const manifest = JSON.parse(readSource('package.json').text) as {
+  readonly capabilities: unknown;
+  readonly contributes: {
+    readonly commands: readonly { readonly command: string }[];
+    readonly configuration: { readonly properties: object };
+  };
+};
+const pages = referencePages(manifest);
+
+test.each(Object.entries(pages))('%s is what `npm run contributes` writes', (file, text) => {
+  expect(readSource(file).text).toBe(text);
+});
+
+test('every command and setting has a row that ends a sentence', () => {
+  const { commands, configuration } = manifest.contributes;
+  const rows = Object.values(pages).join('').split('\n');
+  const names = [...commands.map(({ command }) => command), ...Object.keys(configuration.properties)];
+  expect(names.filter((name) => !rows.some((row) => row.includes(`\`${name}\` |`) && row.includes('. |')))).toEqual([]);
+});
