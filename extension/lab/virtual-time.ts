@@ -9,7 +9,7 @@ export function speedText(speed: number | 'max'): string {
 
 /** Parses `90`, `1:30`, `00:01:30.5`, `90s` or `2m` to microseconds. Returns undefined for any other text. */
 export function parseClock(text: string): number | undefined {
-  const seconds = parseDurationIn(text.trim().replace(/(?<=\d)\s+(?=[smh]$)/, ''), TYPED_TIME);
+  const seconds = parseDurationIn(text.trim().replace(/(?<=\d)\s+(?=\D$)/, ''), TYPED_TIME);
   if (seconds !== undefined) return Math.round(seconds * 1_000_000);
   const clock = /^(?:(\d+):)?(\d{1,2}):(\d{1,2}(?:\.\d+)?)$/.exec(text.trim());
   if (clock === null) return undefined;

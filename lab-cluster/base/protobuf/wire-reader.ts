@@ -9,12 +9,19 @@ export const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as con
 /** A signed number of 64 bits. It is a bigint only if it is negative or needs more than 49 bits. */
 export type Varint = number | bigint;
 
-export type WireValue =
+/** An array, or a text with one character for each byte. Parts of it have the same form, so nothing is copied. */
+type Source = Uint8Array | string;
+
+export type WireValue<Bytes extends Source = Uint8Array> =
   | { readonly wire: 'varint'; readonly value: Varint }
-  | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Uint8Array };
+  | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Bytes };
 
 /** Calls `field` for every field of a message, in the order they came. `name` is that of the message, for errors. */
-export function readFields(bytes: Uint8Array, field: (number: number, value: WireValue) => void, name?: string): void {
+export function readFields<Bytes extends Source>(
+  bytes: Bytes,
+  field: (number: number, value: WireValue<Bytes>) => void,
+  name?: string,
+): void {
   const cursor = { at: 0 };
   while (cursor.at < bytes.length) {
     const tag = Number(readVarint(bytes, cursor));
@@ -25,14 +32,14 @@ export function readFields(bytes: Uint8Array, field: (number: number, value: Wir
 }
 
 /** Reads the varints of a packed list. */
-export function readPacked(bytes: Uint8Array): readonly Varint[] {
+export function readPacked(bytes: Source): readonly Varint[] {
   const cursor = { at: 0 };
   const values: Varint[] = [];
   while (cursor.at < bytes.length) values.push(readVarint(bytes, cursor));
   return values;
 }
 
-function readValue(bytes: Uint8Array, cursor: { at: number }, type: number): WireValue {
+function readValue<Bytes extends Source>(bytes: Bytes, cursor: { at: number }, type: number): WireValue<Bytes> {
   switch (type) {
     case WIRE_TYPES.varint:
       return { wire: 'varint', value: readVarint(bytes, cursor) };
@@ -47,22 +54,22 @@ function readValue(bytes: Uint8Array, cursor: { at: number }, type: number): Wir
   }
 }
 
-function take(bytes: Uint8Array, cursor: { at: number }, length: number): Uint8Array {
+function take<Bytes extends Source>(bytes: Bytes, cursor: { at: number }, length: number): Bytes {
   const start = cursor.at;
   if (length < 0 || start + length > bytes.length) throw new Malformed('unexpected EOF');
   cursor.at = start + length;
-  return bytes.subarray(start, cursor.at);
+  return (typeof bytes === 'string' ? bytes.slice(start, cursor.at) : bytes.subarray(start, cursor.at)) as Bytes;
 }
 
 const MAX_VARINT_BYTES = 10;
 
 /** Negative numbers are encoded as the two's complement of 64 bits. */
-function readVarint(bytes: Uint8Array, cursor: { at: number }): Varint {
+function readVarint(bytes: Source, cursor: { at: number }): Varint {
   let value = 0;
   let high = 0n;
   for (let index = 0; index < MAX_VARINT_BYTES; index++) {
-    const byte = bytes[cursor.at++];
-    if (byte === undefined) throw new Malformed('unexpected EOF');
+    if (cursor.at >= bytes.length) throw new Malformed('unexpected EOF');
+    const byte = typeof bytes === 'string' ? bytes.charCodeAt(cursor.at++) : (bytes[cursor.at++] as number);
     if (index < 7) value += (byte & 0x7f) * 2 ** (7 * index);
     else high |= BigInt(byte & 0x7f) << BigInt(7 * index);
     if (byte < 0x80) return high === 0n ? value : BigInt.asIntN(64, high | BigInt(value));

@@ -1,15 +1,27 @@
 // Writes a message in protobuf's wire format, field by field. Nested messages are copied only once, when `bytes` is read.
+import { fromByteArray, toByteArray } from '../text/byte-text.ts';
 import { utf8Bytes } from '../text/utf8.ts';
 import { WIRE_TYPES } from './wire-reader.ts';
 
+/** A text has one character for each byte. */
+type Part = Uint8Array | readonly number[] | string;
+
 export class WireWriter {
-  readonly #parts: (ArrayLike<number> | WireWriter)[] = [];
+  readonly #parts: (Part | WireWriter)[] = [];
   #length = 0;
 
   get bytes(): Uint8Array {
     const bytes = new Uint8Array(this.#length);
     this.#copyInto(bytes, 0);
     return bytes;
+  }
+
+  /** The bytes as a text with one character for each. Parts that are such texts are not copied. */
+  get byteText(): string {
+    let text = '';
+    for (const part of this.#parts)
+      text += part instanceof WireWriter ? part.byteText : typeof part === 'string' ? part : fromByteArray(part);
+    return text;
   }
 
   text(field: number, value: string): this {
@@ -36,7 +48,7 @@ export class WireWriter {
     return this.#add([...tag(field, 'fixed64'), ...new Uint8Array(view.buffer)]);
   }
 
-  binary(field: number, bytes: ArrayLike<number>): this {
+  binary(field: number, bytes: Part): this {
     return this.#add([...tag(field, 'bytes'), ...varint(bytes.length)]).#add(bytes);
   }
 
@@ -48,7 +60,7 @@ export class WireWriter {
     return this;
   }
 
-  #add(bytes: ArrayLike<number>): this {
+  #add(bytes: Part): this {
     this.#parts.push(bytes);
     this.#length += bytes.length;
     return this;
@@ -59,7 +71,7 @@ export class WireWriter {
     for (const part of this.#parts) {
       if (part instanceof WireWriter) end = part.#copyInto(bytes, end);
       else {
-        bytes.set(part, end);
+        bytes.set(typeof part === 'string' ? toByteArray(part) : part, end);
         end += part.length;
       }
     }

@@ -6,7 +6,6 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 /** The place in the alphabet, by the code of a character. */
 const VALUES = Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const PADDING = 0x3d;
-const SHAPE = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
 /** Encodes the UTF-8 of a text. */
 export function encodeBase64(text: string): string {
@@ -57,13 +56,22 @@ export function base64Letters(text: string): string {
 
 /** Allows line breaks, like Go's decoder. */
 export function isBase64(text: string): boolean {
-  return SHAPE.test(text.replace(/[\r\n]/g, ''));
+  return hasShape(text.replace(/[\r\n]/g, ''));
+}
+
+/** The format `byte` of schemas, which allows neither line breaks nor an empty text. */
+export function isBase64Line(text: string): boolean {
+  return text !== '' && hasShape(text);
+}
+
+function hasShape(text: string): boolean {
+  return text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 }
 
 /** The number of bytes that the text encodes. Undefined for invalid base64. */
 export function decodedLength(text: string): number | undefined {
   const plain = text.replace(/[\r\n]/g, '');
-  if (!SHAPE.test(plain)) return undefined;
+  if (!hasShape(plain)) return undefined;
   return (plain.length / 4) * 3 - (plain.endsWith('==') ? 2 : plain.endsWith('=') ? 1 : 0);
 }
 

@@ -1,7 +1,6 @@
 // Encodes and decodes the messages of etcd's API as protobuf. It keeps all 64 bits of an id.
 import { Malformed, readFields, readPacked, type Varint, WIRE_TYPES, type WireValue } from '../../base/protobuf/wire-reader.ts';
 import { WireWriter } from '../../base/protobuf/wire-writer.ts';
-import { fromByteArray, toByteArray } from '../../base/text/byte-text.ts';
 import { type Bytes, type Int64, int64Of, type Message, type MessageName, MESSAGES } from './messages.ts';
 
 export interface Field {
@@ -39,7 +38,7 @@ export function isDefault(value: unknown): boolean {
 }
 
 export function encode<Name extends MessageName>(name: Name, message: Message<Name>): Bytes {
-  return fromByteArray(writerOf(name, message).bytes);
+  return writerOf(name, message).byteText;
 }
 
 function writerOf(name: MessageName, message: unknown): WireWriter {
@@ -50,7 +49,7 @@ function writerOf(name: MessageName, message: unknown): WireWriter {
     for (const item of isList ? (value as readonly unknown[]) : [value]) {
       if (VARINT_TYPES.has(type)) writer.integer(number, typeof item === 'string' ? BigInt(item) : Number(item));
       else if (isMessageName(type)) writer.message(number, writerOf(type, item));
-      else writer.binary(number, toByteArray(item as Bytes));
+      else writer.binary(number, item as Bytes);
     }
   }
   return writer;
@@ -58,13 +57,13 @@ function writerOf(name: MessageName, message: unknown): WireWriter {
 
 /** Throws an error if the bytes are no such message. */
 export function decode<Name extends MessageName>(name: Name, bytes: Bytes): Message<Name> {
-  return messageOf(name, toByteArray(bytes), 0) as Message<Name>;
+  return messageOf(name, bytes, 0) as Message<Name>;
 }
 
-function messageOf(name: MessageName, bytes: Uint8Array, depth: number): object {
+function messageOf(name: MessageName, bytes: Bytes, depth: number): object {
   if (depth > MAX_DEPTH) throw new Malformed('proto: exceeded maximum recursion depth');
   const message: Record<string, unknown> = {};
-  const take = (at: number, wire: WireValue): void => {
+  const take = (at: number, wire: WireValue<Bytes>): void => {
     const field = fieldsOf(name).find(({ number }) => number === at);
     if (field === undefined) return;
     for (const value of valuesOf(field, wire, depth)) {
@@ -76,13 +75,13 @@ function messageOf(name: MessageName, bytes: Uint8Array, depth: number): object 
   return message;
 }
 
-function valuesOf({ name, type, isList }: Field, value: WireValue, depth: number): readonly unknown[] {
+function valuesOf({ name, type, isList }: Field, value: WireValue<Bytes>, depth: number): readonly unknown[] {
   const isVarint = VARINT_TYPES.has(type);
   if (isVarint && value.wire === 'varint') return [integerOf(type, value.value)];
   if (value.wire !== 'bytes' || (isVarint && !isList))
     throw new Malformed(`proto: wrong wireType = ${WIRE_TYPES[value.wire]} for field ${name}`);
   if (isVarint) return readPacked(value.bytes).map((item) => integerOf(type, item));
-  return [isMessageName(type) ? messageOf(type, value.bytes, depth + 1) : fromByteArray(value.bytes)];
+  return [isMessageName(type) ? messageOf(type, value.bytes, depth + 1) : value.bytes];
 }
 
 function integerOf(type: string, value: Varint): Int64 | boolean {

@@ -1,4 +1,5 @@
 // The named formats of Kubernetes, for example `format.dns1123Label().validate(…)`. Models apiserver/pkg/cel/library/format.go.
+import { isBase64Line } from '../../../base/text/base64.ts';
 import { dns1035Label, dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
 import { patternCost } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
@@ -36,7 +37,6 @@ function shaped(pattern: RegExp, problem: string): (text: string) => readonly st
 }
 
 const UUID = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i;
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/;
 
 const isInstant = (text: string): boolean => {
   const read = parseTimestamp(text);
@@ -58,7 +58,7 @@ const FORMATS = new Map<string, CelFormat>(
       return /^(?:[a-zA-Z][a-zA-Z0-9+.-]*:\/|\/)/.test(text) ? [] : [`parse ${JSON.stringify(text)}: invalid URI for request`];
     }),
     uuid: new CelFormat('uuid', 70, shaped(UUID, 'does not match the UUID format')),
-    byte: new CelFormat('byte', 84, shaped(BASE64, 'invalid base64')),
+    byte: new CelFormat('byte', 84, (text) => (isBase64Line(text) ? [] : ['invalid base64'])),
     date: new CelFormat('date', DATE_TIME_SIZE, (text) =>
       /^\d{4}-\d\d-\d\d$/.test(text) && isInstant(`${text}T00:00:00Z`) ? [] : ['invalid date'],
     ),

@@ -1,5 +1,6 @@
 // The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32` and `k8s-short-name`.
 // Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
+import { isBase64Line } from '../../../base/text/base64.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
 import { goRegex } from '../../cel/regex.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
@@ -40,7 +41,7 @@ const FORMATS: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['ssn', (text) => /^\d{3}[- ]\d{2}[- ]\d{4}$/.test(text)],
   ['hexcolor', (text) => /^#?(?:[0-9a-f]{3}){1,2}$/i.test(text)],
   ['rgbcolor', isRgbColor],
-  ['byte', (text) => text.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text)],
+  ['byte', isBase64Line],
   ['password', () => true],
   ['date', isDate],
   ['duration', (text) => durationNanos(text) !== undefined],
