@@ -10,6 +10,8 @@ describe('addresses', () => {
     [ip('::1') == ip('0::1'), ip('::1') == ip('::2')] => [true, false]
     ['10.0.0.1', '::1', '0::1'].map(s, ip.isCanonical(s)) => [true, true, false]
     ip.isCanonical('x') => error: IP Address "x" parse error during conversion from string: ParseAddr("x"): unable to parse IP
+    ip('::1.2.3.4').family() => 6
+    ip('::1.2.3.04') => error: IP Address "::1.2.3.04" parse error during conversion from string: ParseAddr("::1.2.3.04"): IPv4 field has octet with leading zero
     ip('fe80::1%eth0') => error: IP address "fe80::1%eth0" with zone value is not allowed
     ip('::ffff:1.2.3.4') => error: IPv4-mapped IPv6 address "::ffff:1.2.3.4" is not allowed`;
   testLines(table, valueOf);

@@ -31,6 +31,7 @@ describe('the file', () => {
     ['kubeReserved: {cpu: 1}', 'kubeReserved of type map[string]string'],
     ['kubeReserved: {gpu: "1"}', 'cannot reserve "gpu" resource'],
     ['systemReserved: {memory: 9Gi}', 'reserve more memory than the capacity of 8Gi'],
+    ['fileCheckFrequency: 1d', 'fileCheckFrequency: time: unknown unit "d" in duration "1d"'],
     ['fileCheckFrequency: soon', 'fileCheckFrequency: time: invalid duration "soon"'],
     ['evictionHard: {memory.free: 1Gi}', 'unsupported eviction signal memory.free'],
     ['evictionHard: {memory.available: 120%}', 'must be a quantity or a percentage up to 100%'],
