@@ -44,8 +44,9 @@ export const validatingAdmissionPolicyBindings: Kind<ValidatingAdmissionPolicyBi
   namespaced: false,
   unconditionalUpdate: false,
   subresources: [],
-  setDefaults: ({ spec }) => {
-    if (spec?.matchResources !== undefined) completeMatch(spec.matchResources);
+  setDefaults: (binding) => {
+    const spec = (binding.spec ??= {});
+    if (spec.matchResources !== undefined) completeMatch(spec.matchResources);
   },
   prepareForCreate: beginGeneration,
   prepareForUpdate: (next, previous) => countGeneration(next, previous, !deepEqual(next.spec, previous.spec)),

@@ -13,7 +13,8 @@ const ZONE_PART = /^[A-Za-z.\-_0-9+]{1,14}$/;
 
 export function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
   const errors = validateSpec(spec, undefined);
-  if (metadata.name.length > NAME_MAX) errors.push(invalid('metadata.name', metadata.name, `must be no more than ${NAME_MAX} characters`));
+  if ((metadata.name ?? '').length > NAME_MAX)
+    errors.push(invalid('metadata.name', metadata.name, `must be no more than ${NAME_MAX} characters`));
   return errors;
 }
 

@@ -91,7 +91,7 @@ function warningsOfEndpoints({ metadata, subsets = [] }: Endpoints): readonly st
   if (metadata.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') return [];
   return subsets.flatMap((subset, index) =>
     (['addresses', 'notReadyAddresses'] as const).flatMap((list) =>
-      (subset[list] ?? []).flatMap(({ ip }, place) => warningsOfIp(`subsets[${index}].${list}[${place}].ip`, ip)),
+      (subset[list] ?? []).flatMap(({ ip = '' }, place) => warningsOfIp(`subsets[${index}].${list}[${place}].ip`, ip)),
     ),
   );
 }

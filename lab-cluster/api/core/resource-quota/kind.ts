@@ -42,6 +42,9 @@ export const resourceQuotas: Kind<ResourceQuota> = defineKind<ResourceQuota>({
   namespaced: true,
   showsDeleted: true,
   subresources: ['status'],
+  setDefaults: (quota) => {
+    quota.spec ??= {};
+  },
   prepareForCreate: (quota) => {
     writable(quota).status = {};
   },

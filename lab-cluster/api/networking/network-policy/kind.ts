@@ -158,7 +158,7 @@ function warningsOfNetworkPolicy({ spec }: NetworkPolicy): readonly string[] {
     peers.flatMap(({ ipBlock }, index) => {
       if (ipBlock === undefined) return [];
       const here = `${at}[${index}].ipBlock`;
-      const { cidr, except = [] } = ipBlock;
+      const { cidr = '', except = [] } = ipBlock;
       return [...warningsOfCidr(`${here}.cidr`, cidr), ...except.flatMap((one, place) => warningsOfCidr(`${here}.except[${place}]`, one))];
     });
   return [

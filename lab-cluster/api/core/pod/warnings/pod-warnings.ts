@@ -50,7 +50,8 @@ export function warningsOfPod(prefix: string, { metadata, spec }: PodTemplateSpe
   append(warnings, warningsOfPeers(`${at}.affinity`, spec.affinity));
   for (const [index, address] of (spec.dnsConfig?.nameservers ?? []).entries())
     warnings.push(...warningsOfIp(`${at}.dnsConfig.nameservers[${index}]`, address));
-  for (const [index, { ip }] of (spec.hostAliases ?? []).entries()) warnings.push(...warningsOfIp(`${at}.hostAliases[${index}].ip`, ip));
+  for (const [index, { ip = '' }] of (spec.hostAliases ?? []).entries())
+    warnings.push(...warningsOfIp(`${at}.hostAliases[${index}].ip`, ip));
   return warnings;
 }
 
@@ -68,7 +69,7 @@ function placedContainers(at: string, { initContainers, containers, ephemeralCon
 
 function warnOfDuplicates(warnings: string[], at: string, { hostAliases, imagePullSecrets }: PodSpec): void {
   const addresses = new Set<string>();
-  for (const [index, { ip }] of (hostAliases ?? []).entries()) {
+  for (const [index, { ip = '' }] of (hostAliases ?? []).entries()) {
     if (addresses.has(ip)) warnings.push(`${at}.hostAliases[${index}].ip: duplicate ip ${goQuote(ip)}`);
     addresses.add(ip);
   }

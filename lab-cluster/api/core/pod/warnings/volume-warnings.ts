@@ -45,7 +45,7 @@ export function warningsOfVolumes(at: string, volumes: readonly Volume[]): reado
   return warnings;
 }
 
-function overlapsIn({ name, configMap, secret, downwardAPI, projected }: Volume): readonly string[] {
+function overlapsIn({ name = '', configMap, secret, downwardAPI, projected }: Volume): readonly string[] {
   const describe = (what: string, overlaps: readonly string[]): readonly string[] =>
     overlaps.map((overlap) => `volume ${goQuote(name)} (${what}): overlapping paths: ${overlap}`);
   const warnings: string[] = [];
