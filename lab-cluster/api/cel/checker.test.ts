@@ -1,6 +1,7 @@
 // Tests the types that the checker infers, and the errors that it reports.
 import { describe } from 'vitest';
-import { testLines, typeOf } from '../../testing/fixtures/cel-table.ts';
+import { typeOf } from '../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 import { BOOL, DYN, INT, listType, mapType, recordType, STRING, UINT } from './types.ts';
 
 describe('inferred types', () => {

@@ -1,6 +1,6 @@
 // Tests the highest cost that an expression can have, which decides whether a definition is accepted.
 import { describe } from 'vitest';
-import { testLines } from '../../testing/fixtures/cel-table.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 import { readExpression } from './environment.ts';
 import { estimateCost } from './estimate.ts';
 import { DYN, INT, listType, mapType, recordType, STRING, structType } from './types.ts';

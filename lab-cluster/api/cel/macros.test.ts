@@ -1,6 +1,7 @@
 // Tests the macros of CEL.
 import { describe } from 'vitest';
-import { testLines, valueOf } from '../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 
 describe('quantifiers', () => {
   const table = `

@@ -1,6 +1,7 @@
 // Tests the syntax of CEL: literals, precedence, and the place and text of syntax errors.
 import { describe, expect, test } from 'vitest';
-import { testLines, valueOf } from '../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 import { readExpression } from './environment.ts';
 
 describe('literals', () => {

@@ -1,6 +1,7 @@
 // Tests how an expression reads elements, passes errors on, and counts its cost.
 import { describe, expect, test } from 'vitest';
-import { costOf, runCel, testLines, valueOf } from '../../testing/fixtures/cel-table.ts';
+import { costOf, runCel, valueOf } from '../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 import { CelError } from './values.ts';
 
 describe('elements', () => {

@@ -1,6 +1,7 @@
 // Tests equality and concatenation of lists whose schema calls them sets or maps.
 import { describe } from 'vitest';
-import { testLines, valueOf } from '../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../testing/fixtures/line-table.ts';
 import { unorderedList } from './unordered-lists.ts';
 import { fromJson } from './values.ts';
 

@@ -1,6 +1,7 @@
 // Tests which question a permission check asks, and how an expression reads the answer.
 import { describe, expect, test } from 'vitest';
-import { costOf, testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { costOf, valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 import { type AccessAnswer, type AccessQuestion, authorizerValue, requestResourceValue } from './authorizer.ts';
 
 describe('checks', () => {

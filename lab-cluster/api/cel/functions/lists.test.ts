@@ -1,6 +1,7 @@
 // Tests the functions on lists, sets and optional values.
 import { describe, expect, test } from 'vitest';
-import { testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 
 describe('lists', () => {
   const table = `

@@ -1,6 +1,7 @@
 // Tests the standard functions of CEL: sizes, types, conversions and searches.
 import { describe, expect, test } from 'vitest';
-import { testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 
 describe('sizes and types', () => {
   const table = String.raw`

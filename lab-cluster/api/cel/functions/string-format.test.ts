@@ -1,6 +1,7 @@
 // Tests `format` of strings: what it prints, and which errors the compiler and the run find.
 import { describe } from 'vitest';
-import { testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 
 describe('clauses', () => {
   const table = String.raw`

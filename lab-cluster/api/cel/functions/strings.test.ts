@@ -1,6 +1,7 @@
 // Tests the functions on strings. Positions count characters, not bytes or UTF-16 units.
 import { describe, expect, test } from 'vitest';
-import { testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 
 describe('positions', () => {
   const table = `

@@ -1,6 +1,7 @@
 // Tests how CEL reads, prints and splits timestamps and durations.
 import { describe, expect, test } from 'vitest';
-import { testLines, valueOf } from '../../../testing/fixtures/cel-table.ts';
+import { valueOf } from '../../../testing/fixtures/cel-answers.ts';
+import { testLines } from '../../../testing/fixtures/line-table.ts';
 
 describe('durations', () => {
   const table = `

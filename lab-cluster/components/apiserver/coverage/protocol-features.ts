@@ -11,7 +11,7 @@ export interface ProtocolFeature {
 const here = 'lab-cluster/components/apiserver';
 
 export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
-  { name: 'Defaults, validation and error messages, word for word', test: 'lab-cluster/testing/oracle/oracle-golden.test.ts' },
+  { name: 'Defaults, validation and error messages, word for word', test: 'lab-cluster/components/apiserver/recorded-writes.test.ts' },
   { name: 'Warnings', test: 'lab-cluster/api/tests/warnings.test.ts' },
   { name: 'Lists in pages, resource versions, selectors', test: `${here}/rest/list.test.ts` },
   { name: 'Watches: bookmarks, initial events, 410 Gone', test: `${here}/rest/watch.test.ts` },

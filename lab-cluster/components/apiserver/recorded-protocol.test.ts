@@ -1,8 +1,8 @@
 // Repeats a recorded series of requests to a real 1.34 API server with ours, without HTTPS.
 // `npm run oracle -- --https` repeats it over HTTPS, which takes real time.
 import { expect, test } from 'vitest';
-import { createSimulatedConnection } from '../clients/simulated-connection.ts';
-import { EXPLAINED, type ProtocolResult, readTranscripts, runProtocol } from './oracle-protocol.ts';
+import { createSimulatedConnection } from '../../testing/clients/simulated-connection.ts';
+import { EXPLAINED, type ProtocolResult, readTranscripts, runProtocol } from '../../testing/oracle/oracle-protocol.ts';
 
 const transcripts = readTranscripts();
 

@@ -1,19 +1,19 @@
 // Tests that answers are written like Go's encoder writes them, whatever the order of an object's fields is.
 import { describe, expect, it, test } from 'vitest';
 import { parse } from 'yaml';
-import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import { pathOf } from '../../../api/kind.ts';
-import { kinds } from '../../../api/registry.ts';
-import { goStructNames } from '../../../api/shared/schema/go-types.ts';
-import { structOf } from '../../../api/shared/schema/schema-types.ts';
-import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isPlainObject } from '../object/plain-object.ts';
+import { pathOf } from '../../kind.ts';
+import { kinds } from '../../registry.ts';
+import { goStructNames } from '../schema/go-types.ts';
+import { structOf } from '../schema/schema-types.ts';
+import type { KubeObject } from '../object/object.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { comparableText } from '../../../testing/oracle/comparable-body.ts';
 import { minimalObject } from '../../../testing/fixtures/minimal-objects.ts';
 import { orderDifferences } from '../../../testing/oracle/key-order.ts';
 import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
-import { fieldOrder } from '../../../api/shared/go/field-order.ts';
-import { indentedText, isTypedList, objectText } from '../../../api/shared/go/json-text.ts';
+import { fieldOrder } from './field-order.ts';
+import { indentedText, isTypedList, objectText } from './json-text.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const DRY = { dryRun: 'All' };

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
-import { parseBody } from './body-text.ts';
-import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
-import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { parseBody } from '../../../components/apiserver/encoding/body-text.ts';
+import { readYaml } from './yaml-reader.ts';
+import { yamlText } from './yaml-text.ts';
 import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
 
 const read = (text: string): unknown => {

@@ -1,10 +1,10 @@
 // Replays the recordings of a real API server about custom resources, webhooks and aggregated servers.
 import { describe, expect, test } from 'vitest';
-import { differencesAt, Masks } from './comparable.ts';
-import { readRecordings } from './recording.ts';
-import { replayRecordings } from './replay.ts';
-import { SimulatedTarget } from './simulated-target.ts';
-import { oracleFolder } from '../oracle/recordings.ts';
+import { differencesAt, Masks } from '../../testing/extensions/comparable.ts';
+import { readRecordings } from '../../testing/extensions/recording.ts';
+import { replayRecordings } from '../../testing/extensions/replay.ts';
+import { SimulatedTarget } from '../../testing/extensions/simulated-target.ts';
+import { oracleFolder } from '../../testing/oracle/recordings.ts';
 
 const recordings = readRecordings(oracleFolder());
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { yamlText } from './yaml-text.ts';
 import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 const tables = join(oracleFolder(), 'tables');

@@ -1,8 +1,8 @@
 // Tests that our API server returns the recorded responses of a real one. Also tests mutated requests whose response can be computed.
 import { describe, expect, test } from 'vitest';
 import { typescriptSources } from '../../../scripts/tidy/sources.ts';
-import { mutationsOf } from './golden-mutations.ts';
-import { type GoldenCase, type GoldenResult, readRecording, runRecording } from './oracle-golden.ts';
+import { mutationsOf } from '../../testing/oracle/golden-mutations.ts';
+import { type GoldenCase, type GoldenResult, readRecording, runRecording } from '../../testing/oracle/oracle-golden.ts';
 
 const recording = readRecording();
 

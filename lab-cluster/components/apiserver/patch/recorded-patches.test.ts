@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { deployments } from '../../api/apps/deployment/kind.ts';
-import { strategicMergePatch } from '../../components/apiserver/patch/strategic-merge-patch.ts';
-import { threeWayPatch } from '../../clients/kubectl/three-way-patch.ts';
-import { replayRecordedPatches } from './recorded-patches.ts';
-import { oracleFolder } from './recordings.ts';
+import { deployments } from '../../../api/apps/deployment/kind.ts';
+import { strategicMergePatch } from './strategic-merge-patch.ts';
+import { threeWayPatch } from '../../../clients/kubectl/three-way-patch.ts';
+import { replayRecordedPatches } from '../../../testing/oracle/recorded-patches.ts';
+import { oracleFolder } from '../../../testing/oracle/recordings.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
