@@ -171,5 +171,6 @@ const PACKAGES: Readonly<Record<string, string>> = {
 
 /** Simplified: without the lines about authors and licences. */
 export function versionText(tool: Bytes): Bytes {
+  if (tool === 'jq') return 'jq-1.6\n';
   return `${tool} ${Object.hasOwn(PACKAGES, tool) ? PACKAGES[tool] : '(GNU coreutils) 9.1'}\n`;
 }

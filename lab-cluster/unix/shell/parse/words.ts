@@ -26,7 +26,7 @@ export function readWord(source: Source, word: ParsedWord, quoting: Quoting = 'n
 export function readFields(source: Source, word: ParsedWord): readonly Word[] {
   if (source.dialect === 'sh' || !word.text.includes('{') || word.parts === undefined) return [readWord(source, word)];
   const texts = expandBraces(word.text);
-  return texts.length === 1 ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
+  return texts[0] === word.text ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
 }
 
 /** Reads a part of a word that the parser does not see as a word. */

@@ -5,6 +5,7 @@ import type { Errno } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';
 import { isUnknownToDash } from '../dash-messages.ts';
 import { RedirectError, ShellError, ShellExit } from '../errors.ts';
+import { findProgram } from '../builtins/describe.ts';
 import { expandFields, expandText } from '../expand/expand.ts';
 import { parse } from '../parse/parse.ts';
 import type { Alias, Builtin, Place, Shell, ShellFunction } from '../shell.ts';
@@ -156,14 +157,14 @@ function* runProgram(shell: Shell, argv: readonly Bytes[], place: Place): Task<n
   if (canReplace) {
     keepRedirects(shell);
     const error = yield* shell.process.exec(argv, environment);
-    if (error === 'ENOEXEC') yield* shell.process.exec(scriptArguments(argv), environment);
+    if (error === 'ENOEXEC') yield* shell.process.exec(scriptArguments(shell, argv), environment);
     return yield* complainOfProgram(shell, argv[0] ?? '', error);
   }
   // Programs do not inherit what redirections keep for the shell.
   const descriptors = new Map([...shell.savedDescriptors].map((saved) => [saved, undefined]));
   const options = { environment, descriptors, folder: shell.process.folder, ...groupOptions(shell) };
   let child = shell.process.start(argv, options);
-  if (!child.ok && child.error === 'ENOEXEC') child = shell.process.start(scriptArguments(argv), options);
+  if (!child.ok && child.error === 'ENOEXEC') child = shell.process.start(scriptArguments(shell, argv), options);
   if (!child.ok) return yield* complainOfProgram(shell, argv[0] ?? '', child.error);
   const [status = 0] = yield* waitFor(shell, [child.value], argv.join(' '));
   seeEndedJobs(shell);
@@ -181,8 +182,8 @@ function* runWithIgnoredSignals(shell: Shell, argv: readonly Bytes[]): Task<numb
 }
 
 /** A text file without `#!` is a script for the shell. */
-function scriptArguments(argv: readonly Bytes[]): readonly Bytes[] {
-  return ['/bin/sh', ...argv];
+function scriptArguments(shell: Shell, [name = '', ...rest]: readonly Bytes[]): readonly Bytes[] {
+  return ['/bin/sh', findProgram(shell, name) ?? name, ...rest];
 }
 
 function* complainOfProgram(shell: Shell, name: Bytes, error: Errno): Task<number> {

@@ -46,6 +46,7 @@ class Search {
 
   /** `device`: the file system of the argument, for -xdev. */
   *visit(path: Bytes, depth: number, device: number | undefined): Task<void> {
+    if (this.#run.hasQuit) return undefined;
     const { files } = this.#io.process;
     const { options } = this.#expression;
     yield* this.#io.process.work(1);
@@ -71,10 +72,7 @@ class Search {
   *#visitFolder(path: Bytes, depth: number, device: number): Task<void> {
     const names = this.#io.process.files.list(path);
     if (!names.ok) return yield* this.#fail(path, errorText(names.error));
-    for (const name of names.value) {
-      if (this.#run.hasQuit) break;
-      yield* this.visit(joinPath(path, name), depth + 1, device);
-    }
+    for (const name of names.value) yield* this.visit(joinPath(path, name), depth + 1, device);
     return undefined;
   }
 

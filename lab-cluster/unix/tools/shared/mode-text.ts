@@ -42,14 +42,14 @@ export function changedMode(
     if (actions === '') return undefined;
     const isForAll = who === '' || who.includes('a');
     const classes: readonly Class[] = isForAll ? ['u', 'g', 'o'] : (who.split('') as Class[]);
-    // Without a class, bits of the umask stay as they are.
+    // Without a class, bits of the umask are neither added nor removed. `=` still clears them.
     const untouched = who === '' ? traits.umask : 0;
     for (const [, operator = '', rights = ''] of actions.matchAll(/([-+=])([rwxXstugo]*)/g)) {
       const sticky = isForAll && rights.includes('t') ? STICKY : 0;
       const bits = (bitsOf(rights, classes, result, traits.isFolder) | sticky) & ~untouched;
       if (operator === '+') result |= bits;
       else if (operator === '-') result &= ~bits;
-      else result = (result & ~((maskOf(classes) | (isForAll ? STICKY : 0)) & ~untouched)) | bits;
+      else result = (result & ~(maskOf(classes) | (isForAll ? STICKY : 0))) | bits;
     }
   }
   return result;

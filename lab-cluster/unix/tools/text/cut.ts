@@ -39,9 +39,9 @@ const run = textTool({
     return yield* io.forEachLine(options.operands, (line) => {
       const fields = split(line);
       if (fields.length < 2) {
-        // An empty line is printed also with -s.
-        if (!options.has('s') || line === '') io.print(`${line}\n`);
-      } else io.print(`${joinFields(pickParts(fields, ranges), ranges, { count: fields.length, joiner })}\n`);
+        // busybox prints an empty line also with -s.
+        if (!options.has('s') || (line === '' && !io.isGnu)) io.print(`${line}\n`);
+      } else io.print(`${joinFields(pickParts(fields, ranges), ranges, { count: io.isGnu ? Infinity : fields.length, joiner })}\n`);
     });
   },
 });

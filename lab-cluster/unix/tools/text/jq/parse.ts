@@ -96,7 +96,7 @@ class JqParser extends Scanner {
   readSuffixes(term: Filter): Filter {
     let filter = term;
     for (;;) {
-      if (this.peek(/\?\/\//y) === '' && this.take('?')) filter = { kind: 'try', body: filter, handler: undefined };
+      if (this.peek(/\?\/\//y) === '' && this.take('?')) filter = filter === term ? tried(term) : withOptionalStep(filter);
       else if (this.take('[')) filter = this.#readIndex(filter);
       else if (this.peek(/\.(?=["[A-Za-z_])/y) !== '') {
         this.take('.');
@@ -262,4 +262,15 @@ class JqParser extends Scanner {
     }
     return parts.every((part) => typeof part === 'string') ? { kind: 'literal', value: parts.join('') } : { kind: 'text', format, parts };
   }
+}
+
+function tried(body: Filter): Filter {
+  return { kind: 'try', body, handler: undefined };
+}
+
+/** In `.a[].b[]?`, an error of the last step skips one value, and the others still follow. */
+function withOptionalStep(filter: Filter): Filter {
+  // Simplified: a computed index needs the input of the whole path, so its first error ends the path.
+  const isStep = filter.kind === 'iterate' || (filter.kind === 'index' && filter.index.kind === 'literal');
+  return isStep ? { kind: 'binary', operator: '|', left: filter.of, right: tried({ ...filter, of: identity }) } : tried(filter);
 }

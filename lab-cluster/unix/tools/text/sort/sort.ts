@@ -74,8 +74,10 @@ const run = textTool({
     const direction = options.has('r') ? -1 : 1;
     const byLine = (a: Bytes, b: Bytes): number => (a < b ? -direction : a > b ? direction : 0);
     // With -s and -r, busybox also turns the order of equal lines around.
-    if (options.has('s') && options.has('r')) lines.reverse();
-    lines.sort((a, b) => byKeys(a.keys, b.keys) || (options.has('s') ? 0 : byLine(a.line, b.line)));
+    if (!io.isGnu && options.has('s') && options.has('r')) lines.reverse();
+    // GNU's -u keeps the first of equal lines.
+    const isStable = options.has('s') || (io.isGnu && options.has('u'));
+    lines.sort((a, b) => byKeys(a.keys, b.keys) || (isStable ? 0 : byLine(a.line, b.line)));
     const kept = options.has('u') ? lines.filter(({ keys: own }, at) => at === 0 || byKeys(lines[at - 1]?.keys ?? [], own) !== 0) : lines;
     const text = kept.map(({ line }) => line + newline).join('');
     const output = options.value('o');
