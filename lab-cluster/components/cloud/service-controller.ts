@@ -89,7 +89,7 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
   const nodes = backendNodes(tools.nodes);
   const limits = limitsOf(service);
   const known = tools.ensured.get(key);
-  const saw = `service ${key} of type LoadBalancer, ${nodes.length} nodes`;
+  const saw = `service ${key} of type LoadBalancer, ${nodesText(nodes)}`;
   if (known !== undefined && deepEqual(known.ports, ports) && hasLimits(known, limits) && hasAddress(service, known.ip)) {
     if (deepEqual(known.nodes, nodes)) return done({ saw, decided: 'its load balancer is up to date' });
     return yield* changeNodes(tools, ctx, key, service, { name, nodes, saw });
@@ -148,7 +148,7 @@ function* changeNodes(tools: ServiceTools, ctx: Context, key: string, service: S
   }
   tools.ensured.set(key, answer.loadBalancer);
   tools.recorder.event(ctx, service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
-  return done({ ...report, wrote: `${nodes.length} nodes for load balancer ${name}` });
+  return done({ ...report, wrote: `${nodesText(nodes)} for load balancer ${name}` });
 }
 
 /** The finalizer keeps the Service until its load balancer is deleted. Otherwise no object would record that it still exists. */
@@ -236,4 +236,8 @@ function portsOf(service: Service): readonly LoadBalancerPort[] {
  */
 function balancerName(service: Service): string {
   return `a${service.metadata.uid.replaceAll('-', '')}`.slice(0, 32);
+}
+
+function nodesText({ length }: readonly string[]): string {
+  return `${length} node${length === 1 ? '' : 's'}`;
 }

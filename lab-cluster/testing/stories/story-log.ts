@@ -10,6 +10,8 @@ export interface Subjects {
   readonly agents: RegExp;
   /** Matches the components whose decisions are listed. */
   readonly components: RegExp;
+  /** The part of an object whose changes are listed. The default is all of it. */
+  readonly view?: (object: KubeObject) => unknown;
 }
 
 interface AnyEvent {
@@ -46,6 +48,11 @@ export class StoryLog {
     this.#lines.push({ atUs: this.#kernel.nowUs, text });
   }
 
+  /** Takes note of an object from before the story, so that its next write is listed as a difference. */
+  know(object: KubeObject): void {
+    this.#objects.set(object.metadata.uid, object);
+  }
+
   /** Leaves out everything that happens during `act`. */
   mute(act: () => void): void {
     const fromUs = this.#kernel.nowUs;
@@ -61,6 +68,7 @@ export class StoryLog {
     if (after !== undefined && uid !== undefined) this.#objects.set(uid, after);
     if (!this.#subjects.agents.test(userAgent)) return;
     const { resource = '', subresource, name = after?.metadata?.name } = objectRef;
+    const { view = (object) => object } = this.#subjects;
     const what = `${verb} ${[resource, name, subresource].filter(Boolean).join('/')}`;
     if ((responseStatus?.code ?? 0) >= 400) return this.add(`  ${what} fails: ${responseStatus?.reason}`);
     if (verb === 'deletecollection') return;
@@ -69,7 +77,9 @@ export class StoryLog {
       return this.add(`  ${what} ${changesText({ kind: 'DeleteOptions' }, requestObject ?? { kind: 'DeleteOptions' }) ?? ''}`);
     if (verb === 'create')
       return this.add(`  ${what} ${this.#creation(`${resource}/${subresource}`, withoutName(requestObject as KubeObject))}`);
-    this.add(`  ${what} ${before === undefined ? valueText(requestObject) : (changesText(before, after) ?? 'changes nothing')}`);
+    this.add(
+      `  ${what} ${before === undefined ? valueText(requestObject) : (changesText(view(before), after && view(after)) ?? 'changes nothing')}`,
+    );
   }
 
   get text(): string {

@@ -28,8 +28,7 @@ type Pass = (tools: DriverTools, ctx: Context, key: string) => Task<Outcome>;
 const NAME = 'csi-controller';
 const CLOUD_TIMEOUT_MS = 60_000;
 
-export function startCsiController(sim: Sim): void {
-  const transport = createNetTransport(sim);
+export function startCsiController(sim: Sim, transport = createNetTransport(sim)): void {
   const user = componentUser(DRIVER_ACCOUNT);
   const informers = createInformerFactory(sim, createClient(sim, transport, { name: NAME, user }));
   const toolsOf = (sidecar: string, component: string): DriverTools => {

@@ -3,6 +3,7 @@
 import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import type { CriContainer } from '../runtime/cri.ts';
+import { isPastDeadline } from './active-deadline.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { MIN_GRACE_MS, runPreStop } from './lifecycle-hooks.ts';
 import { retryResizes } from './pod-resize.ts';
@@ -49,7 +50,12 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
   retryResizes(kubelet, ctx);
   // The cleanup follows after the next relist, which confirms that no container runs.
   kubelet.lifecycle.mark(worker.uid, ctx);
-  return { did: `stopped ${worker.pod.metadata.name}`, saw: whyStop(worker), decided: stopDecision(running, worker.graceMs), wrote };
+  return {
+    did: `stopped ${worker.pod.metadata.name}`,
+    saw: whyStop(kubelet, worker),
+    decided: stopDecision(running, worker.graceMs),
+    wrote,
+  };
 }
 
 /** Asks the runtime for the exit codes if its events have not arrived, for example because it has just started again. */
@@ -130,9 +136,10 @@ function graceMs(worker: PodWorker): number {
   return Math.max(worker.gone ? 0 : requested, MIN_GRACE_MS);
 }
 
-function whyStop(worker: PodWorker): string {
+function whyStop({ sim }: Kubelet, worker: PodWorker): string {
   if (worker.gone) return `Pod ${worker.key} is gone from the API`;
   if (worker.evicted !== undefined) return `Pod ${worker.key} is evicted. ${worker.evicted.message.trim()}`;
+  if (isPastDeadline(worker.pod, worker.reported, sim.clock)) return `Pod ${worker.key} has run longer than activeDeadlineSeconds allows`;
   if (worker.ended) return `All containers of pod ${worker.key} have ended`;
   return `Pod ${worker.key} is being deleted, with ${worker.pod.metadata.deletionGracePeriodSeconds ?? 0} s of grace`;
 }

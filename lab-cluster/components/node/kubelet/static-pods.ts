@@ -1,5 +1,6 @@
 // Runs the pods that come from files of the node or from a URL, also without an API server. Their mirror pods show them in the API.
 // Models pkg/kubelet/config/common.go and pkg/kubelet/pod/mirror_client.go.
+import { fieldErrorBody } from '../../../api/shared/errors/field-errors.ts';
 import { keyOf, type OwnerReference } from '../../../api/shared/object/object.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -203,5 +204,5 @@ function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | stri
   const tolerations = source === 'file' ? [...(spec.tolerations ?? []), NO_EXECUTE] : spec.tolerations;
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: named, spec: { ...spec, nodeName: node, tolerations } } as unknown as Pod;
   const [error] = checkCreate(pods, pod).errors;
-  return error === undefined ? pod : `${error.field}: ${error.detail}`;
+  return error === undefined ? pod : `${error.field}: ${fieldErrorBody(error)}`;
 }

@@ -1,0 +1,27 @@
+// Tests that the API server accepts the objects of the add-ons, and that they fit together.
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { pathOf } from '../../api/kind.ts';
+import { kindOf } from '../../api/registry.ts';
+import { createApiLab } from '../../testing/fixtures/api-lab.ts';
+import { imagesOf } from './addon.ts';
+import { addons } from './registry.ts';
+
+test('a strict API server accepts every object', () => {
+  const lab = createApiLab();
+  const rejected = addons
+    .flatMap(({ objects }) => objects)
+    .map((object) => {
+      const kind = kindOf(object.apiVersion, object.kind);
+      return kind && lab.post(pathOf(kind, object.metadata.namespace), object, { fieldValidation: 'Strict' });
+    })
+    .filter((response) => response?.code !== 201);
+  expect(rejected).toEqual([]);
+});
+
+test('the objects are those that users see in a new cluster', async () => {
+  const lines = addons.flatMap(({ name, objects }) => [`# ${name}`, ...objects.map((object) => JSON.stringify(object))]);
+  await expect(`${[...lines, '# images', ...imagesOf(addons)].join('\n')}\n`).toMatchFileSnapshot(
+    join(import.meta.dirname, 'testdata/objects.txt'),
+  );
+});
