@@ -58,7 +58,7 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
 const keepPlaces = (rewrite) => ({
   name: 'keep-places',
   setup({ onLoad }) {
-    onLoad({ filter: /\.ts$/ }, ({ path: file }) => {
+    onLoad({ filter: /\.ts$|[\\/]paths\.mjs$/ }, ({ path: file }) => {
       const text = readFileSync(file, 'utf8');
       const contents = rewrite(path.relative(root, file).replaceAll(path.sep, '/'), text)
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href))
