@@ -52,7 +52,7 @@ describe('the command line', () => {
 describe('get', () => {
   test('prints the table of the server, sorted and with label columns', () => {
     expect(output('kubectl get pods --sort-by=.metadata.name -L tier')).toMatch(
-      /^NAME {5}READY {3}STATUS {4}RESTARTS {3}AGE {3}TIER\nweb-9 {4}1\/1 {5}Running {3}0 +\d+s +front\nweb-10 .* \n$/,
+      /^NAME {5}READY {3}STATUS {4}RESTARTS {3}AGE {3}TIER\nweb-10 .* \nweb-9 {4}1\/1 {5}Running {3}0 +\d+s +front\n$/,
     );
   });
 

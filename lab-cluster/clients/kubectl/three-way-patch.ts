@@ -110,4 +110,5 @@ function diffSets(patch: Patch, key: string, applied: readonly unknown[], wanted
   const removed = applied.filter((item) => !wanted.includes(item) && live.includes(item));
   if (added.length > 0) patch[key] = added;
   if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed;
+  if (added.length + removed.length > 0) patch[`$setElementOrder/${key}`] = wanted;
 }

@@ -11,7 +11,8 @@ export interface LogSettings {
   readonly pid: number;
 }
 
-const SHORT_BODY_CHARACTERS = 1024;
+/** By level. Higher levels show the whole body. */
+const MAX_BODY_CHARACTERS: Readonly<Record<number, number>> = { 8: 1024, 9: 10_240 };
 
 export function urlOf(server: string, { path, query = {} }: ApiRequest): string {
   const pairs = pairsOf(query).map(([name, value]) => `${name}=${encodeURIComponent(value).replaceAll('%20', '+')}`);
@@ -38,8 +39,9 @@ export function responseLog(settings: LogSettings, request: ApiRequest, result: 
 function bodyLog(settings: LogSettings, title: string, body: unknown): string {
   if (settings.level < 8 || body === undefined) return '';
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  const omitted = settings.level === 8 ? text.length - SHORT_BODY_CHARACTERS : 0;
-  const shown = omitted > 0 ? `${text.slice(0, SHORT_BODY_CHARACTERS)} [truncated ${omitted} chars]` : text;
+  const limit = MAX_BODY_CHARACTERS[settings.level] ?? text.length;
+  const omitted = text.length - limit;
+  const shown = omitted > 0 ? `${text.slice(0, limit)} [truncated ${omitted} chars]` : text;
   return line(settings, 'request.go:1154', `"${title} Body" body=${JSON.stringify(shown)}`);
 }
 

@@ -7,9 +7,9 @@ import { fileFlags, pathOf, selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { FlagValues } from '../cli/flags.ts';
-import { jsonText } from '../../../api/shared/go/go-values.ts';
+import { escapedForHtml, jsonText } from '../../../api/shared/go/go-values.ts';
 import { listOf, printFlags } from '../print/printer.ts';
-import { valueAt } from '../values.ts';
+import { sortedJson } from '../values.ts';
 import { applyManager, applyOnClient, applyOnServer, serverSideFlags } from '../write/apply-manifest.ts';
 import { deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
 import { findPrunable, pruneFlags } from '../write/prune.ts';
@@ -72,7 +72,7 @@ const setLastApplied = defineCommand({
         fail(
           `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
         );
-      const annotations = { [lastApplied]: valueAt(withLastApplied(target.manifest), ['metadata', 'annotations', lastApplied]) };
+      const annotations = { [lastApplied]: `${escapedForHtml(sortedJson(target.manifest))}\n` };
       yield* writer.report(writer.isLocal ? live : yield* writer.patch(target, 'merge', { metadata: { annotations } }), 'configured');
     });
   },

@@ -139,29 +139,33 @@ function* copyPod(order: Order, original: Pod): Task<Created> {
   const { ctx, flags, given, profile } = order;
   const { namespace, labels, annotations } = original.metadata;
   const { ephemeralContainers: _, nodeName, initContainers, ...spec } = original.spec;
-  const isLegacy = flags.profile === 'legacy';
   const images = new Map(pairsOf(flags['set-image'], 'set-image'));
   const isKnown = containersOf(original).some(({ name }) => name === flags.container);
   if (!isKnown && flags.image === '' && images.size === 0) fail('you must specify image when creating new container');
   const name = isKnown || flags.image !== '' ? yield* containerName(order) : '';
+  // A profile applies only if there is a debug container. The legacy profile removes only the labels, also with --keep-labels.
+  const isUnchanged = name === '' || flags.profile === 'legacy';
+  const withImage = (container: Container): Container => {
+    const image = images.get(container.name) ?? images.get('*');
+    return image === undefined ? container : { ...container, image };
+  };
   const change = (container: Container): Container => {
-    const image = images.get(container.name) ?? images.get('*') ?? container.image;
-    const copy = { ...(isLegacy ? container : withoutProbes(container, flags)), ...(image !== undefined && { image }) };
+    const copy = isUnchanged ? container : withoutProbes(container, flags);
     if (container.name !== name) return copy;
     return { ...debugContainer(order, copy), ...(profile.inPod && { securityContext: { ...copy.securityContext, ...profile.inPod } }) };
   };
-  const sharesProcesses = given.has('share-processes') ? flags['share-processes'] : isLegacy ? undefined : true;
+  const sharesProcesses = given.has('share-processes') ? flags['share-processes'] : isUnchanged ? undefined : true;
   const pod = yield* createPod(ctx, {
     metadata: {
       namespace,
       name: flags['copy-to'],
-      ...((flags['keep-labels'] || isLegacy) && { labels }),
-      ...((flags['keep-annotations'] || isLegacy) && { annotations }),
+      ...((name === '' || (flags['keep-labels'] && !isUnchanged)) && { labels }),
+      ...((flags['keep-annotations'] || isUnchanged) && { annotations }),
     },
     spec: {
       ...spec,
-      containers: [...spec.containers, ...(isKnown || name === '' ? [] : [{ name, image: flags.image }])].map(change),
-      ...((flags['keep-init-containers'] || isLegacy) && { initContainers: initContainers?.map(change) }),
+      containers: [...spec.containers.map(withImage), ...(isKnown || name === '' ? [] : [{ name, image: flags.image }])].map(change),
+      ...((flags['keep-init-containers'] || isUnchanged) && { initContainers: initContainers?.map(change) }),
       ...(flags['same-node'] && { nodeName }),
       ...(sharesProcesses !== undefined && { shareProcessNamespace: sharesProcesses }),
     },

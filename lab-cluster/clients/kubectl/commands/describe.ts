@@ -26,7 +26,7 @@ kubectl describe pods web`,
     'show-events': { type: 'boolean', default: true, help: 'Also print the events of each object.' },
   },
   *run(ctx, { args, flags }) {
-    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '' && flags.kustomize === '')
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '')
       fail('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n');
     const textOf = ({ object }: Target): Task<string> =>
       read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents: flags['show-events'] }));

@@ -53,7 +53,7 @@ export const edit = defineCommand({
   *run(ctx, line) {
     const { args, flags } = line;
     if (!['', 'yaml', 'json'].includes(flags.output)) fail("the flag 'output' must be one of yaml|json");
-    const writer = yield* createWriter(ctx, { ...line, flags: { ...flags, output: '' } }, 'kubectl-edit');
+    const writer = yield* createWriter(ctx, line, 'kubectl-edit');
     const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
     failIfAny(errors);
     if (targets.length === 0) fail('edit cancelled, no objects found');

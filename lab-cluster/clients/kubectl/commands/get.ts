@@ -83,10 +83,10 @@ kubectl get pods -l app=web --watch`,
       if (args.length > 0) fail('arguments may not be passed when --raw is specified');
       if (flags.watch || flags['watch-only'] || flags.selector !== '')
         fail('--raw may not be specified with other flags that filter the server request or alter the output');
-      if (flags.output !== '') throw ctx.usageError('--raw and --output are mutually exclusive');
+      if (flags.output !== '') fail('--raw and --output are mutually exclusive');
       return yield* printRaw(ctx, flags.raw);
     }
-    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '' && flags.kustomize === '') {
+    if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
       yield* ctx.complain(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
       );
@@ -103,8 +103,7 @@ kubectl get pods -l app=web --watch`,
       );
     if (flags['show-labels'] && flags.output !== '' && flags.output !== 'wide')
       fail(`--show-labels option cannot be used with ${flags.output} printer`);
-    if (flags['output-watch-events'] && !isWatch)
-      throw ctx.usageError('--output-watch-events option can only be used with --watch or --watch-only');
+    if (flags['output-watch-events'] && !isWatch) fail('--output-watch-events option can only be used with --watch or --watch-only');
     const plan = yield* planQueries(ctx, { ...flags, args, listsByDefault: true });
     const printer = printerOf(ctx, flags);
     if (isWatch) return yield* watch(ctx, plan, printer, flags);

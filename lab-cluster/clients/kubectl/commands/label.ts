@@ -1,10 +1,9 @@
 // `kubectl label` and `kubectl annotate`: set and remove the labels or annotations of objects.
-import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { labelValue } from '../../../api/shared/names/names.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { allNamespacesFlag, fieldSelectorFlag, fileFlags, selectorFlag, type Target } from '../cli/builder.ts';
 import { type Command, defineCommand } from '../cli/command.ts';
-import { fail } from '../cli/errors.ts';
+import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { isEqual, type JsonMap } from '../values.ts';
 import { patchLocally } from '../write/local-patch.ts';
 import { findTargets, forEach, hasFiles, localFlag, splitChanges } from '../write/targets.ts';
@@ -88,7 +87,7 @@ function checkOverwrites(present: Readonly<Record<string, string>>, changes: Cha
     .filter(([key, value]) => value !== null && Object.hasOwn(present, key) && present[key] !== value && key !== CHANGE_CAUSE)
     .map(([key]) => `'${key}' already has a value (${present[key]})`);
   if (conflicts.length === 0) return;
-  if (noun === 'label') fail(aggregate(conflicts.map((text) => `${text}, and --overwrite is false`)));
+  if (noun === 'label') failIfAny(conflicts.map((text) => new KubectlError(`${text}, and --overwrite is false`)));
   fail(`--overwrite is false but found the following declared annotation(s): ${conflicts.join('; ')}`);
 }
 

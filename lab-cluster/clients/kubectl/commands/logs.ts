@@ -110,7 +110,7 @@ function queryOf({ flags, given }: CommandLine<typeof logFlags>): Parameters {
 function* chooseContainers(ctx: Context, pod: Pod, container: string, flags: LogFlags): Task<readonly string[]> {
   const names = containersOf(pod).map(({ name }) => name);
   if (flags['all-containers']) return names;
-  if (container === '') return [yield* defaultContainer(ctx, pod, { isQuiet: flags['all-pods'] })];
+  if (container === '') return [yield* defaultContainer(ctx, pod, { isQuiet: flags['all-pods'], isForLogs: true })];
   return names.includes(container) ? [container] : fail(`container ${container} is not valid for pod ${pod.metadata.name}`);
 }
 

@@ -1,7 +1,6 @@
 // `kubectl run`: creates a pod with one container, and attaches to it if the user asks.
 import { readImageTag } from '../../../api/core/pod/image-reference.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { environmentVariableName } from '../../../api/shared/names/names.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { finished } from '../../../base/sim/task.ts';
@@ -15,7 +14,7 @@ import { attachWhenStarted } from '../pods/attach-pod.ts';
 import { streamFlags } from '../pods/pod-session.ts';
 import type { JsonMap } from '../values.ts';
 import { deletedText, deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
-import { cut, integerOf, labelsOf } from '../write/flag-values.ts';
+import { cut, integerOf, isVariableName, labelsOf } from '../write/flag-values.ts';
 import { followObject } from '../write/follow-object.ts';
 import { overridden, overrideFlags } from '../write/overrides.ts';
 import { createWriter, type Place, recordFlag, saveConfigFlag, writeFlags, type Writer } from '../write/writer.ts';
@@ -95,7 +94,7 @@ function checkFlags({ ctx, dryRun }: Writer, flags: RunFlags): void {
 function podOf(name: string, labels: Labels, words: readonly string[], flags: RunFlags): JsonMap {
   const env = flags.env.map((text) => {
     const [key, value] = cut(text, '=');
-    return value === undefined || environmentVariableName(key).length > 0 ? fail(`invalid env: ${text}`) : { name: key, value };
+    return value === undefined || !isVariableName(key) ? fail(`invalid env: ${text}`) : { name: key, value };
   });
   const annotations = flags.annotations.map((text) =>
     text.indexOf('=') > 0 ? cut(text, '=') : fail(`invalid annotations format: ${text}`),

@@ -1,6 +1,5 @@
 // `kubectl set env`: sets, removes and lists the environment variables of containers.
 import type { EnvVar } from '../../../api/core/pod/spec/container.ts';
-import { environmentVariableName } from '../../../api/shared/names/names.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -12,7 +11,7 @@ import { caught, fail, failIfAny } from '../cli/errors.ts';
 import { valueAt } from '../values.ts';
 import { changeObjects, containersNamed, podSpecIn } from '../write/change-objects.ts';
 import { findTargets, forEach, hasFiles, localFlag } from '../write/targets.ts';
-import { cut } from '../write/flag-values.ts';
+import { checkVariableName, cut } from '../write/flag-values.ts';
 import { allFlag, createWriter, writeFlags } from '../write/writer.ts';
 
 export const setEnv = defineCommand({
@@ -85,8 +84,7 @@ function* readChanges(ctx: Context, texts: readonly string[]): Task<{ readonly a
     .filter((text) => text.includes('='))
     .map((text) => {
       const [name, value = ''] = cut(text, '=');
-      const problems = environmentVariableName(name);
-      if (problems.length > 0) fail(`${JSON.stringify(name)} is not a valid key name: ${problems.join(';')}`);
+      checkVariableName(name);
       if (removed.includes(name)) fail('can not both modify and remove the same environment variable in the same command');
       return { name, ...(value !== '' && { value }) };
     });

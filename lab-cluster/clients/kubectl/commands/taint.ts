@@ -1,11 +1,10 @@
 // `kubectl taint`: adds and removes the taints of nodes.
-import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { labelValue, qualifiedName } from '../../../api/shared/names/names.ts';
 import { selectorFlag } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { findResource } from '../cli/discovery.ts';
-import { fail } from '../cli/errors.ts';
+import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { type JsonMap, valueAt } from '../values.ts';
 import { patchLocally } from '../write/local-patch.ts';
 import { findTargets, forEach } from '../write/targets.ts';
@@ -53,7 +52,7 @@ export const taint = defineCommand({
       if (existing.length > 0 && !flags.overwrite)
         fail(`node ${target.name} already has ${existing.join(',')} taint(s) with same effect(s) and --overwrite is false`);
       const missing = removed.filter((one) => !present.some((old) => matches(one, old)));
-      if (missing.length > 0) fail(aggregate(missing.map(({ key, effect }) => `taint "${key}${effect && `:${effect}`}" not found`)));
+      failIfAny(missing.map(({ key, effect }) => new KubectlError(`taint "${key}${effect && `:${effect}`}" not found`)));
       const taints = [...added, ...present.filter((old) => ![...added, ...removed].some((one) => matches(one, old)))];
       const patch = { spec: { taints: taints.length > 0 ? taints : null } };
       const result = writer.isLocal

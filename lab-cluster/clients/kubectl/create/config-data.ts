@@ -9,6 +9,7 @@ import { caught, fail } from '../cli/errors.ts';
 import { readBytes } from '../cli/files.ts';
 import type { JsonMap } from '../values.ts';
 import { contentHash, dataFields, type DataSources } from './data-sources.ts';
+import { checkVariableName } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';
 
 const hashFlag = { 'append-hash': { type: 'boolean', help: 'Append a hash of the data to the name.' } } as const;
@@ -100,7 +101,7 @@ export const secret = defineCommand({
 function collect(ctx: Context, kind: 'ConfigMap' | 'Secret', name: string, sources: DataSources): JsonMap {
   if (sources['from-env-file'].length > 0 && sources['from-file'].length + sources['from-literal'].length > 0)
     fail('from-env-file cannot be combined with from-file or from-literal');
-  return dataFields(ctx.process, kind, name, sources);
+  return dataFields(ctx.process, kind, name, { ...sources, checkName: checkVariableName });
 }
 
 function hashed(content: JsonMap & { readonly name: string }, flags: { readonly 'append-hash': boolean }): JsonMap {

@@ -1,6 +1,6 @@
 // Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create` and kustomize.
 import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
-import { configMapKey, environmentVariableName } from '../../../api/shared/names/names.ts';
+import { configMapKey } from '../../../api/shared/names/names.ts';
 import { base64OfLatin } from '../../../base/text/base64.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { digestOf } from '../../../base/text/digest.ts';
@@ -19,6 +19,8 @@ export interface DataSources {
   readonly 'from-file': readonly string[];
   readonly 'from-literal': readonly string[];
   readonly 'from-env-file': readonly string[];
+  /** Fails for a name that an env file may not have. */
+  readonly checkName?: (name: string) => void;
 }
 
 type Entry = readonly [key: string, value: Bytes];
@@ -28,7 +30,7 @@ export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', na
   const entries = [
     ...sources['from-file'].flatMap((source) => fromFile(process, source)),
     ...sources['from-literal'].map(fromLiteral),
-    ...sources['from-env-file'].flatMap((path) => fromEnvFile(process, path)),
+    ...sources['from-env-file'].flatMap((path) => fromEnvFile(process, path, sources.checkName)),
   ];
   for (const [index, [key]] of entries.entries()) {
     const problems = configMapKey(key).join(kind === 'Secret' ? ';' : ',');
@@ -76,7 +78,7 @@ function fromFile(process: FileReader, source: string): readonly Entry[] {
 }
 
 /** A line with only a name takes its value from the environment. */
-function fromEnvFile(process: FileReader, path: string): readonly Entry[] {
+function fromEnvFile(process: FileReader, path: string, checkName: DataSources['checkName']): readonly Entry[] {
   if (isFolder(process, path)) fail('env config file cannot be a directory');
   return readText(process, path)
     .split(/\r?\n/)
@@ -84,8 +86,7 @@ function fromEnvFile(process: FileReader, path: string): readonly Entry[] {
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
       const [key, value] = cut(line, '=');
-      const problems = environmentVariableName(key);
-      if (problems.length > 0) fail(`${JSON.stringify(key)} is not a valid key name: ${problems.join(';')}`);
+      checkName?.(key);
       return [key, value === undefined ? (process.environment.get(toBytes(key)) ?? '') : toBytes(value)];
     });
 }

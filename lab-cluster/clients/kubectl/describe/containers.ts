@@ -135,11 +135,9 @@ function variableLines(variable: Fields, container: Fields, pod: Fields | undefi
     .map((line, at) => `${at === 0 ? title : ''}\t${line}`);
 }
 
-/** kubectl resolves only fields of the metadata. */
+/** kubectl resolves only plain fields of the metadata, and no label or annotation. */
 function metadataValue(pod: Fields, path: string): string {
-  const [, map, key] = /^(metadata\.\w+)\['(.*)'\]$/.exec(path) ?? [];
-  if (map !== undefined) return pod.entry(map, key ?? '') ?? '';
-  return path.startsWith('metadata.') ? pod.text(path) : '';
+  return /^metadata\.\w+$/.test(path) ? pod.text(path) : '';
 }
 
 function mountLine(mount: Fields): string {

@@ -122,7 +122,10 @@ function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number): 
   ];
 }
 
-/** The most that a pod uses at once: its containers with the sidecars, or an init container with the sidecars before it. */
+/**
+ * The most that a pod uses at once: its containers with the sidecars, or an init container with the sidecars before it.
+ * Like kubectl 1.34, it ignores the resources of the pod as a whole.
+ */
 function amountOf(pod: Fields, side: Side, resource: string): string {
   const of = (owner: Fields): string => owner.entry(`resources.${side}`, resource) ?? '0';
   const larger = (left: string, right: string): string => (compareQuantities(left, right) < 0 ? right : left);
@@ -132,7 +135,7 @@ function amountOf(pod: Fields, side: Side, resource: string): string {
     if (container.text('restartPolicy') === 'Always') sidecars = running;
     peak = larger(peak, running);
   }
-  const amount = pod.entry(`spec.resources.${side}`, resource) ?? larger(pod.list('spec.containers').map(of).reduce(sum, sidecars), peak);
+  const amount = larger(pod.list('spec.containers').map(of).reduce(sum, sidecars), peak);
   return side === 'limits' && amount === '0' ? amount : sum(amount, pod.entry('spec.overhead', resource) ?? '0');
 }
 

@@ -10,7 +10,7 @@ import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { findObjects, type Selection } from '../cli/builder.ts';
 import type { Context } from '../cli/context.ts';
-import { fail, failIfAny } from '../cli/errors.ts';
+import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
 
 export const containerFlag = {
@@ -53,7 +53,8 @@ export interface PodChoice {
 
 /** The pods of a workload or Service, the most useful one first. Waits until there is one. */
 export function* podsOf(ctx: Context, object: KubeObject, { purpose, timeoutMs }: PodChoice): Task<readonly [Pod, ...Pod[]]> {
-  if (timeoutMs <= 0) throw ctx.usageError('--pod-running-timeout must be higher than zero');
+  const tooShort = '--pod-running-timeout must be higher than zero';
+  if (timeoutMs <= 0) throw purpose === 'logs' ? new KubectlError(tooShort) : ctx.usageError(tooShort);
   if (object.kind === 'Pod') return [object as Pod];
   const path = podsPath(object.metadata.namespace);
   const query = { labelSelector: selectorOf(object, purpose) };
@@ -101,12 +102,17 @@ function containerNames({ spec }: Pod): string {
 }
 
 /** The container that the pod's annotation names, or its first one. Says which one it chose, unless `isQuiet`. */
-export function* defaultContainer(ctx: Context, pod: Pod, { isQuiet }: { readonly isQuiet: boolean }): Task<string> {
+export function* defaultContainer(
+  ctx: Context,
+  pod: Pod,
+  { isQuiet, isForLogs = false }: { readonly isQuiet: boolean; readonly isForLogs?: boolean },
+): Task<string> {
   const containers = containersOf(pod);
   const annotated = pod.metadata.annotations?.[DEFAULT_CONTAINER] ?? '';
   if (containers.some(({ name }) => name === annotated)) return annotated;
   const name = pod.spec.containers[0]?.name ?? '';
-  if (annotated !== '' && !isQuiet) yield* ctx.complain(`Default container name "${annotated}" not found in pod ${pod.metadata.name}\n`);
+  if (annotated !== '' && !isQuiet && isForLogs)
+    yield* ctx.complain(`Default container name "${annotated}" not found in pod ${pod.metadata.name}\n`);
   if (containers.length > 1 && !isQuiet) yield* ctx.complain(`Defaulted container "${name}" out of: ${containerNames(pod)}\n`);
   return name;
 }

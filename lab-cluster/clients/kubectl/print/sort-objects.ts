@@ -23,20 +23,6 @@ function compare(left: unknown, right: unknown): number {
   if (left === undefined || right === undefined) return Number(right === undefined) - Number(left === undefined);
   if (typeof left === 'number' && typeof right === 'number') return left - right;
   if (typeof left === 'string' && typeof right === 'string')
-    return isQuantity(left) && isQuantity(right) ? compareQuantities(left, right) : compareNaturally(left, right);
+    return isQuantity(left) && isQuantity(right) ? compareQuantities(left, right) : Number(left > right) - Number(left < right);
   return fail(`unsortable type: ${typeName(isMap(right) ? right : left)}`);
-}
-
-/** Numbers in a text count by their value: `web-2` comes before `web-10`. */
-function compareNaturally(left: string, right: string): number {
-  const [lefts, rights] = [left.match(/\d+|\D/g) ?? [], right.match(/\d+|\D/g) ?? []];
-  for (const [at, one] of lefts.entries()) {
-    const other = rights[at];
-    if (other === undefined) return 1;
-    if (one === other) continue;
-    const [isNumber, isOtherNumber] = [/^\d/.test(one), /^\d/.test(other)];
-    if (isNumber && isOtherNumber) return Number(one) - Number(other) || one.length - other.length;
-    return isNumber || (!isOtherNumber && one < other) ? -1 : 1;
-  }
-  return lefts.length - rights.length;
 }

@@ -48,8 +48,8 @@ export function podSpecIn(copy: KubeObject, { resource, name }: Target): PodSpec
   return podSpecOf(copy) ?? fail(`${resource.plural}/${name} the object is not a pod or does not have a pod template: *v1.${copy.kind}`);
 }
 
-/** The containers whose name matches a pattern with `*`, init containers first. */
+/** The containers whose name matches a pattern with `*`, init containers last. */
 export function containersNamed({ containers, initContainers = [] }: PodSpec, pattern: string): PodSpec['containers'] {
   const expression = new RegExp(`^${pattern.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`);
-  return [...initContainers, ...containers].filter(({ name }) => expression.test(name));
+  return [...containers, ...initContainers].filter(({ name }) => expression.test(name));
 }

@@ -53,3 +53,15 @@ export function cut(text: string, separator: string): readonly [string, string |
   const at = text.indexOf(separator);
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
 }
+
+/** kubectl still has the rule for the names of variables that the API server has relaxed. Models validation.IsEnvVarName. */
+export function isVariableName(name: string): boolean {
+  return /^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name);
+}
+
+export function checkVariableName(name: string): void {
+  if (isVariableName(name)) return;
+  const rule = "must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit";
+  const examples = "e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*'";
+  fail(`${JSON.stringify(name)} is not a valid key name: a valid environment variable name ${rule} (${examples})`);
+}
