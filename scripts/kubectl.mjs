@@ -1,4 +1,5 @@
 // npm run kubectl: runs a scripted session with each kubectl version on this computer. Passes on its flags.
+// With --record it records the answers of a stock kubectl 1.34 instead (lab-cluster/testing/kubectl-comparison/groups.ts).
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 

@@ -1,16 +1,16 @@
 // `npm run kubectl`: runs a scripted session with each kubectl on this computer, each against a new cluster.
 // Flags: --version 1.33 (only this version).
-// With --compare it compares our kubectl with a stock kubectl 1.34 instead. Flags: --only GROUP, --match TEXT (only these commands).
+// With --record it records the answers of a stock kubectl 1.34 for the tests of our kubectl instead. Flags: --only GROUP,GROUP.
 import process from 'node:process';
 import { findKubectl } from './kubectl.ts';
-import { compareWithStock } from '../kubectl-comparison/compare.ts';
+import { recordStock } from '../kubectl-comparison/record.ts';
 import { compareRecorded } from '../oracle/kubectl-recorded.ts';
 import { runSession } from '../kubectl-session/run-session.ts';
 import { session } from '../kubectl-session/session.ts';
 import { oracleFolder } from '../oracle/recordings.ts';
 
 const flag = (name: string): string => (process.argv.includes(name) ? (process.argv[process.argv.indexOf(name) + 1] ?? '') : '');
-if (process.argv.includes('--compare')) process.exit(await compareWithStock(flag('--only'), flag('--match')));
+if (process.argv.includes('--record')) process.exit(await recordStock(flag('--only')));
 
 const VERSIONS = ['1.27', '1.30', '1.33'];
 const wanted = flag('--version') === '' ? VERSIONS : [flag('--version')];

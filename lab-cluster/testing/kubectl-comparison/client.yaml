@@ -1,5 +1,5 @@
 # The commands about the API and about kubectl itself: explain, discovery, the kubeconfig and completion.
-clusters: one
+settleSeconds: 0
 files:
   client.crt: "not a certificate\n"
 commands: |

@@ -1,5 +1,5 @@
 # Custom resources, their definitions, APIServices and webhook configurations. Each command finds the objects of those before it.
-clusters: two
+settleSeconds: 30
 files:
   crds.yaml: |
     apiVersion: apiextensions.k8s.io/v1
@@ -120,7 +120,7 @@ commands: |
   kubectl apply -f boat.yaml -f service.yaml
   kubectl get boats -o wide
   kubectl get Boat.v1.harbor.example ada --show-kind
-  kubectl get boats.v1beta1.harbor.example # differs: the paused cluster sends stock kubectl no warning about the deprecated version
+  kubectl get boats.v1beta1.harbor.example
   kubectl get harbor
   kubectl get all
   kubectl get po

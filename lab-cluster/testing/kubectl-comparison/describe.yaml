@@ -1,5 +1,5 @@
 # kubectl describe for every common kind, with healthy and broken objects.
-clusters: one
+settleSeconds: 0
 files:
   all.yaml: |
     apiVersion: v1

@@ -1,5 +1,5 @@
 # kubectl get, its output formats, and errors of the command line.
-clusters: one
+settleSeconds: 0
 files:
   web.yaml: |
     apiVersion: apps/v1
@@ -56,7 +56,7 @@ commands: |
   kubectl get pv
   kubectl get nodes -o wide
   kubectl get ns,nodes -A
-  kubectl get endpoints # differs: a paused cluster sends no warnings for reads over HTTPS
+  kubectl get endpoints
   kubectl get Deployment.v1.apps
   kubectl get deployments.apps web --show-kind
   kubectl get sc,endpointslices,sa

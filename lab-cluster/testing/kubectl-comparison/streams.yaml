@@ -1,5 +1,5 @@
 # kubectl logs, exec, attach, cp, port-forward and debug.
-clusters: two
+settleSeconds: 30
 files:
   site/index.html: "<h1>grüße</h1>\n"
   site/css/main.css: "h1 {}\n"

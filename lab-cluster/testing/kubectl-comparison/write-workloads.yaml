@@ -1,5 +1,5 @@
 # Rollouts of DaemonSets and StatefulSets, draining a node, and kustomize.
-clusters: two
+settleSeconds: 30
 files:
   sets.yaml: |
     apiVersion: apps/v1

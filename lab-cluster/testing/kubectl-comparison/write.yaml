@@ -1,12 +1,12 @@
 # The commands that create, change and delete objects. Each command finds the objects of those before it.
-clusters: two
+settleSeconds: 30
 commands: |
   kubectl create namespace shop
   kubectl create ns shop
   kubectl create ns Bad_Name
   kubectl create ns
   kubectl create ns a --dry-run=client -o yaml
-  kubectl create ns a --dry-run # differs: the log line has the time and the process number
+  kubectl create ns a --dry-run
   kubectl create ns a --dry-run=server
   kubectl create ns a --dry-run=maybe
   kubectl create
