@@ -125,5 +125,7 @@ export function topMap(document: YamlDocument): YAMLMap.Parsed | undefined {
 }
 
 export function keyText(pair: Pair): string | undefined {
-  return isScalar(pair.key) ? String(pair.key.value) : undefined;
+  if (!isScalar(pair.key)) return undefined;
+  // The parser gives a merge key the symbol `<<` as its value.
+  return typeof pair.key.value === 'symbol' ? pair.key.value.description : String(pair.key.value);
 }

@@ -139,7 +139,8 @@ function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction
   const volumes = [...(podPathOf(object) ?? []), 'spec', 'volumes'];
   const present = itemPaths(object, volumes).map((item) => valueAt(object, item));
   const others = referenceAt(object, path)?.targetsIn(object) ?? [];
-  if (typeof name !== 'string') return [];
+  // The server also misses a volume that exists but is invalid. That volume has its own problem.
+  if (typeof name !== 'string' || others.some(({ value }) => value === name)) return [];
   return [
     ...others.slice(0, 5).map(({ value }) => changeTo(path, value)),
     { title: `Add an empty volume \`${name}\``, path: volumes, value: [...present, { name, emptyDir: {} }] },
