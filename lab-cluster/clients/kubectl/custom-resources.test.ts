@@ -1,5 +1,5 @@
-// Tests the commands with a custom kind that has the name of a built-in one. Each test uses the objects of those before it.
-import { expect, test } from 'vitest';
+// Tests the commands with a custom kind that has the name of a built-in one.
+import { beforeEach, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { definitionManifest } from '../../testing/fixtures/definitions.ts';
@@ -9,12 +9,16 @@ const files = {
   'crd.json': JSON.stringify(definitionManifest('Service', { spec: { names } })),
   'tow.yaml': 'apiVersion: harbor.example/v1\nkind: Service\nmetadata: { name: tow }\nspec:\n  fee: 3\n  env: [{ name: a }]\n',
 };
-const runner = new ScriptRunner(bootedCluster(), { files });
+let runner: ScriptRunner;
 const output = (script: string): string => runner.run(script).output;
 
-test('get finds a kind by its category as soon as it is established', () => {
+beforeEach(() => {
+  runner = new ScriptRunner(bootedCluster({ workers: 1 }), { files });
   expect(output('kubectl get harbor')).toContain(`doesn't have a resource type "harbor"`);
   output('kubectl apply -f crd.json; kubectl wait --for=condition=Established crd --all; kubectl apply -f tow.yaml');
+});
+
+test('get finds a kind by its category as soon as it is established', () => {
   expect(output('kubectl get harbor,services -o name')).toBe('service.harbor.example/tow\nservice/kubernetes\n');
 });
 
@@ -25,8 +29,8 @@ test('apply replaces lists, removes what it applied before, and keeps the fields
 });
 
 test('edit sends a merge patch, and describe lists all fields', () => {
-  expect(output(`KUBE_EDITOR='sed -i s/tip:.1/tip:\\ 2/' kubectl edit hs tow`)).toBe('service.harbor.example/tow edited\n');
-  expect(output('kubectl describe hs tow')).toMatch(/Spec:\n {2}Env:\n {4}Name: +a\n {2}Tip: +2\n/);
+  expect(output(`KUBE_EDITOR='sed -i s/fee:.3/fee:\\ 2/' kubectl edit hs tow`)).toBe('service.harbor.example/tow edited\n');
+  expect(output('kubectl describe hs tow')).toMatch(/Spec:\n {2}Env:\n {4}Name: +a\n {2}Fee: +2\n/);
 });
 
 test('patch and set say that they need a built-in kind', () => {

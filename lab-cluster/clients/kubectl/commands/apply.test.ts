@@ -1,5 +1,6 @@
 // Tests the commands that write manifests and change single fields, against a whole cluster.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
@@ -13,13 +14,19 @@ spec:
     metadata: { labels: { app: web } }
     spec: { containers: [{ name: web, image: nginx }] }
 `;
-const cluster = bootedCluster();
-const runner = new ScriptRunner(cluster, { files: { 'web.yaml': web } });
+let cluster: Cluster;
+let runner: ScriptRunner;
 const output = (script: string): string => runner.run(script).output;
 
-test('apply creates an object, leaves it unchanged, and then changes it', () => {
-  expect(output('kubectl apply -f web.yaml; kubectl apply -f .; sed s/nginx/httpd/ web.yaml | kubectl apply -f -')).toBe(
-    'deployment.apps/web created\ndeployment.apps/web unchanged\ndeployment.apps/web configured\n',
+beforeEach(() => {
+  cluster = bootedCluster({ workers: 1 });
+  runner = new ScriptRunner(cluster, { files: { 'web.yaml': web } });
+  expect(output('kubectl apply -f web.yaml')).toBe('deployment.apps/web created\n');
+});
+
+test('apply leaves an object unchanged, and then changes it', () => {
+  expect(output('kubectl apply -f .; sed s/nginx/httpd/ web.yaml | kubectl apply -f -')).toBe(
+    'deployment.apps/web unchanged\ndeployment.apps/web configured\n',
   );
 });
 

@@ -1,5 +1,5 @@
 // Tests the generators and the commands for workloads and nodes against a whole cluster. The expected texts are those of a stock kubectl.
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
@@ -13,6 +13,8 @@ const runner = new ScriptRunner(bootedCluster(), {
   },
 });
 const output = (script: string): string => runner.run(script).output;
+
+beforeAll(() => void output('kubectl create deploy web --image=nginx:1.27 --port=80; kubectl rollout status deploy/web'));
 
 test('a client dry run prints the empty structs of the Go types', () => {
   expect(output('kubectl run web --image=nginx --dry-run=client -o yaml')).toBe(`apiVersion: v1
@@ -42,13 +44,13 @@ test.each([
 });
 
 test('rollout undo returns to the image before set image', () => {
-  output('kubectl create deploy web --image=nginx:1.27 --port=80; sleep 1; kubectl set image deploy/web nginx=nginx:1.28');
+  output('kubectl create deploy back --image=nginx:1.27; sleep 1; kubectl set image deploy/back nginx=nginx:1.28');
   expect(
-    output('kubectl rollout status deploy/web | tail -1; kubectl rollout undo deploy/web; sleep 1; kubectl rollout history deploy/web'),
+    output('kubectl rollout status deploy/back | tail -1; kubectl rollout undo deploy/back; sleep 1; kubectl rollout history deploy/back'),
   ).toBe(
-    'deployment "web" successfully rolled out\ndeployment.apps/web rolled back\ndeployment.apps/web \nREVISION  CHANGE-CAUSE\n2         <none>\n3         <none>\n\n',
+    'deployment "back" successfully rolled out\ndeployment.apps/back rolled back\ndeployment.apps/back \nREVISION  CHANGE-CAUSE\n2         <none>\n3         <none>\n\n',
   );
-  expect(output('kubectl get deploy web -o jsonpath={..image}')).toBe('nginx:1.27');
+  expect(output('kubectl get deploy back -o jsonpath={..image}')).toBe('nginx:1.27');
 });
 
 test('expose takes the selector and the port from the Deployment', () => {

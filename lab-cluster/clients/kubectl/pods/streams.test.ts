@@ -72,3 +72,38 @@ test('debug adds a container, copies a pod, and reaches a node', () => {
   expect(run(`${debug} node/node-2 --attach -- cat /host/etc/hostname`)).toBe('0 node-2\n');
   expect(run(`${debug} web --copy-to=copy -c tools; kubectl get pod copy -o jsonpath='{.spec.containers[*].name}'`)).toBe('0 web tools');
 });
+
+test('port-forward uses the ports that are free, and ends without an error after Ctrl-C', () => {
+  const script =
+    'nc -l -p 82 & other=$!; sleep 1; timeout --preserve-status -s INT 1 kubectl port-forward web 82:80 http --address=0.0.0.0';
+  const busy =
+    'Unable to listen on port 82: Listeners failed to create with the following errors: [unable to create listener: Error listen';
+  expect(run(`${script}; echo $?; kubectl port-forward web 82:80 --address=::1; kill $other`)).toBe(
+    `0 ${busy} tcp4 0.0.0.0:82: bind: address already in use]\nForwarding from 0.0.0.0:80 -> 80\n0\n` +
+      `${busy} tcp6 [::1]:82: bind: address already in use]\nerror: unable to listen on any of the requested ports: [{82 80}]\n`,
+  );
+  expect(run('timeout 1 kubectl port-forward web :80 | head -1')).toMatch(/^0 Forwarding from 127\.0\.0\.1:[3-6]\d{4} -> 80\n$/);
+});
+
+test('proxy passes queries and bodies on, and refuses exec, streams and a port that is in use', () => {
+  const curl = (path: string, flags = ''): string => `curl -s -o /dev/null -w '%{http_code} ' ${flags} 'localhost:83/api/v1/${path}'`;
+  const post = `-H 'Content-Type: application/json' -d '{"metadata":{"name":"a"}}'`;
+  const calls = [curl('namespaces?dryRun=All', post), curl('namespaces/a'), curl('namespaces/default/pods/web/exec'), curl('pods?watch=1')];
+  expect(run(`kubectl proxy -p 83 & sleep 1; ${calls.join('; ')}; kubectl proxy -p 83; kubectl proxy -p 65536; kill $!`)).toBe(
+    '0 Starting to serve on 127.0.0.1:83\n201 404 403 501 error: listen tcp 127.0.0.1:83: bind: address already in use\n' +
+      'error: listen tcp: address 65536: invalid port\n',
+  );
+});
+
+test('logs waits for the first pod of a workload, and a raw request follows a log', () => {
+  const scale = 'kubectl create deploy late --image=busybox -r 0; (sleep 3; kubectl scale deploy late --replicas=1) &';
+  expect(run(`{ ${scale} } >/dev/null; kubectl logs deploy/late --pod-running-timeout=5s; wait`)).toBe('0 ');
+  expect(run("timeout 1 kubectl get --raw '/api/v1/namespaces/default/pods/two/log?container=a&follow=true'")).toBe('124 one\ntwo\n');
+});
+
+test('wait sees an object appear and disappear', () => {
+  const later = (words: string): string => `(sleep 2; kubectl ${words} cm passing >/dev/null) &`;
+  expect(run(`${later('create')} kubectl wait --for=create cm/passing; ${later('delete')} kubectl wait --for=delete cm/passing`)).toBe(
+    '0 configmap/passing condition met\nconfigmap/passing condition met\n',
+  );
+});
