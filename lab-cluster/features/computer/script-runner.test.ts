@@ -26,3 +26,30 @@ test('gives up on a script that prints without end', () => {
   const { exitCode, stderr } = new ScriptRunner(bootedCluster()).run('yes');
   expect([exitCode, stderr]).toEqual([124, 'The script was stopped, because it printed more than 8 MB.\n']);
 });
+
+test('keeps the two streams apart, reports output as it appears, and lists the files without links', () => {
+  const parts: string[] = [];
+  const runner = new ScriptRunner(bootedCluster(), { files: { 'in/a': 'ä' }, onOutput: (text) => parts.push(text) });
+  const result = runner.run('echo a; echo ö >&2; echo b > b; ln -s b link; exit 3');
+  expect(result).toEqual({ stdout: 'a\n', stderr: 'ö\n', output: 'a\nö\n', exitCode: 3 });
+  expect([parts, runner.files()]).toEqual([['a\n', 'ö\n'], { b: 'b\n', 'in/a': 'ä' }]);
+});
+
+test('stops for a reason of the caller, on a line of its own, and ends the jobs of the script', () => {
+  let steps = 0;
+  const runner = new ScriptRunner(bootedCluster(), {
+    afterStep: () => steps++,
+    reasonToStop: () => (steps === 3 ? 'is enough' : undefined),
+  });
+  expect(runner.run('printf a; (sleep 30; touch late) & wait').output).toBe('a\nThe script was stopped, because it is enough.\n');
+  steps++;
+  expect(runner.run('sleep 60; ls')).toMatchObject({ output: '', exitCode: 0 });
+});
+
+test('has the date of the cluster, also after the cluster has run alone or its calendar was set forward', () => {
+  const cluster = bootedCluster();
+  const runner = new ScriptRunner(cluster);
+  cluster.apply({ type: 'clock', forwardSeconds: 86_400 });
+  cluster.runUntil(100_000_000);
+  expect(runner.run('date -u +%FT%T').output).toBe('2026-01-02T00:01:40\n');
+});

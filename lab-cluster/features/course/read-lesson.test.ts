@@ -51,3 +51,56 @@ test('rejects paths that leave the folder, invalid images and folders that are t
   expect(problemsOf(text, { 'images/a.yaml': 'ports: [80]' })).toEqual(['images/a.yaml: image: is required']);
   expect(problemsOf(text, { 'files/big': 'x'.repeat(2_000_000) })).toEqual(['a lesson may have at most 200 files, with 2 MB together']);
 });
+
+test.each([
+  ['object: pods, condition: Ready=yes', 'condition: must be a type such as Ready, or Ready=False'],
+  ['object: widgets.apps.k8s', ''],
+  ['object: zzzzzzzz', 'object: unknown kind "zzzzzzzz"; name a custom kind like its CRD: PLURAL.GROUP'],
+  ['object: pods, points: 1.5', 'points: must be a whole number, not 1.5'],
+  ['logs: pods', 'logs: needs `contains` or `matches` beside it'],
+  ['reach: nodes', 'reach: must name services or pods'],
+  ['can: get, resource: podz, as: a', 'resource: unknown kind "podz"; did you mean "pods"?'],
+  ['mayOnly: [get], resources: [podz], as: a', 'resources: unknown kind "podz"; did you mean "pods"?'],
+  ['requested: get, resource: podz', 'resource: unknown kind "podz"; did you mean "pods"?'],
+  ['etcd: {}', 'etcd: must name quorum, members, available, leader, alarm or key'],
+  ['etcd: { value: a }', 'etcd: has a `value`, so it needs a `key`'],
+  ['any: []', 'any: must have at least one check'],
+  [
+    'points: 0',
+    'object: is required, or another check: logs, reach, can, mayOnly, running, etcd, fault, requested, printed, sent, not, any, all, once, always, holds',
+  ],
+])('checks the goal {%s}', (goal, problem) => {
+  expect(problemsOf(withGoal(goal))).toEqual(problem === '' ? [] : [`lesson.yaml: tasks[0].goals[0].${problem}`]);
+});
+
+test.each([
+  ['cluster: { etcdMembers: 2 }', 'cluster.etcdMembers: must be 1, 3 or 5'],
+  ['cluster: { etcdMembers: 4 }', 'cluster.etcdMembers: must be 1, 3 or 5'],
+  ['cluster: { workers: 4, maxWorkers: 3 }', 'cluster.maxWorkers: must be a number from 4 to 20, not 3'],
+  ['minuts: 5', 'minuts: unknown field; did you mean "minutes"?'],
+  ['    analogy: nobody', 'tasks[0].analogy: must name a component or kind, such as kube-scheduler or Deployment'],
+  ['    hints: [{ say: a, mistake: b }]', 'tasks[0].hints[0].mistake: needs `when` beside it: the state that the mistake leads to'],
+  ['  - { title: B, goals: [{ title: G, sent: any }] }\nkind: drill', 'tasks: a drill must have one task; give it several goals'],
+])('rejects the lines %j after a goal', (lines, problem) => {
+  expect(problemsOf(`${withGoal('running: etcd')}${lines}`)).toEqual([`lesson.yaml: ${problem}`]);
+});
+
+test('accepts 50 tasks and 200 files, and no more', () => {
+  const text = (count: number): string => `title: T\ntasks:\n${'  - { title: A, goals: [{ title: G, sent: any }] }\n'.repeat(count)}`;
+  const files = (count: number): object => Object.fromEntries(Array.from({ length: count }, (_, at) => [`files/${at}`, '']));
+  expect([problemsOf(text(50), files(199)), problemsOf(text(51)), problemsOf(text(1), files(200))].map(({ length }) => length)).toEqual([
+    0, 1, 1,
+  ]);
+  expect(readLesson({})).toEqual({ problems: ['lesson.yaml: the file does not exist'] });
+});
+
+test('keeps the settings of the cluster that the file has, and sorts the files by their folders', () => {
+  const cluster = { workers: 2, maxWorkers: 2, etcdMembers: 3, standby: false };
+  const read = readLesson({
+    'lesson.yaml': `${withGoal('sent: any')}cluster: ${JSON.stringify(cluster)}`,
+    'setup/a': 'x',
+    'filesystem/b': 'y',
+  });
+  const { cluster: kept, setup, files, minutes } = 'lesson' in read ? read.lesson : expect.unreachable();
+  expect([kept, setup, files, minutes]).toStrictEqual([cluster, { a: 'x' }, {}, 10]);
+});
