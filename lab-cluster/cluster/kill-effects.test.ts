@@ -1,8 +1,8 @@
 // Tests that the effects of a killed or restarted process have that kill or restart as their cause. Uses whole clusters.
 import { expect, test } from 'vitest';
 import { type Cluster, createCluster, type Episode, replay } from '../index.ts';
-import { bootedCluster } from './fixtures/boot.ts';
-import { deploymentManifest, serviceManifest } from './fixtures/manifests.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { deploymentManifest, serviceManifest } from '../testing/fixtures/manifests.ts';
 
 const second = 1_000_000;
 const deployments = '/apis/apps/v1/namespaces/default/deployments';

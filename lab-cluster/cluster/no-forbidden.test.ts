@@ -1,7 +1,7 @@
 // Tests that each component uses its real user name, and that the real RBAC roles allow all of its requests.
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../index.ts';
-import { bootedCluster } from './fixtures/boot.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
 
 const SECOND_US = 1_000_000;
 const APPS = '/apis/apps/v1/namespaces/default/deployments';

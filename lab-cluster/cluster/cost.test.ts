@@ -2,9 +2,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Pod } from '../api/core/pod/types.ts';
 import type { Cluster, ObjectList } from '../index.ts';
-import { createApiLab } from './fixtures/api-lab.ts';
-import { bootedCluster } from './fixtures/boot.ts';
-import { deploymentManifest } from './fixtures/manifests.ts';
+import { createApiLab } from '../testing/fixtures/api-lab.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../testing/fixtures/manifests.ts';
 
 const FEW = 10;
 const MANY = 40;

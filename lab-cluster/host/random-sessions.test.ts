@@ -1,8 +1,8 @@
 // A slice of `npm run sessions`, in this thread.
 import { expect, test } from 'vitest';
-import { checkRewinds } from './random-rewinds.ts';
-import { fingerprintOf, recordSession } from './random-session.ts';
-import { replayAll } from './replay-all.ts';
+import { checkRewinds } from '../testing/sessions/random-rewinds.ts';
+import { fingerprintOf, recordSession } from '../testing/sessions/random-session.ts';
+import { replayAll } from '../testing/sessions/replay-all.ts';
 
 test.each([1, 2, 10])(
   'random session %i replays from its file to the same hash, and its rewinds and forks equal the original',

@@ -1,11 +1,11 @@
 // Tests that the same seed and inputs give the same history, and that a replay to an earlier time has the hash of that time.
 import { describe, expect, test } from 'vitest';
-import { packetAction } from '../cluster/inputs/packet-action.ts';
+import { packetAction } from './inputs/packet-action.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
 import { createRng } from '../base/sim/rng.ts';
-import { bootedCluster } from './fixtures/boot.ts';
-import { runChaos } from './soak/chaos.ts';
-import { deploymentManifest, serviceManifest } from './fixtures/manifests.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { runChaos } from '../testing/soak/chaos.ts';
+import { deploymentManifest, serviceManifest } from '../testing/fixtures/manifests.ts';
 
 const HEADERS = { 'user-agent': 'kubectl' };
 
