@@ -36,7 +36,8 @@ mkdirSync(screenshots, { recursive: true });
 preferFonts();
 await takeScreenshots();
 await encode(['-f', 'concat', '-i', 'first-lesson.txt'], 'first-lesson.gif', ['-fps_mode', 'vfr']);
-for (const name of ['lesson.png', 'drill.png', 'cluster-view.png']) await encode(['-i', name], name, ['-compression_level', '9']);
+for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'editor'])
+  await encode(['-i', `${name}.png`], `${name}.png`, ['-compression_level', '9']);
 
 /** Chromium on Linux reads this file. Other systems have good default fonts. */
 function preferFonts() {

@@ -4,6 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { importRules, LAYERS } from './import-rules.ts';
 import { listFiles, readSource } from './sources.ts';
 
+interface Manifest {
+  readonly scripts: object;
+  readonly contributes: {
+    readonly commands: readonly { readonly command: string; readonly title: string }[];
+    readonly configuration: { readonly properties: object };
+  };
+}
+
 const MAX_ARCHITECTURE_BYTES = 24_000;
 
 const files = listFiles();
@@ -61,6 +69,23 @@ describe('the manual', () => {
       matches(text, /`(\w[\w./-]*\.(?:ts|mjs))`/g).flatMap((name) => (isKnown(name) ? [] : `${file}: ${name}`)),
     );
     expect(unknown.filter((line) => !/: (NAME\.slow\.test\.ts|hook\.mjs)$/.test(line))).toEqual([]);
+  });
+
+  test('names only commands, settings and scripts that exist', () => {
+    const { contributes, scripts } = JSON.parse(readSource('package.json').text) as Manifest;
+    const text = pages.map((page) => page.text.replaceAll('\n', ' ')).join(' ');
+    const titles = contributes.commands.map(({ title }) => title);
+    const ids = [...contributes.commands.map(({ command }) => command), ...Object.keys(contributes.configuration.properties)];
+    expect(matches(text, /\*\*Kubelab: ([^*]+)\*\*/g).filter((title) => !titles.includes(title))).toEqual([]);
+    expect(matches(text, /`(kubelab\.[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
+    expect(matches(text, /npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
+  });
+
+  test('names only flags of kubelab that its help lists', () => {
+    const help = ['usage', 'etcd-snapshot'].map((name) => readSource(`lab-cluster/command/${name}.ts`).text).join('');
+    const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx )?(kubelab [^`]*)`/g));
+    expect(commands.filter((command) => !matches(command, / (--[\w-]+)/g).every((flag) => help.includes(flag)))).toEqual([]);
+    expect(commands.length).toBeGreaterThan(50);
   });
 
   test('names a test for every invariant', () => {

@@ -6,7 +6,7 @@ import { clusterPage, goToStepOf, openTrace, pastBar, readyPods, returnToLive } 
 import { untilDrawn } from './drawn.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step, StepContext } from './step.ts';
-import { clickLens, codeLens, retry, runCommand } from './workbench-actions.ts';
+import { clickLens, codeLens, hoverText, retry, runCommand } from './workbench-actions.ts';
 
 export const pictures: readonly Step[] = [
   {
@@ -70,6 +70,42 @@ export const pictures: readonly Step[] = [
       await pastBar(cluster).waitFor();
       await goToStepOf(page, cluster, /^(?:kube-)?scheduler$/i);
       await takePicture(context, 'cluster-view');
+    },
+  },
+  {
+    name: 'terminal: kubectl beside the live cluster',
+    async act(context) {
+      const { page } = context;
+      await returnToLive(await clusterPage(page));
+      await runCommand(page, 'Open a Terminal');
+      await typeInTerminal(page, 'kubectl get pods -o wide');
+      await page.locator('.xterm-rows').getByText('NOMINATED').waitFor();
+      await takePicture(context, 'terminal');
+    },
+  },
+  {
+    name: 'fault: the forecast, and the node that is switched off',
+    async act(context) {
+      const { page } = context;
+      await typeInTerminal(page, 'clear; kubelab fault apply switch-off node-1');
+      await (await clusterPage(page))
+        .getByRole('button', { name: /^Repair/ })
+        .first()
+        .waitFor();
+      await takePicture(context, 'fault');
+    },
+  },
+  {
+    name: 'editor: a misspelt field',
+    async act(context) {
+      const { page } = context;
+      await runCommand(page, 'Stop Cluster');
+      await runCommand(page, 'View: Close All Editor Groups');
+      await runCommand(page, 'Terminal: Kill All Terminals');
+      await page.setViewportSize({ width: 1000, height: 520 });
+      await runCommand(page, 'Open a Sample with a Typo');
+      await hoverText(page, 'replcas', 'unknown field');
+      await page.screenshot({ path: path.join(context.screenshots, 'editor.png') });
     },
   },
 ];

@@ -46,7 +46,7 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   shortNames: [],
   categories: ['api-extensions'],
   namespaced: false,
-  simplified: 'The API server shows other servers no client certificate, and passes on no upgrades of the protocol.',
+  simplified: 'The API server shows its client certificate only to servers on your computer, and passes on no upgrades of the protocol.',
   unconditionalUpdate: false,
   nameRule: 'path-segment',
   subresources: ['status'],

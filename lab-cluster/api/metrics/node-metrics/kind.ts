@@ -27,7 +27,8 @@ export const nodeMetrics: Kind<NodeMetrics> = defineKind<NodeMetrics>({
   subresources: [],
   verbs: ['get', 'list'],
   computed: true,
-  simplified: 'Answered by the API server, which asks the kubelets itself; the use of a node’s own processes is invented.',
+  simplified:
+    'The metrics server only collects the figures, and the API server makes the answer; the use of a node’s own processes is invented.',
   columns: [
     nameColumn,
     usageColumn('cpu', 'Processor time it uses.', ({ usage }) => usage['cpu']),

@@ -31,7 +31,7 @@ export const podMetrics: Kind<PodMetrics> = defineKind<PodMetrics>({
   subresources: [],
   verbs: ['get', 'list'],
   computed: true,
-  simplified: 'Answered by the API server, which asks the kubelets itself.',
+  simplified: 'The metrics server only collects the figures, and the API server makes the answer.',
   columns: [
     nameColumn,
     usageColumn('cpu', 'Processor time its containers use.', ({ containers }) => sumOf(containers, 'cpu')),

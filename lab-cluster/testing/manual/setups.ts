@@ -1,0 +1,63 @@
+// What the commands on each page of the manual assume, and which commands no test runs.
+import type { ClusterOptions } from '../../index.ts';
+
+export interface PageSetup {
+  readonly options?: ClusterOptions;
+  /** Text files that the commands name, each with the path from which it is copied. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** Folders and other files, which only the real command gets. */
+  readonly copies?: Readonly<Record<string, string>>;
+  /** Runs in the terminal before the first command. */
+  readonly script?: string;
+  /** Parts of commands, and what the test types in their place. */
+  readonly instead?: Readonly<Record<string, string>>;
+  /** The snapshot that the page saves on a node is also the computer's `backup.db`. */
+  readonly savesBackup?: true;
+}
+
+export const NOT_RUN: readonly { readonly begins: string; readonly reason: string }[] = [
+  { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
+  { begins: 'ORACLE_DIR=', reason: 'the same' },
+  { begins: 'code ', reason: 'needs VS Code. `npm run e2e` installs the extension in this way' },
+  { begins: 'helm template', reason: 'needs helm' },
+  { begins: 'openssl ', reason: 'needs OpenSSL' },
+  { begins: 'etcdctl --endpoints', reason: 'needs a real etcdctl. The tests of `host/node/grpc/` use one' },
+  { begins: 'kubectl apply -f - <<EOF', reason: 'needs the webhook of the page on this computer, like those of `loopback-call.test.ts`' },
+  { begins: 'kubectl patch application', reason: 'needs the chart of Argo CD. `npm run charts` syncs an application' },
+  { begins: 'for learner in', reason: 'a loop of the real shell around a command that runs above it' },
+];
+
+const APP = 'walkthroughs/samples/first-app.yaml';
+const server = (name: string, type = 'LoadBalancer'): string =>
+  `kubectl create deployment ${name} --image=nginx:1.27\nkubectl expose deployment ${name} --port=80 --type=${type}`;
+/** Only a served cluster has ports on the computer. The first load balancer has this address. */
+const OUTSIDE = { '127.0.0.1:8080': '198.51.100.1' };
+
+export const setups: Readonly<Record<string, PageSetup>> = {
+  'terminal.md': {
+    files: { 'my-app.yaml': APP },
+    instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },
+  },
+  'command.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP }, script: server('shop') },
+  'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
+  'teachers.md': {
+    copies: { 'my-lesson': 'walkthroughs/lessons/02-first-pod' },
+    files: { 'alice/solution.sh': 'lab-cluster/testing/manual/testdata/first-pod.sh' },
+  },
+  'etcd.md': { options: { etcdMembers: 3 }, instead: { 'kubelab why': 'sleep 10; kubelab why' } },
+  'etcdctl.md': { options: { preset: 'kubeadm' }, savesBackup: true, instead: { '--etcd-port 2379': '--etcd-port 0' } },
+  'faults.md': { script: `kubectl apply -f ${APP}`, instead: { 'kubelab fault report': 'sleep 340; kubelab fault report' } },
+  'gateway.md': { script: server('shop', 'ClusterIP'), instead: { ...OUTSIDE, curl: 'curl --fail' } },
+  'high-availability.md': {
+    options: { preset: 'stacked' },
+    instead: { 'kubelab control-plane add': 'kubelab machine control-plane-2 on; sleep 60; kubelab control-plane add; sleep 90' },
+  },
+  'keys.md': { copies: { 'demo.kubelab': 'lab-cluster/testing/testdata/format-1.kubelab' } },
+  'network.md': {
+    script: `${server('web')}\nkubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080`,
+    instead: { '127.0.0.1:8080': '198.51.100.2', curl: 'curl --fail' },
+  },
+  'operators.md': { files: { 'deploy/app.yaml': APP }, script: 'kubectl create namespace argocd' },
+  'own-machines.md': { options: { preset: 'kubeadm' } },
+  'time.md': { files: { 'shop.yaml': APP } },
+};
