@@ -1,49 +1,6 @@
 // Tests an interactive shell on a terminal: what the user types, and what the terminal shows.
 import { describe, expect, test } from 'vitest';
-import type { Toolkit } from '../../program.ts';
-import { Terminal } from '../../system/terminal.ts';
-import { createTestSystem } from '../../testing.ts';
-
-interface User {
-  /** Types keys, waits half a virtual second, and returns what the terminal has shown since the last call. */
-  type(keys: string): string;
-  resize(columns: number): string;
-  readonly exitCode: () => number | undefined;
-}
-
-function openShell({ shell = 'sh', uid = 0, columns = 80, toolkit = 'busybox' as Toolkit } = {}): User {
-  const { kernel, system } = createTestSystem({ toolkit });
-  let shown = '';
-  let exitCode: number | undefined;
-  let untilUs = 0;
-  const terminal = new Terminal({
-    columns,
-    output: (bytes) => (shown += bytes),
-    signal: (group, signal) => void system.kill(-group, signal, { uid: 0, gid: 0, groups: [] }),
-  });
-  const act = (action: () => void): string => {
-    kernel.input('type', 'user', action);
-    untilUs += 500_000;
-    while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) kernel.step();
-    const news = shown;
-    shown = '';
-    return news;
-  };
-  act(() => {
-    const environment = new Map([
-      ['PATH', '/bin'],
-      ['HOME', '/root'],
-    ]);
-    const descriptors = new Map([0, 1, 2].map((number) => [number, terminal]));
-    const started = system.launch({ argv: [shell], environment, descriptors, uid, onEnd: (code) => (exitCode = code) });
-    if (started.ok) terminal.foreground = started.value.group;
-  });
-  return {
-    type: (keys) => act(() => terminal.type(keys)),
-    resize: (columns) => act(() => terminal.resize(columns, 24)),
-    exitCode: () => exitCode,
-  };
-}
+import { openShell } from '../../../testing/fixtures/terminal-user.ts';
 
 const UP = '\x1b[A';
 const LEFT = '\x1b[D';

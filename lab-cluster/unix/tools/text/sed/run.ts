@@ -81,6 +81,11 @@ export class SedRun {
     const { line } = this.#input;
     const { from, to } = range;
     if (to === undefined) return yield* this.#matches(from);
+    // GNU's `0,/pattern/` is open before the first line, so that line can end it.
+    if (this.#io.isGnu && from.kind === 'line' && from.line === 0 && to.kind === 'regex' && !this.#begun.has(range)) {
+      this.#begun.add(range);
+      this.#ranges.set(range, true);
+    }
     const end = this.#ranges.get(range);
     if (end === undefined) {
       if (!(yield* this.#begins(range))) return false;
