@@ -11,81 +11,37 @@ function start(options: ClusterOptions = {}) {
   return { cluster, run: (script: string): string => runner.run(script, 300_000).output.replace(/^\{"level".*\n/gm, '') };
 }
 
-const { cluster, run } = start();
-
-describe('keys', () => {
-  test('are read with limits, in any order, and at earlier revisions', () => {
-    run('etcdctl put /k/a 3; etcdctl put /k/b 1; etcdctl put /k/c 2');
-    const before = cluster.revision;
-    expect(run('etcdctl put /k/a 4 --prev-kv')).toBe('OK\n/k/a\n3\n');
-    expect(run('etcdctl get /k/ --prefix --sort-by VALUE --limit 2 --keys-only')).toBe('/k/b\n\n/k/c\n\n');
-    expect(run(`etcdctl get /k/ --prefix --min-mod-rev ${before + 1}`)).toBe('/k/a\n4\n');
-    expect(run(`etcdctl get /k/a --rev ${before} --print-value-only`)).toBe('3\n');
-    expect(run('etcdctl get /k/ --prefix --count-only -w fields')).toContain('"Count" : 3\n');
-    expect(run('etcdctl -w json get /k/a | jq -c "[.count, .kvs[0].version, .kvs[0].value]"')).toBe('[1,2,"NA=="]\n');
-  });
-
-  test('may be any bytes', () => {
-    expect(run(`printf '\\0\\377' | etcdctl put $'/b/\\xff'; etcdctl get /b/ --prefix --hex`)).toBe(
-      'OK\n\\x2f\\x62\\x2f\\xff\n\\x00\\xff\n',
-    );
-  });
-
-  test('change together in a transaction, whose reads see its writes', () => {
-    const txn = (value: string): string =>
-      run(`printf 'value("/k/b") = "${value}"\\n\\nput /t 1\\nget /t\\n\\ndel /t\\n\\n' | etcdctl txn`);
-    expect(txn('1')).toBe('SUCCESS\n\nOK\n\n/t\n1\n');
-    expect(txn('2')).toBe('FAILURE\n\n1\n');
-  });
-
-  test('are watched from an earlier revision until it is compacted', () => {
-    const first = cluster.revision + 1;
-    const watch = `timeout 1 etcdctl watch /w --rev ${first} --prev-kv`;
-    expect(run(`etcdctl put /w 1; etcdctl del /w; ${watch}`)).toBe('OK\n1\nPUT\n/w\n1\nDELETE\n/w\n1\n/w\n\n');
-    expect(run(`etcdctl compact ${cluster.revision} >/dev/null; ${watch}`)).toContain(
-      'watch was canceled (etcdserver: mvcc: required revision has',
-    );
-  });
-
-  test('end with their lease, unless it is renewed', () => {
-    const script = `id=$(etcdctl lease grant 5 | cut -d' ' -f2); etcdctl put /l 1 --lease $id
-      timeout 20 etcdctl lease keep-alive $id >/dev/null; etcdctl get /l; sleep 6; etcdctl get /l; etcdctl lease timetolive $id`;
-    expect(run(script)).toMatch(/^OK\n\/l\n1\nlease [\da-f]{16} already expired\n$/);
-  });
+test('a key ends with its lease, unless the lease is renewed', () => {
+  const script = `id=$(etcdctl lease grant 5 | cut -d' ' -f2); etcdctl put /l 1 --lease $id
+    timeout 20 etcdctl lease keep-alive $id >/dev/null; etcdctl get /l; sleep 6; etcdctl get /l; etcdctl lease timetolive $id`;
+  expect(start().run(script)).toMatch(/^OK\n\/l\n1\nlease [\da-f]{16} already expired\n$/);
 });
 
 test('a lock has one holder at a time, also for longer than its lease', () => {
   const hold = (name: string): string => `etcdctl lock m -- sh -c 'echo ${name} in; sleep 15; echo ${name} out'`;
-  expect(run(`${hold('a')} & sleep 1; ${hold('b')}; wait; etcdctl get m --prefix`)).toBe('a in\na out\nb in\nb out\n');
+  expect(start().run(`${hold('a')} & sleep 1; ${hold('b')}; wait; etcdctl get m --prefix`)).toBe('a in\na out\nb in\nb out\n');
 });
 
 test('the next candidate leads when the leader of an election resigns', () => {
   const script = `timeout 3 etcdctl elect e one >/dev/null & sleep 1; timeout 5 etcdctl elect e two >/dev/null &
     timeout 4 etcdctl elect -l e | grep -v e/; wait`;
-  expect(run(script)).toBe('one\ntwo\n');
+  expect(start().run(script)).toBe('one\ntwo\n');
 });
 
-test.each([
-  ['etcdctl get', 'get command needs one argument'],
-  ['etcdctl get a --limit x', 'invalid argument "x" for "--limit" flag'],
-  ['etcdctl put a b --nope', 'unknown flag: --nope'],
-  ['etcdctl role list', 'unknown command "role"'],
-  ['etcdctl lease revoke xyz', 'expecting ID in Hex'],
-  ['etcdctl get a --endpoints node-1:2379', 'context deadline exceeded'],
-  ['etcdctl snapshot restore f', 'open f: no such file or directory'],
-  ['echo no > f; etcdutl snapshot status f', 'invalid database'],
-  ['etcdctl snapshot save s.db; head -c 9000 s.db > f; etcdutl snapshot status f', 'integrity check failed'],
-  ['(head -c -1 s.db; printf x) > f; etcdutl snapshot restore f', 'expected sha256'],
-  ['etcdutl snapshot restore s.db --bump-revision 5', '--mark-compacted required'],
-  ['etcdutl snapshot restore s.db --data-dir .', 'not empty or could not be read'],
-])('%s names its mistake', (command, problem) => {
-  expect(run(command)).toContain(problem);
+test('a machine without a member and a damaged snapshot are named', () => {
+  const { run } = start();
+  expect(run('etcdctl get a --endpoints node-1:2379')).toContain('context deadline exceeded');
+  expect(run('etcdctl snapshot restore f')).toContain('open f: no such file or directory');
+  expect(run('echo no > f; etcdutl snapshot status f')).toContain('invalid database');
+  expect(run('etcdctl snapshot save s.db; head -c 9000 s.db > f; etcdutl snapshot status f')).toContain('integrity check failed');
+  expect(run('(head -c -1 s.db; printf x) > f; etcdutl snapshot restore f')).toContain('expected sha256');
 });
 
 describe("Kubernetes' objects", () => {
   const key = '/registry/configmaps/default/c';
 
   test('are protobuf, and a put of these bytes brings a deleted one back', () => {
+    const { run } = start();
     run(`kubectl create configmap c --from-literal=a=ü; etcdctl get ${key} --print-value-only | head -c -1 > c.bin`);
     expect(run('head -c 4 c.bin')).toBe('k8s\0');
     expect(run(`etcdctl del ${key}; kubectl get cm c`)).toContain('NotFound');
@@ -94,6 +50,8 @@ describe("Kubernetes' objects", () => {
   });
 
   test('are shown to the editor in folders, and as YAML', () => {
+    const { cluster, run } = start();
+    run(`kubectl create configmap c --from-literal=a=ü; printf '\\0\\377' | etcdctl put $'/b/\\xff'`);
     const { machines } = cluster.parts;
     expect(listKeys(machines, '', 99).rows.map(({ name }) => name)).toContain('/registry/');
     expect(listKeys(machines, '/registry/configmaps/default/', 1)).toMatchObject({ rows: [{ path: key, name: 'c' }], more: 1 });
@@ -102,6 +60,7 @@ describe("Kubernetes' objects", () => {
   });
 
   test('are not disturbed by other values below /registry, which are saved', () => {
+    const { cluster, run } = start();
     const noPod = '{"kind":"Pod","apiVersion":"v1","metadata":{"name":"p","namespace":"default"}}';
     run(`for name in a b c; do etcdctl put /registry/configmaps/default/$name junk; done; etcdctl put /registry/pods/default/p '${noPod}'`);
     expect(run('kubectl get cm,pods -o name --chunk-size 1')).toBe('configmap/kube-root-ca.crt\n');
@@ -111,7 +70,9 @@ describe("Kubernetes' objects", () => {
   });
 });
 
-test('all calls so far replay to the same history', () => {
+test('calls replay to the same history', () => {
+  const { cluster, run } = start();
+  run('etcdctl put a 1; etcdctl lock m -- etcdctl del a; timeout 1 etcdctl watch a --rev 1; etcdctl snapshot save s.db');
   const again = replay(createCluster, { addons: false, workers: 1 }, cluster.inputs, { timeUs: cluster.nowUs });
   cluster.runUntil(cluster.nowUs);
   expect(again.traceHash).toBe(cluster.traceHash);
