@@ -1,6 +1,8 @@
 // Reads and changes the attributes of Python values, such as the methods of a text.
-import { NotSimulated, raise, typeName } from './errors.ts';
+import type { Task } from '../../base/sim/sim.ts';
+import { createException, NotSimulated, PyError, raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
+import { advance } from './iteration.ts';
 import { bytesMethods } from './methods/bytes.ts';
 import { counterMethods, dictMethods } from './methods/dict.ts';
 import { listMethods } from './methods/list.ts';
@@ -9,7 +11,7 @@ import { numberMethods } from './methods/number.ts';
 import { setMethods } from './methods/set.ts';
 import { textMethods } from './methods/text.ts';
 import { checkAttributeIsUnreal } from './missing-parts.ts';
-import { Builtin, Dict, Instance, Method, Module, PyClass, PyFunction, PyIterator, Tuple, type Value } from './values.ts';
+import { Builtin, Dict, END, Instance, Method, Module, PyClass, PyFunction, PyIterator, Tuple, type Value } from './values.ts';
 
 const METHODS: Readonly<Record<string, Methods>> = {
   str: textMethods,
@@ -60,11 +62,18 @@ export function findAttribute(run: Interpreter, object: Value, name: string): Va
     return name === '__name__' ? object.syntax.name : (object.attributes.get(name) ?? (name === '__doc__' ? null : undefined));
   if (object instanceof PyIterator) {
     const next = run.builtins.get('next');
-    return (name === '__next__' || name === 'send') && next !== undefined ? new Method(object, next) : undefined;
+    if (name === 'send') return new Builtin(name, ([sent = null]) => send(object, sent));
+    return name === '__next__' && next !== undefined ? new Method(object, next) : undefined;
   }
   const table = object instanceof Dict && object.isCounter ? counterMethods : METHODS[typeName(object)];
   const method = table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
   return method === undefined ? undefined : new Builtin(name, (given, named) => method({ run, given, named }, object));
+}
+
+function* send(generator: PyIterator, value: Value): Task<Value> {
+  const step = yield* advance(generator, value);
+  if (step === END) throw new PyError(createException('StopIteration'));
+  return step;
 }
 
 function findInBases({ from, self }: Super, name: string): Value | undefined {

@@ -119,7 +119,7 @@ export function sortItems(run: Runtime, items: readonly Value[], keys: readonly 
     const [left, right] = [keys[a] ?? null, keys[b] ?? null];
     const result = orderOf(run, left, right);
     if (result !== undefined) return sign * result;
-    return raise('TypeError', `'<' not supported between instances of '${typeName(right)}' and '${typeName(left)}'`);
+    return raise('TypeError', `'<' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`);
   });
   return order.map((index) => items[index] ?? null);
 }

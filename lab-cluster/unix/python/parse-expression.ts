@@ -325,13 +325,15 @@ function parseComprehension(
 
 /** What `for` assigns: names with commas between them. `in` ends them. */
 export function parseTargets(reader: TokenReader): Expression {
-  const item = (): Expression => {
-    const { at } = reader.next;
-    return reader.takes('*') ? { kind: 'starred', value: parseCalls(reader), at: reader.from(at) } : parseCalls(reader);
-  };
-  const first = item();
+  const first = parseTarget(reader);
   if (!reader.sees(',')) return first;
   const items = [first];
-  while (reader.takes(',')) if (!reader.sees('in')) items.push(item());
+  while (reader.takes(',')) if (!reader.sees('in')) items.push(parseTarget(reader));
   return { kind: 'tuple', items, at: reader.from(first.at) };
+}
+
+/** One target. After the `as` of `with`, a comma begins the next item. */
+export function parseTarget(reader: TokenReader): Expression {
+  const { at } = reader.next;
+  return reader.takes('*') ? { kind: 'starred', value: parseCalls(reader), at: reader.from(at) } : parseCalls(reader);
 }

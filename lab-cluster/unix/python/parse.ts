@@ -1,5 +1,13 @@
 // Parses the statements of a Python program.
-import { parseArguments, parseExpression, parseExpressions, parseFunctionBody, parseParameters, parseTargets } from './parse-expression.ts';
+import {
+  parseArguments,
+  parseExpression,
+  parseExpressions,
+  parseFunctionBody,
+  parseParameters,
+  parseTarget,
+  parseTargets,
+} from './parse-expression.ts';
 import type { Expression, Handler, Import, Span, Statement } from './syntax.ts';
 import { TokenReader } from './token-reader.ts';
 import { SyntaxFailure, tokenize } from './tokens.ts';
@@ -147,7 +155,7 @@ function parseWith(reader: TokenReader): Statement {
   const items: { value: Expression; target: Expression | undefined }[] = [];
   do {
     const value = parseExpression(reader);
-    const target = reader.takes('as') ? parseTargets(reader) : undefined;
+    const target = reader.takes('as') ? parseTarget(reader) : undefined;
     if (target !== undefined) assignTo(reader, target);
     items.push({ value, target });
   } while (reader.takes(','));

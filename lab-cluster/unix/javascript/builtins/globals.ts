@@ -293,7 +293,7 @@ function combine(realm: Realm, isAll: boolean, describe?: (promise: JsPromise) =
     const promises = (yield* itemsOf(realm, source)).map((value) => promiseOf(realm, value));
     const result = createPromise(realm);
     const finish = (): void => {
-      if (promises.every(({ state }) => state !== 'pending'))
+      if (promises.every(({ state }) => (describe === undefined ? state === 'fulfilled' : state !== 'pending')))
         resolve(realm, result, realm.array(promises.map((each) => (describe === undefined ? each.value : describe(each)))));
     };
     if (promises.length === 0) finish();
