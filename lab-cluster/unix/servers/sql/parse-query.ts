@@ -225,9 +225,12 @@ function parseOperand(cursor: Cursor): Expression {
     const word = parseKeyword(cursor, text.toLowerCase());
     if (word !== undefined) return word;
   }
-  if (kind !== 'quoted' && (kind !== 'name' || RESERVED.has(text.toLowerCase()))) cursor.fail();
+  const isReserved = RESERVED.has(text.toLowerCase()) && !cursor.isNext('left', '(') && !cursor.isNext('right', '(');
+  if (kind !== 'quoted' && (kind !== 'name' || isReserved)) cursor.fail();
   const name = cursor.name();
-  if (name.startsWith('@') || (kind === 'name' && BARE_CALLS.has(name.toLowerCase()) && !cursor.isNext('(')))
+  // In MySQL, `user` without brackets is a column.
+  const isBareCall = BARE_CALLS.has(name.toLowerCase()) && !(cursor.dialect === 'mysql' && name.toLowerCase() === 'user');
+  if (name.startsWith('@') || (kind === 'name' && isBareCall && !cursor.isNext('(')))
     return { op: 'call', name: name.toLowerCase(), args: [], isDistinct: false, at };
   if (cursor.isNext('(')) return parseCall(cursor, name.toLowerCase(), at);
   if (!cursor.accept('.')) return { op: 'column', table: undefined, name, at };

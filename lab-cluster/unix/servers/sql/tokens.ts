@@ -19,7 +19,7 @@ const SIGN = String.raw`::|<=|>=|<>|!=|\|\||->>|->|!~\*?|~\*|[-+*/%=<>(),.;[\]~]
 
 const patterns: Readonly<Record<Dialect, RegExp>> = {
   mysql: new RegExp(
-    `(?<space>${SPACE}|#[^\\n]*)|(?<text>'(?:[^'\\\\]|''|\\\\.)*'|"(?:[^"\\\\]|""|\\\\.)*")|\`(?<quoted>[^\`]+)\`|(?<number>${NUMBER})|(?<name>${NAME})|(?<sign>${SIGN})`,
+    `(?<space>${SPACE}|#[^\\n]*)|(?<text>'(?:[^'\\\\]|''|\\\\.)*'|"(?:[^"\\\\]|""|\\\\.)*")|\`(?<quoted>[^\`]+)\`|(?<number>${NUMBER})|(?<name>${NAME})|(?<sign>${SIGN}|@)`,
     'sy',
   ),
   postgres: new RegExp(
