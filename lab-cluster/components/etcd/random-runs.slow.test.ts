@@ -1,11 +1,11 @@
 // Runs a slice of the random runs of etcd members, and shows that their checks find damage in a whole cluster.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { dataOf, type EtcdData } from '../../components/etcd/data.ts';
-import { RaftNode } from '../../components/etcd/raft/node.ts';
-import { bootedCluster } from '../fixtures/boot.ts';
-import { WatchedRun } from '../soak/watched-run.ts';
-import { runMembers } from './members-run.ts';
-import { Tally } from './tally.ts';
+import { dataOf, type EtcdData } from './data.ts';
+import { RaftNode } from './raft/node.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { WatchedRun } from '../../testing/soak/watched-run.ts';
+import { runMembers } from '../../testing/raft/members-run.ts';
+import { Tally } from '../../testing/raft/tally.ts';
 
 describe('random runs of etcd members', () => {
   test('keep all properties in 100 seeds, which reach each fault', () => {

@@ -1,10 +1,10 @@
 // Runs a slice of the random runs of the Raft core, and shows that they find planted bugs.
 import { describe, expect, test } from 'vitest';
-import { RaftNode } from '../../components/etcd/raft/node.ts';
-import type { StoredState } from '../../components/etcd/raft/types.ts';
-import type { Command, CoreMessage, CoreNode, CreateNode } from './core-member.ts';
-import { runCore } from './core-run.ts';
-import { Tally } from './tally.ts';
+import { RaftNode } from './node.ts';
+import type { StoredState } from './types.ts';
+import type { Command, CoreMessage, CoreNode, CreateNode } from '../../../testing/raft/core-member.ts';
+import { runCore } from '../../../testing/raft/core-run.ts';
+import { Tally } from '../../../testing/raft/tally.ts';
 
 const SEARCHED_SEEDS = 2000;
 
