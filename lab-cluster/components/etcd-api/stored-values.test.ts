@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { holdsObject } from '../etcd/api.ts';
 import { stateOf } from '../etcd/data.ts';
-import { createRng, type Rng } from '../../base/sim/rng.ts';
+import { createRng } from '../../base/sim/rng.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { deploymentManifest, jobManifest, serviceManifest, workloadManifest } from '../../testing/fixtures/manifests.ts';
 import { toBytes } from '../../unix/bytes.ts';
@@ -47,7 +47,7 @@ test('every object of a busy cluster is the same after etcd has encoded it, and 
 });
 
 /** Removes or empties one field at a random depth. */
-function damage(value: Record<string, unknown>, rng: Rng): void {
+function damage(value: Record<string, unknown>, rng: ReturnType<typeof createRng>): void {
   const names = Object.keys(value).filter((name) => !['kind', 'apiVersion', 'managedFields'].includes(name));
   const name = names[rng.below(Math.max(1, names.length))] ?? '';
   const part = value[name];

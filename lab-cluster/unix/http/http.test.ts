@@ -223,7 +223,16 @@ describe('a probe', () => {
 
 test.each<[string, (worker: Process, connection: Connection) => Task<void>]>([
   ['its own port', (_, connection) => serveHealth(connection, healthyServices('a'))],
-  ['a port for HTTP', (worker, connection) => serveHttp(worker, connection, { *handle() {}, grpcHealth: healthyServices('a') })],
+  [
+    'a port for HTTP',
+    (worker, connection) =>
+      serveHttp(worker, connection, {
+        *handle() {
+          return undefined;
+        },
+        grpcHealth: healthyServices('a'),
+      }),
+  ],
 ])('a gRPC server on %s tells the health of the services that it knows', (_, serve) => {
   const replies = inProcess(function* (process) {
     const listener = valueOf(process.system.network.listen(80));

@@ -1,2 +1,2 @@
 # Prints exceptions with their tracebacks.
-from _traceback import format_exc, print_exc, print_exception
+from _traceback import print_exc, print_exception
