@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ChainTable, SchedulerTable } from '../../lab-cluster/index.ts';
 import { compareNames } from '../store/picture.ts';
-import { nameOf } from '../store/format.ts';
+import { nameOf, plural } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { section, type Part } from './inspector-parts.ts';
 
@@ -24,7 +24,7 @@ export function schedulerPart(table: SchedulerTable | undefined, room: keyof typ
     chosen === '' ? 'First plugin to say no' : `Why ${chosen}`,
     html`${message === '' ? nothing : html`<p class="muted note">${message}</p>`}
       <table class="verdicts"><tr><th>Filter</th>${heads}</tr>${filterRows(table, nodes)}${postFilterRows(table, nodes)}${scoreRows(table, nodes)}</table>
-      ${rest > 0 ? html`<p class="muted note">${rest} other nodes, none with a higher total.</p>` : nothing}`,
+      ${rest > 0 ? html`<p class="muted note">${plural(rest, 'other node')}, none with a higher total.</p>` : nothing}`,
   );
 }
 

@@ -6,7 +6,7 @@ import { lastRefusal, refusedBy, stateText } from '../store/cluster-state.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
 import { clockText } from '../protocol.ts';
-import { count, forkMeans, span } from '../store/format.ts';
+import { count, forkMeans, plural, span } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { icon } from '../theme/icons.ts';
 import { prose, section } from './inspector-parts.ts';
@@ -45,7 +45,7 @@ function bookmarksPart(view: ViewData, actions: UserActions): TemplateResult | t
     return html`<tr><td><button class="link" title=${title} @click=${act}>${name}</button></td>
       <td>revision ${count(revision)}${isHere ? '' : ', other timeline'}</td></tr>`;
   });
-  const more = all.length > most ? html`<p class="muted note">and ${all.length - most} earlier ones, under More</p>` : nothing;
+  const more = all.length > most ? html`<p class="muted note">and ${plural(all.length - most, 'earlier one')}, under More</p>` : nothing;
   return all.length === 0 ? nothing : section('Bookmarks', html`<table class="needs">${rows}</table>${more}`);
 }
 

@@ -109,10 +109,10 @@ export class SidewaysStage extends ViewElement {
     } else if (this.#route?.way !== this.#playedWay) {
       this.messages?.stopPacket();
     }
-    const items = this.querySelectorAll<HTMLElement>('[data-col]');
-    if (items.length > 0 && this.querySelector('[data-col][tabindex="0"]') === null) {
-      items[0]?.setAttribute('tabindex', '0');
-    }
+    // The tiles render after this element.
+    void (this.querySelector<ViewElement>('kl-tiles') ?? this).updateComplete.then(() => {
+      if (this.querySelector('[data-col][tabindex="0"]') === null) this.querySelector('[data-col]')?.setAttribute('tabindex', '0');
+    });
   }
 
   #inUse(namespace: string): boolean {

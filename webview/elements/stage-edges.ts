@@ -100,9 +100,10 @@ function wholeEdge(edge: Edge, model: SidewaysModel): SVGTemplateResult {
 /** The last message along the edge. */
 function lastMessage(edge: Edge, model: SidewaysModel): string {
   const step = model.lastAt(edge.key);
+  const shown = model.steps.find(({ steps }) => steps.includes(step?.number ?? 0));
   return step === undefined
     ? `${placeOf(edge.key).title}: no message in the shown request`
-    : `${placeOf(edge.key).title}: step ${step.number}, ${withWholeKind(step.action)}`;
+    : `${placeOf(edge.key).title}: ${shown === undefined ? '' : `step ${shown.number}, `}${withWholeKind(step.action)}`;
 }
 
 /** A broken edge has a cross in the middle and an empty port. */

@@ -12,8 +12,8 @@ import { memo } from '../store/memo.ts';
 import { type LitPath, nothingLit, toneAmong } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podObject } from '../store/pods.ts';
-import { count } from '../store/format.ts';
-import { isComponentDown } from '../store/instances.ts';
+import { count, plural } from '../store/format.ts';
+import { actingRow, instancesOf, isComponentDown } from '../store/instances.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import { addStyles, boxStyle } from '../theme/styles.ts';
 import { paintNode, readTileColors, type TileColors } from './tile-painter.ts';
@@ -119,17 +119,17 @@ export class TileMap extends ViewElement {
   /** The clients of the API server, and how much they do. */
   #rows({ left }: TilesGeometry): readonly Row[] {
     const { components } = this.picture;
-    const controllers = components.find((row) => row.name === 'kube-controller-manager')?.controllers.map((row) => row.name) ?? [];
+    const controllers = actingRow(components, 'kube-controller-manager')?.controllers.map((row) => row.name) ?? [];
     const rateOf = (lanes: readonly string[]) => this.activity?.perMinute(lanes) ?? 0;
     const rateText = (rate: number, unit: string) => {
       const whole = `${count(rate)} ${unit}/min`;
       return rate === 0 ? 'idle' : textWidth(whole, 12, 1.15) <= left - besideText ? whole : `${count(rate)}/min`;
     };
-    const decisions = rateOf(['kube-scheduler']);
+    const decisions = rateOf(['kube-scheduler', ...instancesOf(components, 'kube-scheduler').map(({ name }) => name)]);
     const checks = rateOf(controllers);
     const cloudChecks = rateOf(['cloud-controller-manager']);
     const row = (key: string, icon: IconName, title: string, text: string, rate: number, places = [key]): Row => {
-      const isDown = components.some(({ name, up }) => name === key && !up);
+      const isDown = isComponentDown(components, key);
       return { key, icon, title, rate, text: isDown ? 'down' : text, tone: isDown ? 'off' : toneAmong(this.path, places) };
     };
     const cloud = left < 140 ? 'Cloud ctrl' : 'Cloud controller';
@@ -171,7 +171,7 @@ export class TileMap extends ViewElement {
     const isCramped = !ready && this.font.width(short, 12) + 15 > room;
     const isSelected = this.selected === object;
     const classes = `tile-label ${isSelected ? 'selected' : ''} ${this.#nodeTone(node)} ${isCramped ? 'lost' : ''}`;
-    const label = `${name}, ${ready ? 'Ready' : 'NotReady'}, ${podsOn(this.picture, name).length} pods`;
+    const label = `${name}, ${ready ? 'Ready' : 'NotReady'}, ${plural(podsOn(this.picture, name).length, 'pod')}`;
     const style = boxStyle({ x, y, w: geometry.nodeWidth + Math.max(2, geometry.gapX - 6), h: tileLabelHeight });
     return html`<button class=${classes} tabindex="-1" data-col="3" data-y=${y} data-x=${x} data-object=${object} aria-description=${label} .style=${style}>
       ${ready || isCramped ? nothing : icon('warning', 'size-12 bad')}<span class="number">${short}</span>

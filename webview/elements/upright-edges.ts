@@ -149,8 +149,9 @@ function etcdLine({ geometry, etcd, apiServer, current }: UprightModel): SVGTemp
 }
 
 function lastMessage(edge: Edge, model: UprightModel): string {
-  const step = edge.places.map((place) => model.lastAt(place)).find((found) => found !== undefined);
-  const title = placeOf(edge.places[0] ?? '').title;
+  const place = edge.places.find((each) => model.lastAt(each) !== undefined) ?? edge.places[0] ?? '';
+  const step = model.lastAt(place);
+  const { title } = placeOf(place);
   return step === undefined ? `${title}: no message in the shown request` : `${title}: ${withWholeKind(step.action)}`;
 }
 

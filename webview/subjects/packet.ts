@@ -31,7 +31,7 @@ export const packet = defineScene<PacketSubject>({
       text: chosenPodText(walk) ?? text,
       place: 'Packet',
       saw: hops[0] === undefined ? '' : `A ${withoutDefault(title).replace(/^R/, 'r')}, at ${hops[0].destination}.`,
-      decided: chain === undefined ? '' : `Take one of the ${plural(chain.rows.length, 'ready pod')} of the Service at random.`,
+      decided: chain === undefined ? '' : choiceText(chain.rows.length),
       wrote: outcome === 'answered' ? text : 'The client got no answer.',
       page: page && { object: `services/${page.service}`, address: page.local },
     } as const;
@@ -43,6 +43,10 @@ export const packet = defineScene<PacketSubject>({
     return [[packetPath(walk)], [chainPart(walk.chain), silentServerPart(), addressesPart(walk), commandPart(command, actions.copy)]];
   },
 });
+
+function choiceText(pods: number): string {
+  return pods === 1 ? 'Take the only ready pod of the Service.' : `Take one of the ${plural(pods, 'ready pod')} of the Service at random.`;
+}
 
 /** `namespace/name`, or empty. */
 function serviceOf({ sent, chain }: PacketWalk): string {

@@ -47,6 +47,8 @@ export interface SidewaysModel {
   readonly slots: readonly Slot[];
   readonly nodes: readonly NodeModel[];
   readonly pending: readonly PodRow[];
+  /** The numbered steps. */
+  readonly steps: readonly RequestStep[];
   /** Number of the current step, or 0. */
   readonly step: number;
   /** Number beside the line to etcd, or 0. */
@@ -56,8 +58,8 @@ export interface SidewaysModel {
   readonly etcdVerdict: string;
   /** The member of etcd that acts alone in the current step, or empty. */
   readonly actingMember: string;
-  /** The API server is down, so all lines have a cross. */
   readonly components: readonly ComponentRow[];
+  /** The API server is down, so all lines have a cross. */
   readonly hubDown: boolean;
   /** The newest step at a place, up to the current one. */
   lastAt(place: string): Step | undefined;
@@ -174,10 +176,12 @@ function assemble(
     nodes,
     slots: hubDown ? [] : placeSlots(wishes(edges, rows, picture.components, step > 0 || input.packet), geometry.hub.w, input.font),
     pending: podsOn(picture, ''),
+    steps,
     step,
     etcdStep: etcd?.steps.at(-1) ?? 0,
     etcdCurrent: etcd?.current ?? false,
-    lastAt: (place) => trace?.steps.findLast(({ number, places }) => (step === 0 || number <= reached) && places.includes(place)),
+    lastAt: (place) =>
+      trace?.steps.findLast(({ number, places }) => (step === 0 || number <= reached) && places.map(reroute).includes(place)),
     hubDown,
     etcdVerdict: etcdVerdict(picture),
     actingMember: actingMember(steps[step - 1]?.span),
