@@ -42,7 +42,7 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
     sourcemap: 'linked',
     sourcesContent: false,
     logLevel: 'warning',
-    plugins: [keepPlaces(rewrite)],
+    plugins: [keepPlaces(rewrite), oneWindow],
   });
   await Promise.all(
     files.map(async (file) => {
@@ -62,8 +62,17 @@ const keepPlaces = (rewrite) => ({
       const text = readFileSync(file, 'utf8');
       const contents = rewrite(path.relative(root, file).replaceAll(path.sep, '/'), text)
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href))
-        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)));
+        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
+        .replace(/^import (?!type ).* from 'lit[/']/m, (line) => `import 'test-window.mjs'; ${line}`);
       return contents === text ? undefined : { contents, loader: 'ts' };
     });
   },
 });
+
+/** Each file that uses Lit imports test-window.mjs first. That file stays outside the bundle, whose chunks load in any order. */
+const oneWindow = {
+  name: 'one-window',
+  setup({ onResolve }) {
+    onResolve({ filter: /\btest-window\.mjs$/ }, () => ({ path: new URL('test-window.mjs', import.meta.url).href, external: true }));
+  },
+};

@@ -35,7 +35,8 @@ export function listFiles(): readonly string[] {
 }
 
 export function readSource(file: string): Source {
-  const isTest = file.endsWith('.test.ts') || /^(extension\/test|lab-cluster\/testing)\//.test(file) || file.startsWith('scripts/');
+  const isTest =
+    file.endsWith('.test.ts') || /^(extension\/test|lab-cluster\/testing|webview\/testing)\//.test(file) || file.startsWith('scripts/');
   return { file, text: readFileSync(path.join(root, file), 'utf8'), isTest };
 }
 

@@ -1,0 +1,70 @@
+// Tests what the view shows while no cluster runs: how to start one, the progress, a failure, and the outline of the cluster.
+import { expect, test } from 'vitest';
+import { labState } from '../dev/scene.ts';
+import { empty, failed } from '../dev/written.ts';
+import { button, click, draw, openBrowser, texts } from '../testing/browser.ts';
+import { openView } from '../testing/open-view.ts';
+import { outline, Story } from '../testing/outline.ts';
+import { readyParts } from './ghost-parts.ts';
+import { ghostStage } from './ghost-stage.ts';
+import { startPanel } from './start-panel.ts';
+
+const boot = (...parts: readonly string[]) => parts.map((part) => ({ part, text: 'ready', done: true }));
+
+test('the panel says whether the view connects, no cluster runs, it starts, or it has failed', async () => {
+  openBrowser();
+  const story = new Story();
+  const parts = [...boot('etcd'), { part: 'API server', text: 'waiting', done: false }];
+  const states = {
+    connecting: undefined,
+    'no cluster': null,
+    starting: labState({ phase: 'starting' }),
+    'etcd is ready': labState({ phase: 'starting', boot: parts }),
+    failed: labState({ phase: 'failed', failure: 'The disk is full.', boot: parts }),
+  };
+  for (const [title, lab] of Object.entries(states)) {
+    await draw(startPanel(lab, lab === null, { start: () => undefined, sample: () => undefined }));
+    story.show(title, '.inspector');
+  }
+  await story.matches(import.meta.dirname, 'start-panel');
+});
+
+test('its buttons start a cluster and open the sample, and a low panel has no outline', async () => {
+  const view = await openView(empty, { width: 600, height: 600 });
+  expect(texts('.stage .upright-header')).toEqual(['node-1', 'node-2', 'node-3']);
+  await click(button('Start a 3-node cluster'));
+  await click(button('Open the sample'));
+  await view.receive({ type: 'state', state: failed.lab });
+  await click(button('Start again'));
+  expect(view.sent()).toEqual([{ type: 'startCluster' }, { type: 'openSample' }, { type: 'startCluster' }]);
+  await view.resize(600, 400);
+  expect(outline('.stage')).toEqual([]);
+});
+
+test.each(['sideways', 'upright'] as const)('a part of the %s outline is dashed until it is ready', async (form) => {
+  openBrowser();
+  const story = new Story();
+  const ready: string[] = [];
+  for (const parts of [[], ['etcd'], ['API server'], ['Controller manager', 'node-2'], ['Scheduler'], ['Cloud controller']]) {
+    ready.push(...parts);
+    await draw(ghostStage(form, 800, 560, boot(...ready)));
+    story.changes(`ready: ${ready.join(', ') || 'nothing'}`, '.ghost');
+  }
+  await draw(ghostStage(form, form === 'upright' ? 320 : 600, 900, []));
+  story.show('narrow and high', form === 'upright' ? '.strand' : '.row:has(.icon)');
+  await story.matches(import.meta.dirname, `start-${form}`);
+});
+
+test.each([
+  ['node-1', true],
+  ['kubelet/node-1', true],
+  ['All nodes', true],
+  ['Nodes', true],
+  ['node-10', false],
+  ['etcd', false],
+])('when the part "%s" is ready, node-1 is ready: %s', (part, isReady) => {
+  expect([readyParts(boot('other', part)).node('node-1'), readyParts([{ part, text: '', done: false }]).node('node-1')]).toEqual([
+    isReady,
+    false,
+  ]);
+});

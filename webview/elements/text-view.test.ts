@@ -1,0 +1,90 @@
+// Tests the text view: the cluster, a request and a packet in words, and its scroll position.
+import { html } from 'lit';
+import { expect, test } from 'vitest';
+import { node } from '../dev/rows.ts';
+import { labState } from '../dev/scene.ts';
+import { buildTrace } from '../store/build-trace.ts';
+import { pictureOf } from '../store/subject.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { button, click, draw, find, fire, pass, texts } from '../testing/browser.ts';
+import { connect, type View } from '../testing/open-view.ts';
+import { Story } from '../testing/outline.ts';
+import * as the from '../testing/pictures.ts';
+
+const show = ({ conductor }: View, state: ViewState) => draw(html`<kl-text .conductor=${conductor} .state=${state}></kl-text>`);
+
+test('has everything that the picture shows', async () => {
+  const view = await connect(the.smallScene);
+  const mark = { id: 1, name: 'start', timeUs: 0, revision: 9, isHere: true, isFork: false, isExact: true };
+  const past = { timeline: 1, bookmarks: [mark, { ...mark, name: 'first try', isHere: false }] };
+  const lab = labState({ newest: 1, paused: true, waiting: ['POST /api/v1/pods from helm'], past });
+  const rejected = the.rejected('spec.replicas must be positive');
+  const walk = the.walkOf(['', 'node-1']);
+  const hops = walk.hops.map((hop, index) => (index === 0 ? { ...hop, title: 'Client', source: '203.0.113.7:4000' } : hop));
+  const troubled = {
+    ...the.nodes(2, ['kube-scheduler', 'kubelet/node-2', 'kube-proxy/node-2']),
+    ...the.threeMembers,
+    nodes: [node('node-1', 25, 50), node('node-2', 25, 50, the.lostNode)],
+    pods: [
+      the.webPod('a', 'node-1', { ...the.crashing, version: 'new' }),
+      the.webPod('b', '', the.unschedulable),
+      the.webPod('c', '', the.starting),
+    ],
+    loops: [the.loop('web', 0, 3, { health: 'broken', healthReason: 'CrashLoopBackOff', reason: '1 crashes' })],
+    services: [the.service('web', 1)],
+  };
+  const step = { kind: 'step', number: 2, timeUs: 0, walk: undefined } as const;
+  const scenes: Record<string, ViewState> = {
+    calm: the.stateWith(),
+    'a step of a request': the.stateWith({}, { ...the.inThePast, subject: step, trace: the.scalingTrace }),
+    'failures, a rejected request and a client that waits': the.stateWith(troubled, { lab, trace: buildTrace(rejected) }),
+    'the same in the past': the.stateWith(troubled, { lab, trace: buildTrace(rejected), ...the.inThePast }),
+    'no answer': the.stateWith(troubled, { lab, trace: buildTrace({ ...rejected, spans: rejected.spans.slice(0, 2) }) }),
+    'a packet, and an alarm': the.stateWith(
+      { etcdStatus: { ...the.small.etcdStatus, alarms: ['NOSPACE'] } },
+      { subject: { kind: 'packet', walk: { ...walk, hops } } },
+    ),
+  };
+  const story = new Story();
+  for (const [title, state] of Object.entries(scenes)) {
+    await show(view, state);
+    story.changes(title, '.text-view>*');
+  }
+  await story.matches(import.meta.dirname, 'text-view');
+});
+
+test('a click on a step shows it', async () => {
+  const view = await connect(the.smallScene);
+  await show(view, view.state);
+  await click(button('Scheduler.'));
+  expect(pictureOf(view.state).step).toBe(4);
+});
+
+test('of more than 40 pods on a node it lists those that are not ready, and the others on request', async () => {
+  const view = await connect(the.smallScene);
+  const pods = (ready: number) =>
+    the.stateWith({ ...the.nodes(1), pods: [...the.webPods(ready, 'node-1'), the.webPod('z', 'node-1', the.starting)] });
+  await show(view, pods(40));
+  expect(texts('li li')).toEqual(['web-7d9f8c6b5-z, 0 of 1 containers ready, ContainerCreating', '40 other pods']);
+  await show(view, pods(39));
+  expect(texts('li li')).toHaveLength(40);
+  await show(view, pods(40));
+  await click(button('40 other pods'));
+  expect(texts('li li')).toHaveLength(41);
+});
+
+test('remembers how far the user has scrolled, 150 ms after the last move', async () => {
+  const view = await connect(the.smallScene);
+  await show(view, view.state);
+  for (const top of [50, 120.4]) {
+    find('.text-view').scrollTop = top;
+    await fire('.text-view', 'scroll');
+    await pass(100);
+  }
+  expect(view.state.scroll.text).toEqual({ key: '', top: 0 });
+  await pass(50);
+  expect(view.state.scroll.text).toEqual({ key: 'text', top: 120 });
+  await draw('');
+  await show(view, view.state);
+  expect(find('.text-view').scrollTop).toBe(120);
+});

@@ -1,0 +1,474 @@
+// Tests what the view asks of the extension and what it shows next, for each action of the user and each message of the extension.
+import { describe, expect, test } from 'vitest';
+import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import { nothing, origin, span } from '../dev/rows.ts';
+import { labState } from '../dev/scene.ts';
+import { pass } from '../testing/browser.ts';
+import { type Answers, connect, type View } from '../testing/open-view.ts';
+import { episodeOf, NEW_POD, rejected, scaling, small, smallScene, WEB, walkOf } from '../testing/pictures.ts';
+import { pictureOf, selectedName } from './subject.ts';
+
+const NOW = small.timeUs;
+const mark = (id: number, timeUs: number, isHere = true): BookmarkRow => ({
+  id,
+  name: `mark ${id}`,
+  timeUs,
+  revision: id,
+  isHere,
+  isFork: false,
+  isExact: true,
+});
+const onTimeline = (timeline: number, ...bookmarks: readonly BookmarkRow[]) =>
+  labState({ ...smallScene.lab, past: { timeline, bookmarks } });
+const open = (answers: Answers = {}, lab = smallScene.lab) => connect({ ...smallScene, lab }, { answers });
+const withoutRequest = (answers: Answers = {}) => connect({ ...smallScene, episode: undefined }, { answers });
+const failing = (text: string) => () => Promise.reject(new Error(text));
+const walk = walkOf(['client']);
+
+/** The kind of the subject, its step, and whether a replay runs. */
+function shown({ state }: View): string {
+  return [state.subject.kind, pictureOf(state).step || '', state.playing ? 'playing' : ''].filter(Boolean).join(' ');
+}
+
+/** Runs each action, and returns what the view shows after it. */
+async function after(view: View, ...actions: readonly (() => unknown)[]): Promise<readonly string[]> {
+  const seen = [];
+  for (const act of actions) {
+    await act();
+    await pass();
+    seen.push(shown(view));
+  }
+  return seen;
+}
+
+describe('steps', () => {
+  test('go back from the last one to the first, and forward to the live cluster', async () => {
+    const view = await open();
+    const { stepBack, stepForward, goToStep } = view.conductor;
+    const seen = await after(
+      view,
+      stepBack,
+      stepBack,
+      stepForward,
+      stepForward,
+      () => goToStep(1),
+      stepBack,
+      () => goToStep(6),
+    );
+    expect([seen, view.asked()]).toEqual([['step 5', 'step 4', 'step 5', 'cluster-now', 'step 1', 'step 1', 'step 1'], []]);
+    expect(await after(view, () => view.conductor.lookAt(1), stepForward)).toEqual(['cluster-past', 'cluster-now']);
+  });
+
+  test('do not exist without a request', async () => {
+    const view = await withoutRequest();
+    expect(await after(view, view.conductor.stepBack, view.conductor.replay)).toEqual(['cluster-now', 'cluster-now']);
+    expect(view.asked('episode')).toEqual([]);
+  });
+
+  test('are announced once, and only at a speed that leaves time to listen', async () => {
+    const view = await open();
+    view.conductor.goToStep(3);
+    expect(view.state.announcement).toBe('Step 3 of 5. ReplicaSet controller created 1 pod, because 1 was missing.');
+    await view.lab({ speed: 10 });
+    view.conductor.goToStep(2);
+    await view.lab({ speed: 'max' });
+    view.conductor.goToStep(1);
+    await view.lab({ speed: 1 });
+    view.conductor.goToStep(1);
+    expect(view.state.announcement).toMatch(/^Step 3 /);
+  });
+
+  test('that do not matter make the view number all steps', async () => {
+    const view = await open();
+    view.conductor.goToTraceStep(8);
+    expect([view.state.detail, shown(view)]).toEqual(['story', 'step 5']);
+    view.conductor.goToTraceStep(11);
+    expect([view.state.detail, shown(view)]).toEqual(['all', 'step 11']);
+  });
+
+  test.each([
+    [-1, 'cluster-past'],
+    [0, 'step 1'],
+    [29_999, 'step 1'],
+    [30_000, 'step 2'],
+    [5_291_000, 'step 5'],
+    [5_291_001, 'cluster-past'],
+    [NOW - origin, 'cluster-now'],
+  ])('the instant %i µs after the request shows %s', async (us, expected) => {
+    const view = await open();
+    view.conductor.lookAt(origin + us);
+    expect([shown(view), view.state.goal]).toEqual([
+      expected,
+      expected === 'cluster-now' ? { at: 'live' } : { at: 'past', timeUs: origin + us },
+    ]);
+  });
+});
+
+describe('a replay', () => {
+  test('shows a step every 1.6 s, pauses, continues from the current step, and ends in the live cluster', async () => {
+    const view = await open();
+    const { replay, playOrPause, goToStep } = view.conductor;
+    const wait = () => pass(1600);
+    expect(
+      await after(
+        view,
+        replay,
+        wait,
+        playOrPause,
+        wait,
+        playOrPause,
+        wait,
+        () => goToStep(5),
+        replay,
+        () => pass(8000),
+      ),
+    ).toEqual([
+      'step 1 playing',
+      'step 2 playing',
+      'step 2',
+      'step 2',
+      'step 2 playing',
+      'step 3 playing',
+      'step 5',
+      'step 1 playing',
+      'cluster-now',
+    ]);
+  });
+
+  test.each<[string, (view: View) => unknown, string]>([
+    ['a click on a step', ({ conductor }) => conductor.goToStep(3), 'step 3'],
+    ['the next step', ({ conductor }) => conductor.stepForward(), 'step 2'],
+    ['the step before', ({ conductor }) => conductor.stepBack(), 'step 1'],
+    ['an instant', ({ conductor }) => conductor.lookAt(origin), 'step 1'],
+    ['the list of requests', ({ conductor }) => conductor.showRequests(), 'step 1'],
+    ['the trace of a step', ({ conductor }) => conductor.showTrace(1), 'step 1'],
+    ['the live cluster', ({ conductor }) => conductor.goTo({ to: 'live' }), 'cluster-now'],
+    ['Escape', ({ conductor }) => conductor.clear(), 'cluster-now'],
+    ['an instant of a lesson', (view) => view.receive({ type: 'showPast', timeUs: 1 }), 'cluster-past'],
+    ['a packet', (view) => view.receive({ type: 'showPacket', walk }), 'packet'],
+    ['another timeline', (view) => view.receive({ type: 'state', state: onTimeline(2) }), 'cluster-now'],
+  ])('stops for %s', async (_name, act, expected) => {
+    const view = await open();
+    view.conductor.replay();
+    expect(
+      await after(
+        view,
+        () => act(view),
+        () => pass(2000),
+      ),
+    ).toEqual([expected, expected]);
+  });
+
+  test('begins when the extension shows a request, with the steps that matter', async () => {
+    const view = await open();
+    view.conductor.setDetail('all');
+    await view.receive({ type: 'showEpisode', episode: scaling });
+    expect([shown(view), view.state.detail]).toEqual(['step 1 playing', 'story']);
+  });
+
+  const busy = { idle: false };
+  const upTo = (spans: number, isOpen = false) => ({
+    ...scaling,
+    spans: scaling.spans.slice(0, spans).map((row) => (isOpen && row.kind === 'sync' ? { ...row, endUs: -1 } : row)),
+  });
+
+  test.each([
+    ['waits at the scheduler while the cluster works', upTo(19), busy, 'step 4 playing'],
+    ['waits at a kubelet whose step has not ended', upTo(22, true), busy, 'step 5 playing'],
+    ['ends at a kubelet whose step has ended', upTo(22), busy, 'cluster-now'],
+    ['ends if the cluster is idle', upTo(19), {}, 'cluster-now'],
+    ['ends if the cluster is paused', upTo(19), { ...busy, paused: true }, 'cluster-now'],
+  ])('%s', async (_name, episode, lab, expected) => {
+    const view = await connect({ ...smallScene, episode, lab: { ...smallScene.lab, ...lab } });
+    view.conductor.replay();
+    await pass(12_000);
+    expect(shown(view)).toBe(expected);
+    await view.lab({ idle: true });
+    await pass(1600);
+    expect(shown(view)).toBe('cluster-now');
+  });
+
+  test('shows how far the cluster has come with the last step', async () => {
+    const view = await connect({ ...smallScene, episode: upTo(19), lab: labState({ timeUs: origin + 50_000, idle: false }) });
+    view.conductor.replay();
+    await pass(7000);
+    expect(view.state.goal).toEqual({ at: 'past', timeUs: origin + 50_000 });
+    await view.lab({ timeUs: origin + 52_000 });
+    await pass(1600);
+    expect(view.state.goal).toEqual({ at: 'past', timeUs: origin + 52_000 });
+  });
+});
+
+describe('the cluster', () => {
+  test('is paused and resumed, and skips time only while it is live', async () => {
+    const view = await open();
+    await after(
+      view,
+      view.conductor.playOrPause,
+      view.conductor.playOrPause,
+      () => view.conductor.lookAt(1),
+      () => view.conductor.skip(5),
+    );
+    await view.receive({ type: 'state', state: null });
+    view.conductor.playOrPause();
+    expect(view.asked()).toEqual(['pause', 'resume']);
+  });
+
+  test('has the state that the answer to an action reports', async () => {
+    const view = await open({ kill: () => labState({ revision: 999 }) });
+    await after(view, () => view.conductor.kill('etcd-0'));
+    expect(view.state.lab?.revision).toBe(999);
+  });
+
+  test('is announced as settled only when its work ends while the user looks at it', async () => {
+    const view = await open();
+    await view.lab({ idle: true });
+    await view.lab({ idle: false });
+    await view.lab({ idle: false });
+    await view.lab({ idle: true, phase: 'failed' });
+    await view.lab({ idle: false, phase: 'running' });
+    view.conductor.lookAt(1);
+    await view.lab({ idle: true });
+    expect(view.state.announcement).toBe('');
+  });
+
+  test('keeps its error on screen while it runs', async () => {
+    const view = await open({ requests: failing('No trace.') });
+    expect(await view.conductor.findRequests('web', 5)).toEqual([]);
+    await view.lab({ revision: 500 });
+    expect(view.state.problem).toBe('No trace.');
+    await view.lab({ phase: 'failed' });
+    expect(view.state.problem).toBe('');
+  });
+
+  test('on another timeline is loaded anew', async () => {
+    const view = await open({}, onTimeline(1));
+    view.conductor.goToStep(2);
+    await view.receive({ type: 'state', state: onTimeline(1, mark(1, 5)) });
+    expect(shown(view)).toBe('step 2');
+    await after(view, view.conductor.returnToLive);
+    view.asked();
+    await view.receive({ type: 'state', state: onTimeline(2) });
+    await pass(1000);
+    expect(view.asked('follow', 'episode', 'timeline')).toEqual([
+      'follow {"on":true,"cursor":{"at":"live"},"maxPerSecond":10}',
+      'episode {"root":1,"limit":600}',
+      'timeline {"since":0}',
+    ]);
+  });
+
+  test('is loaded anew after a restart, also with the same revision', async () => {
+    const view = await open();
+    await view.lab({ phase: 'starting' });
+    expect([view.state.trace, view.state.hasPicture, view.state.picture.revision]).toEqual([undefined, false, 421]);
+    view.asked();
+    await view.lab({ phase: 'running' });
+    await pass(1000);
+    expect([view.state.trace?.root, view.state.hasPicture, view.asked('timeline')]).toEqual([1, true, ['timeline {"since":0}']]);
+  });
+});
+
+describe('the history', () => {
+  test('undo goes back to just before the last request', async () => {
+    const view = await open({ rewind: () => labState({ revision: 414 }) });
+    await after(view, view.conductor.undo);
+    expect([view.asked(), view.state.lab?.revision, view.state.announcement]).toEqual([
+      [`rewind {"timeUs":${origin - 1}}`],
+      414,
+      'Undone: apply Deployment web',
+    ]);
+  });
+
+  test('undo does nothing without a request, and a fork does nothing in the live cluster', async () => {
+    const view = await withoutRequest();
+    await after(view, view.conductor.undo, view.conductor.forkHere);
+    expect([view.asked(), view.state.problem]).toEqual([[], '']);
+  });
+
+  test('a fork and a bookmark say where the cluster continues, and what keeps the other timeline', async () => {
+    const notes = ['It was replayed.', undefined];
+    const view = await open({
+      fork: () => ({ state: onTimeline(2), left: mark(7, 5) }),
+      goToBookmark: () => ({ state: onTimeline(3), note: notes.shift() }),
+    });
+    const heard = [];
+    view.conductor.lookAt(5);
+    for (const act of [
+      view.conductor.forkHere,
+      () => view.conductor.goToBookmark(mark(7, 5)),
+      () => view.conductor.goToBookmark(mark(8, 5)),
+    ]) {
+      expect(await after(view, act)).toEqual(['cluster-now']);
+      heard.push(view.state.announcement);
+    }
+    expect(heard).toEqual([
+      'The cluster continues from revision 421. The bookmark mark 7 keeps the other timeline.',
+      'The cluster continues from mark 7. It was replayed.',
+      'The cluster continues from mark 8.',
+    ]);
+  });
+
+  test('the bookmark key sets a bookmark at the instant on screen, or removes the one that is there', async () => {
+    const lab = onTimeline(1, mark(1, 5, false), mark(2, 6), mark(3, NOW));
+    const view = await open({ addBookmark: () => mark(4, 61_500_000), changeBookmark: () => null }, lab);
+    const heard = [];
+    for (const timeUs of [5, 6, NOW]) {
+      await after(view, () => view.conductor.lookAt(timeUs), view.conductor.bookmark);
+      heard.push(view.state.announcement);
+    }
+    expect(view.asked()).toEqual(['addBookmark {"timeUs":5}', 'changeBookmark {"id":2}', 'changeBookmark {"id":3}']);
+    expect(heard).toEqual(['Bookmark at revision 4, 00:01:01.500', 'Bookmark removed: mark 2', 'Bookmark removed: mark 3']);
+  });
+
+  test('the next bookmark is one of this timeline, and the search stops at the first and the last', async () => {
+    const view = await open({}, onTimeline(1, mark(1, 10), mark(2, 20, false), mark(3, 30)));
+    const instants = ([1, -1, -1, -1, 1, 1] as const).map((direction) => (view.conductor.nextBookmark(direction), view.state.goal));
+    expect(instants).toEqual([{ at: 'live' }, ...[30, 10, 10, 30, 30].map((timeUs) => ({ at: 'past', timeUs }))]);
+  });
+});
+
+describe('following', () => {
+  const other = { ...rejected('no'), root: 50, spans: [span(50, 0, 'request', 'kubectl', 'create', `${NEW_POD}x`, 0, 1)] };
+  const binding = { ...other, root: 60, spans: [span(60, 0, 'request', 'kubectl', 'create', 'pods/shop/a/binding', 0, 1)] };
+  const all = [other, binding, scaling];
+  const answers: Answers = { episodes: ({ limit }) => all.slice(0, limit), episode: ({ root }) => all.find((each) => each.root === root) };
+
+  test.each([
+    [NEW_POD, 1, 'step 5'],
+    ['pods/shop/a', 60, 'step 1'],
+    ['nodes/node-9', 50, 'object'],
+  ])('%s shows the last step of the newest request that touched it', async (object, root, expected) => {
+    const view = await open(answers);
+    view.conductor.selectObject(object);
+    expect([await after(view, view.conductor.followSelection), view.state.trace?.root]).toEqual([[expected], root]);
+    expect(view.state.announcement === 'No request in the trace touched it').toBe(expected === 'object');
+  });
+
+  test.each([
+    ['the work of a component', 16, 'story', 'step 4'],
+    ['a request of a component', 12, 'story', 'step 3'],
+    ['the API server, which shows the sender', 3, 'story', 'step 1'],
+    ['a watch event, which shows its cause', 10, 'story', 'step 2'],
+    ['a step that does not matter', 32, 'all', 'step 11'],
+    ['a span that is in no step', 1, 'story', 'step 1'],
+  ])('the trace of a span opens at its step: %s', async (_name, root, detail, expected) => {
+    const view = await open({ episode: (params) => ({ ...scaling, root: params.root }) });
+    view.conductor.setDetail('all');
+    await view.receive({ type: 'showStep', span: root });
+    expect([view.state.detail, shown(view)]).toEqual([detail, expected]);
+  });
+
+  test('a span that the trace has dropped gives an error', async () => {
+    const view = await withoutRequest({ episode: () => episodeOf('', []) });
+    await after(view, () => view.conductor.showTrace(9));
+    expect([shown(view), view.state.problem]).toEqual(['cluster-now', 'The trace no longer contains this step.']);
+  });
+});
+
+describe('messages of the extension', () => {
+  test('set the files, the local ports, the analogy and the search', async () => {
+    const view = await open();
+    const sources = [{ object: WEB, file: 'web.yaml', lines: { image: 1, command: 1, requests: 1, placement: 1 } }];
+    const ports = [{ service: 'shop/web', port: 80, address: '', local: '' }];
+    await view.receive({ type: 'sources', sources });
+    await view.receive({ type: 'services', ports });
+    await view.receive({ type: 'analogy', analogy: 'office' });
+    await view.receive({ type: 'showRequests', search: 'web' });
+    expect([view.state, view.sent()]).toMatchObject([
+      { sources, localPorts: ports, telling: 'office', requests: { isOpen: true, search: 'web' } },
+      [],
+    ]);
+  });
+
+  test('select an object with its explanation, which Escape closes before it leaves the past', async () => {
+    const view = await open({ explain: () => new Promise(() => undefined) });
+    view.conductor.goToStep(2);
+    const explanation = { ...nothing, title: 'Deployment web' };
+    await view.receive({ type: 'select', object: WEB, explanation });
+    expect([selectedName(view.state), view.state.explanation]).toEqual([WEB, explanation]);
+    view.conductor.openYaml(WEB);
+    expect(view.sent()).toEqual([{ type: 'openYaml', object: WEB, timeUs: origin + 30_000 }]);
+    expect(await after(view, view.conductor.clear, view.conductor.clear)).toEqual(['step 2', 'cluster-now']);
+  });
+
+  test('show a packet of the user, unless the view shows the past', async () => {
+    const view = await open();
+    const seen = () => view.receive({ type: 'packetSeen', walk });
+    expect(
+      await after(
+        view,
+        seen,
+        () => view.conductor.lookAt(1),
+        seen,
+        () => view.receive({ type: 'showLive' }),
+      ),
+    ).toEqual(['packet', 'cluster-past', 'cluster-past', 'cluster-now']);
+  });
+});
+
+describe('pictures', () => {
+  const follows = (view: View) => view.asked('follow').map((text) => /"timeUs":(\d+)|live|false/.exec(text)?.findLast(Boolean));
+
+  test('are requested once for each instant, and a drag skips instants while one is pending', async () => {
+    const view = await open({ follow: () => new Promise((resolve) => setTimeout(resolve, 100)) });
+    expect(follows(view)).toEqual(['live']);
+    for (const timeUs of [1, 2, 3]) view.conductor.lookAt(timeUs);
+    await pass(300);
+    view.conductor.lookAt(3);
+    view.conductor.returnToLive();
+    await pass(300);
+    expect(follows(view)).toEqual(['1', '3', 'live']);
+  });
+
+  test('stop while the view is hidden, and begin again with all that is new', async () => {
+    const view = await open();
+    view.asked();
+    view.conductor.setVisible(false);
+    await view.lab({ revision: 500 });
+    await after(
+      view,
+      () => view.conductor.lookAt(1),
+      view.conductor.returnToLive,
+      () => pass(2000),
+    );
+    expect(view.asked('follow', 'episodes')).toEqual(['follow {"on":false}']);
+    view.conductor.setVisible(true);
+    await pass();
+    expect(view.asked('follow', 'episodes').map((text) => text.split(' ')[0])).toEqual(['follow', 'episodes']);
+    await view.receive({ type: 'state', state: null });
+    view.conductor.setVisible(false);
+    expect(follows(view)).toEqual([]);
+  });
+});
+
+test('the writes of components are requested at most every 2 s', async () => {
+  const flows = [{ component: 'kubectl', resource: 'pods', verbs: ['create'] }];
+  const view = await open({ flows: () => flows });
+  const requests = [];
+  for (const ms of [1999, 1, 0]) {
+    view.conductor.selectComponent('kubectl');
+    requests.push(view.asked('flows').length);
+    await pass(ms);
+  }
+  expect([requests, view.state.flows]).toEqual([[1, 0, 1], flows]);
+});
+
+test('a reloaded page shows the same step of the same request, though there is a newer one', async () => {
+  const saved = { goal: { at: 'past', timeUs: origin + 30_000 }, step: 2, detail: 'story', root: 1, textView: true };
+  const view = await connect(smallScene, { saved, answers: { episodes: () => [{ root: 77 }] } });
+  expect([shown(view), view.state.textView, view.asked('episode')]).toEqual(['step 2', true, ['episode {"root":1,"limit":600}']]);
+});
+
+test('the first change is saved at once, and later ones after 0.3 s', async () => {
+  const view = await open();
+  await pass(300);
+  const saved = () => (view.editor.getState() as { readonly selection?: object }).selection;
+  view.conductor.selectObject(WEB);
+  view.conductor.selectComponent('kubectl');
+  expect(saved()).toEqual({ kind: 'object', object: WEB });
+  await pass(300);
+  expect(saved()).toEqual({ kind: 'component', component: 'kubectl' });
+  view.editor.setState({});
+  view.conductor.why();
+  expect(saved()).toBeUndefined();
+});

@@ -1,0 +1,137 @@
+// Opens the cluster view in the simulated browser, connected to a scene that stands for the extension.
+import { vi } from 'vitest';
+import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
+import type { ClusterPicture } from '../../lab-cluster/index.ts';
+import { createFakeEditor } from '../dev/fake-editor.ts';
+import { labState, type Scene } from '../dev/scene.ts';
+import type { FromView, ToView, ViewMethod } from '../protocol.ts';
+import { Conductor } from '../store/conductor.ts';
+import { createHostLink, type EditorApi } from '../store/host-link.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { createViewStore } from '../store/view-store.ts';
+import { type Browser, openBrowser, pass } from './browser.ts';
+
+/** Replaces answers of the scene. An error that a function throws goes to the view as the extension would send it. */
+export type Answers = { [Method in ViewMethod]?: (params: LabMethods[Method]['params']) => unknown };
+
+export interface ViewOptions {
+  readonly width?: number;
+  readonly height?: number;
+  readonly answers?: Answers;
+  /** What the editor saved for an earlier page. */
+  readonly saved?: unknown;
+}
+
+export interface Connection extends Browser {
+  readonly conductor: Conductor;
+  readonly state: ViewState;
+  readonly editor: EditorApi;
+  /** Sends a message of the extension, and lets the page render. */
+  receive(message: ToView): Promise<void>;
+  /** The messages to the extension since the last call, without requests to the cluster. */
+  sent(): readonly FromView[];
+  /** The requests to the cluster since the last call, as `METHOD PARAMETERS`. Without `methods`, all that change the cluster. */
+  asked(...methods: readonly ViewMethod[]): readonly string[];
+}
+
+export interface View extends Connection {
+  /** Shows a live picture. */
+  picture(picture: ClusterPicture): Promise<void>;
+  /** Changes the state of the lab. */
+  lab(part: Partial<LabState>): Promise<void>;
+  resize(width: number, height: number): Promise<void>;
+}
+
+const READS = /^(follow|episodes?|timeline|explain|activity|flows|requests)$/;
+
+export function openView(scene: Scene, options: ViewOptions = {}): Promise<View> {
+  return openViewOf(() => createFakeEditor(scene), options);
+}
+
+/** The same without a page, for tests of what the view asks and knows. */
+export async function connect(scene: Scene, options: ViewOptions = {}): Promise<View> {
+  const { view } = link(() => createFakeEditor(scene), options);
+  await start(view);
+  return view;
+}
+
+export async function openViewOf(createEditor: () => EditorApi, options: ViewOptions = {}): Promise<View> {
+  const { view, store } = link(createEditor, options);
+  const { ClusterView } = await import('../views/cluster-view.ts');
+  document.body.append(Object.assign(new ClusterView(), { store, conductor: view.conductor }));
+  await start(view);
+  return view;
+}
+
+/** The scene with other rows in its live picture. */
+export function withPicture(scene: Scene, part: Partial<ClusterPicture>): Scene & { readonly live: ClusterPicture } {
+  return { ...scene, live: { ...liveOf(scene), ...part }, pasts: [] };
+}
+
+export function liveOf({ live }: Scene): ClusterPicture {
+  if (live === undefined) throw new Error('the scene has no picture');
+  return live;
+}
+
+async function start(view: View): Promise<void> {
+  view.conductor.start();
+  // The view waits this long before it asks for the timeline.
+  await pass(1010);
+  view.sent();
+}
+
+function link(createEditor: () => EditorApi, { width, height, answers = {}, saved }: ViewOptions) {
+  const browser = openBrowser(width, height);
+  const inner = createEditor();
+  inner.setState(saved);
+  const messages: FromView[] = [];
+  const calls: (FromView & { readonly type: 'call' })[] = [];
+  const answer = async ({ id, method, params }: FromView & { readonly type: 'call' }) => {
+    await Promise.resolve();
+    try {
+      conductor.take({ type: 'result', id, result: await answers[method]?.(params as never) });
+    } catch (error) {
+      conductor.take({ type: 'error', id, error: (error as Error).message });
+    }
+  };
+  const editor: EditorApi = {
+    ...inner,
+    postMessage(message) {
+      if (message.type === 'call') calls.push(message);
+      else messages.push(message);
+      if (message.type === 'call' && message.method in answers) void answer(message);
+      else inner.postMessage(message);
+    },
+  };
+  const store = createViewStore();
+  const conductor = new Conductor(store, createHostLink(editor));
+  addEventListener('message', (event: MessageEvent<ToView>) => conductor.take(event.data));
+  const receive = async (message: ToView) => {
+    conductor.take(message);
+    await pass();
+  };
+  const view: View = {
+    ...browser,
+    conductor,
+    editor,
+    get state() {
+      return store.state;
+    },
+    receive,
+    sent: () => messages.splice(0),
+    asked: (...methods) =>
+      calls
+        .splice(0)
+        .filter(({ method }) => (methods.length === 0 ? !READS.test(method) : methods.includes(method)))
+        .map(({ method, params }) => (params === null ? method : `${method} ${JSON.stringify(params)}`)),
+    picture: (picture) => receive({ type: 'picture', delta: { ...picture, reset: true }, cursor: { at: 'live' } }),
+    lab: (part) => receive({ type: 'state', state: labState({ ...store.state.lab, ...part }) }),
+    async resize(innerWidth, innerHeight) {
+      vi.stubGlobal('innerWidth', innerWidth);
+      vi.stubGlobal('innerHeight', innerHeight);
+      dispatchEvent(new CustomEvent('resize'));
+      await pass();
+    },
+  };
+  return { view, store };
+}

@@ -1,0 +1,92 @@
+// Uses the whole view with a real simulated cluster behind it: a request, its steps, a packet, a search and a problem.
+import { expect, test } from 'vitest';
+import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
+import { deploymentRequest, serviceRequest } from '../dev/live-lab.ts';
+import type { FromView, ToView } from '../protocol.ts';
+import { button, click, enter, pass, press, texts } from '../testing/browser.ts';
+import { openViewOf } from '../testing/open-view.ts';
+
+async function openOnCluster() {
+  const lab = new HostedLab();
+  await lab.call('start', { seed: 1, workers: 2, paused: true }, 1);
+  const send = (data: ToView) => dispatchEvent(new MessageEvent('message', { data }));
+  const passOn = () => {
+    // The answers stay in the list, where the lab looks for them.
+    const events = lab.messages.filter((message) => 'event' in message);
+    lab.messages.splice(0, lab.messages.length, ...lab.messages.filter((message) => !('event' in message)));
+    for (const message of events) {
+      if (message.event === 'state') send({ type: 'state', state: message.state });
+      if (message.event === 'picture') send({ type: 'picture', delta: message.delta, cursor: message.cursor });
+    }
+  };
+  const answer = (id: number, result: Promise<unknown>) =>
+    result.then(
+      (value) => (passOn(), send({ type: 'result', id, result: value })),
+      (error: Error) => send({ type: 'error', id, error: error.message }),
+    );
+  const postMessage = (message: FromView) => {
+    if (message.type === 'ready') passOn();
+    if (message.type === 'call') void answer(message.id, lab.send(message.method, message.params));
+  };
+  await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), { width: 600, height: 700 });
+  /** Lets time pass for the cluster, and then for the view. */
+  const wait = async (ms = 300) => {
+    await lab.platform.advance(ms);
+    passOn();
+    await pass(1000);
+  };
+  const apply = async (request: ReturnType<typeof serviceRequest>, ms: number) => {
+    void lab.send('api', request);
+    await wait(ms);
+  };
+  await wait();
+  await press(' ');
+  return { wait, apply };
+}
+
+/** Pods have random names, and durations depend on the history. */
+const answer = () =>
+  texts('.answer>p')[0]
+    ?.replace(/\b(web|typo)-\w{5}\b/g, '$1-…')
+    .replace(/node-\d/g, 'node-N')
+    .replace(/[\d.]+ m?s after/, 'some time after');
+
+test('the view explains a Deployment step by step, sends a packet, finds who created the pods, and names a wrong image', async () => {
+  const { wait, apply } = await openOnCluster();
+  expect(answer()).toBe('The cluster is ready. Apply a file to see what happens.');
+  await apply(deploymentRequest('web', 2), 10_000);
+  expect(answer()).toBe('web is ready. All 2 pods run, some time after your request.');
+  await click(button('Replay'));
+  await press(' ');
+  await wait();
+  const steps = [];
+  for (let step = 1; step <= 5; step++) {
+    steps.push([answer(), texts('.upright-pod .name').filter((name) => name.startsWith('web-')).length]);
+    await press('ArrowRight');
+    await wait();
+  }
+  expect(steps).toEqual([
+    ['You applied Deployment web.', 0],
+    ['Deployment controller created a ReplicaSet for this version of web.', 0],
+    ['ReplicaSet controller created 2 pods, because 2 were missing.', 2],
+    ['Scheduler put web-… on node-N, picked at random from 2 equally good nodes.', 2],
+    ['kubelet on node-N started the container of web-….', 2],
+  ]);
+  await apply(serviceRequest('web', 'NodePort'), 2000);
+  expect(answer()).toBe('Service web sends its traffic to 2 pods.');
+  await click(button('Send a packet'));
+  await wait();
+  expect([answer(), texts('.answer-facts dd')[1]]).toEqual([
+    'The rules of Service web chose web-… on node-N, and it answered.',
+    'Take one of the 2 ready pods of the Service at random.',
+  ]);
+  await press('/');
+  await enter('input', 'create pod web', 'input');
+  await wait();
+  expect(texts('.request-text b')).toEqual(['ReplicaSet controller', 'ReplicaSet controller']);
+  await press('Escape');
+  await apply(deploymentRequest('typo', 1, 'ngnix:1.27'), 5000);
+  expect(answer()).toBe('typo cannot start: image ngnix:1.27 does not exist or needs a login.');
+  await click(button('Why?'));
+  expect(texts('.chain li').length).toBeGreaterThan(3);
+});
