@@ -1,7 +1,7 @@
 // Tests the names of live objects, and which changes of others are a conflict.
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../index.ts';
-import { changesOf, hasSameIntent, livePath, refOfLivePath } from './live-edit.ts';
+import { changesOf, hasSameIntent, livePath, refOfLivePath, patchTypeOf, replacementOf } from './live-edit.ts';
 
 function web(resourceVersion: string, fields: object, metadata: object = {}): KubeObject & Record<string, unknown> {
   return {
@@ -41,4 +41,17 @@ test("keeping both changes sends only the user's own", () => {
   const seen = web('1', { spec: { replicas: 1, paused: true } });
   const patch = changesOf(web('1', { spec: { replicas: 1, minReadySeconds: 5 } }), seen, web('7', { spec: { replicas: 3, paused: true } }));
   expect(patch).toEqual({ metadata: { resourceVersion: '7' }, spec: { minReadySeconds: 5, paused: null } });
+});
+
+test('a replacement keeps the progress that controllers report, and the status only of a custom kind', () => {
+  const annotations = { 'deployment.kubernetes.io/revision': '2', old: 'a' };
+  const live = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', resourceVersion: '7', annotations }, status: { a: 1 } };
+  const custom = { ...live, kind: 'Boat' };
+  const metadata = { annotations: { 'deployment.kubernetes.io/revision': '2' }, resourceVersion: '7' };
+  expect([replacementOf({ spec: 1 }, live), replacementOf({}, custom)]).toStrictEqual([
+    { spec: 1, metadata },
+    { status: { a: 1 }, metadata },
+  ]);
+  expect(replacementOf({ metadata: { annotations: 5 } }, live)).toEqual({ metadata: { annotations: 5, resourceVersion: '7' } });
+  expect([live, custom].map(patchTypeOf)).toEqual(['application/strategic-merge-patch+json', 'application/merge-patch+json']);
 });

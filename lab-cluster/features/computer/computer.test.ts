@@ -93,8 +93,10 @@ test('kubelab control-plane adds a node, and says why it refuses a change', () =
   expect(output('ssh control-plane-4 ls /etc/kubernetes/manifests')).toContain('etcd.yaml');
 });
 
-test.each(['little', 'big'])('kubectl reads a manifest in %s-endian UTF-16 with CRLF, as PowerShell writes it', (order) => {
-  const bytes = Buffer.from('\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {a: größe}\r\n', 'utf16le');
-  const encoded = (order === 'big' ? bytes.swap16() : bytes).toString('base64');
-  expect(run(`echo ${encoded} | base64 -d > a.yaml; kubectl create -f a.yaml --dry-run=client -o jsonpath={.data.a}`)).toBe('0 größe');
+test('a watch gets changes, ends with the API server, and closes when its program is killed', () => {
+  const watch = 'kubectl get secrets -w -o name & sleep 1';
+  expect(run(`${watch}; kubectl create secret generic a >/dev/null; sleep 1; kill $!; sleep 1`)).toBe('0 secret/a\n');
+  expect(cluster.inputs.at(-1)?.input.type).toBe('close');
+  const restart = '{ kubelab component kube-apiserver stop; wait $!; kubelab component kube-apiserver start; } >/dev/null; sleep 30';
+  expect(run(`${watch}; ${restart}`)).toBe('0 secret/a\n');
 });

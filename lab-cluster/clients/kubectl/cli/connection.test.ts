@@ -162,3 +162,22 @@ test.each([
 ])('completes "%s"', (words, offers) => {
   expect(run(`kubectl __complete ${words} | cut -f1 | xargs`).output).toBe(`${offers}\n`);
 });
+
+test.each([
+  [
+    'get -f https://a.example/b',
+    'unable to read URL "https://a.example/b": this kubectl has no internet access. Save the file in the workspace',
+  ],
+  [`patch --local -f a.json --type=json -p '{}'`, 'a JSON patch must be a list of operations'],
+  [`patch --local -f a.json --type=merge -p '[]'`, 'a merge patch must be a map of fields'],
+  ['label --local -f b.json a=b', `unable to decode "b.json": Object 'Kind' is missing in '{}'`],
+])('kubectl %s fails without a request', (words, problem) => {
+  const files = `echo '{"apiVersion":"v1","kind":"Pod"}' > a.json; echo '{}' > b.json`;
+  expect(run(`${files}; kubectl ${words}`)).toEqual({ output: `error: ${problem}\n`, requests: [] });
+});
+
+test.each(['little', 'big'])('reads a manifest in %s-endian UTF-16 with CRLF, as PowerShell writes it', (order) => {
+  const bytes = Buffer.from('\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {a: größe}\r\n', 'utf16le');
+  const encoded = (order === 'big' ? bytes.swap16() : bytes).toString('base64');
+  expect(run(`echo ${encoded} | base64 -d > a.yaml; kubectl create -f a.yaml --dry-run=client -o jsonpath={.data.a}`).output).toBe('größe');
+});

@@ -59,7 +59,7 @@ test('expose takes the selector and the port from the Deployment', () => {
 
 test('drain retries an eviction that a budget refuses, and succeeds without the budget', () => {
   output('kubectl rollout status deploy/web; sleep 40; kubectl create pdb web --selector=app=web --min-available=1; sleep 1');
-  const drain = 'kubectl drain $(kubectl get pods -l app=web -o jsonpath={..spec.nodeName}) --ignore-daemonsets';
+  const drain = 'kubectl drain $(kubectl get pods -l app=web -o jsonpath={..spec.nodeName}) --pod-selector=app=web';
   const refused = runner.run(`${drain} --timeout=7s`);
   expect(refused.exitCode).toBe(1);
   expect(refused.stderr.match(/will retry after 5s/g)).toHaveLength(2);

@@ -30,13 +30,13 @@ beforeAll(() => {
 
 test('logs chooses a container, and follows several at once', () => {
   expect(run('kubectl logs two --tail 1')).toBe('0 Defaulted container "a" out of: a, b\ntwo\n');
-  const followed = run('timeout 11 kubectl logs -l app=two --all-containers --prefix -f --tail 0');
+  const followed = run('timeout 10 kubectl logs -l app=two --all-containers --prefix -f --tail 0');
   expect(followed).toBe('124 [pod/two/b] tick\n[pod/two/b] tick\n');
 });
 
 test('exec passes standard input and the exit code', () => {
-  expect(run('seq 100000 | kubectl exec -i web -- sh -c "wc -l; exit 3"')).toBe('3 100000\ncommand terminated with exit code 3\n');
-  expect(run('kubectl exec svc/web -- yes | head -2')).toBe('0 y\ny\n');
+  expect(run('seq 100000 | kubectl exec -i web -c web -- sh -c "wc -l; exit 3"')).toBe('3 100000\ncommand terminated with exit code 3\n');
+  expect(run('kubectl exec svc/web -c web -- yes | head -2')).toBe('0 y\ny\n');
 });
 
 test('attach reaches the main process', () => {
@@ -44,7 +44,7 @@ test('attach reaches the main process', () => {
 });
 
 test('cp copies folders in both directions', () => {
-  expect(run('kubectl cp site web:/tmp && kubectl cp web:tmp/site back && cat back/a.txt back/in/b.txt')).toBe('0 ä\nb\n');
+  expect(run('kubectl cp -c web site web:/tmp && kubectl cp -c web web:tmp/site back && cat back/a.txt back/in/b.txt')).toBe('0 ä\nb\n');
 });
 
 test('port-forward listens in the background, until it is killed', () => {
@@ -106,4 +106,20 @@ test('wait sees an object appear and disappear', () => {
   expect(run(`${later('create')} kubectl wait --for=create cm/passing; ${later('delete')} kubectl wait --for=delete cm/passing`)).toBe(
     '0 configmap/passing condition met\nconfigmap/passing condition met\n',
   );
+});
+
+test('run prints the output of a container that ends at once', () => {
+  const script = 'kubectl run short --image=busybox --restart=Never --attach -q -- echo short';
+  expect(run(script)).toBe('0 short\n');
+});
+
+test('debug passes on why its container cannot start', () => {
+  expect(
+    run('timeout 20 kubectl debug reader --copy-to=typo --image=ngnix:nope -c tools --profile=general --attach 2>&1 | head -1'),
+  ).toMatch(/^0 Warning: container tools: .*ngnix/);
+});
+
+test('logs gives a last line without a line break its prefix, too', () => {
+  run("kubectl run open --image=busybox --restart=Never -- printf 'a\\nb'; sleep 20");
+  expect(run('kubectl logs open --prefix')).toBe('0 [pod/open/open] a\n[pod/open/open] b');
 });
