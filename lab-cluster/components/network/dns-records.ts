@@ -42,8 +42,10 @@ export function isOutsideName(asked: string): boolean {
   return name !== CLUSTER_DOMAIN && !name.endsWith(`.${CLUSTER_DOMAIN}`);
 }
 
-export function answerQuery(zone: WholeZone, { name: asked, type }: DnsQuery): DnsResponse {
+/** `aliases`: the names that led to this one. ExternalName Services can form a circle. */
+export function answerQuery(zone: WholeZone, { name: asked, type }: DnsQuery, aliases: readonly string[] = []): DnsResponse {
   const name = asked.toLowerCase().replace(/\.$/, '');
+  if (aliases.includes(name)) return found([]);
   if (name.endsWith('.in-addr.arpa')) return reverse(zone, name, type);
   if (isOutsideName(name)) return { code: 'SERVFAIL', records: [] };
   if (name === CLUSTER_DOMAIN || name === SERVICES || name === PODS) return found([]);
@@ -53,10 +55,10 @@ export function answerQuery(zone: WholeZone, { name: asked, type }: DnsQuery): D
     const located = serviceLocation(zone, name);
     return type === 'SRV' || located.code !== 'NOERROR' ? located : found([]);
   }
-  return hostName(zone, name, type);
+  return hostName(zone, name, type, aliases);
 }
 
-function hostName(zone: WholeZone, name: string, type: string): DnsResponse {
+function hostName(zone: WholeZone, name: string, type: string, aliases: readonly string[]): DnsResponse {
   const answer = answerName(zone, name);
   // The name of a Service stands for all of its ports.
   if (type === 'SRV' && answer.code === 'NOERROR') return serviceLocation(zone, name, `*.*.${name}`);
@@ -67,8 +69,8 @@ function hostName(zone: WholeZone, name: string, type: string): DnsResponse {
       return found(type === 'A' ? answer.addresses.map((address) => record(name, 'A', address)) : []);
     case 'CNAME': {
       const alias = record(name, 'CNAME', `${answer.target.replace(/\.$/, '')}.`);
-      if (type === 'CNAME' || answer.target === name) return found([alias]);
-      const target = answerQuery(zone, { name: answer.target, type });
+      if (type === 'CNAME') return found([alias]);
+      const target = answerQuery(zone, { name: answer.target, type }, [...aliases, name]);
       return { code: target.code === 'SERVFAIL' ? 'NOERROR' : target.code, records: [alias, ...target.records] };
     }
   }
