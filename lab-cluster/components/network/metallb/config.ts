@@ -165,7 +165,7 @@ export function checkOverlaps(pools: readonly Pool[]): void {
       const other = seen.find((one) => range[0] <= one.range[1] && one.range[0] <= range[1]);
       if (other !== undefined)
         throw new ConfigProblem(`CIDR in pool "${name}" overlaps with an already defined CIDR of pool "${other.name}"`);
+      seen.push({ name, range });
     }
-    for (const range of ranges) seen.push({ name, range });
   }
 }
