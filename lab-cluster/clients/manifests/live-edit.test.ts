@@ -45,7 +45,12 @@ test("keeping both changes sends only the user's own", () => {
 
 test('a replacement keeps the progress that controllers report, and the status only of a custom kind', () => {
   const annotations = { 'deployment.kubernetes.io/revision': '2', old: 'a' };
-  const live = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', resourceVersion: '7', annotations }, status: { a: 1 } };
+  const live = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'a', uid: 'u', creationTimestamp: '', resourceVersion: '7', annotations },
+    status: { a: 1 },
+  };
   const custom = { ...live, kind: 'Boat' };
   const metadata = { annotations: { 'deployment.kubernetes.io/revision': '2' }, resourceVersion: '7' };
   expect([replacementOf({ spec: 1 }, live), replacementOf({}, custom)]).toStrictEqual([
