@@ -21,7 +21,7 @@ function emptyServer() {
   const listeners: WatchListener[] = [];
   const answer = ({ method, path, body }: ApiRequest): object => {
     if (path === '/apis/harbor.example/v1') return { code: 200, body: { resources: BOATS } };
-    if (/\/v1$/.test(path)) return { code: 503 };
+    if (path.endsWith('/v1')) return { code: 503 };
     return method === 'GET' ? { code: 404 } : { code: 200, body: { ...(body as object), status: {} }, warnings: ['old'] };
   };
   const api: KubeApi = {
@@ -144,7 +144,7 @@ test('builds a kustomization from texts, and reads nothing from the internet', (
     'b.yaml': '{apiVersion: v1, kind: Pod, metadata: {name: b}}',
   };
   expect(kustomizeFiles(files, 'a')).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: a-b\n');
-  expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.example]' }, '')).toThrow(
+  expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.test]' }, '')).toThrow(
     'this kubectl has no internet access',
   );
 });

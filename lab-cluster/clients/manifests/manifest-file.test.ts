@@ -6,7 +6,7 @@ import { onTestFinished, expect, test } from 'vitest';
 import { readText, roleOfFile } from './manifest-file.node.ts';
 
 /** Returns the path of the first file. */
-function write(files: Readonly<Record<string, string | Buffer>>): string {
+function write(files: Readonly<Record<string, string | Uint8Array>>): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   mkdirSync(path.join(folder, 'templates'));
