@@ -23,6 +23,8 @@ const allowedHosts = [
   /^(127\.0\.0\.1|0\.0\.0\.0|localhost)$/,
   /(^|\.)example\.(com|org|net)$/,
   /(^|\.)(cluster\.local|invalid|test)$/,
+  // Links in the help and in the descriptions of fields that a stock kubectl has printed for the recordings.
+  /^(?:physics\.nist\.gov|tools\.ietf\.org|golang\.org)$/,
   // The API server inside a cluster, as Argo CD names it.
   /^kubernetes\.default\.svc$/,
   /^(?:(?:www\.)?google\.com|info\.cern\.ch|192\.0\.2\.\d+)$/,
