@@ -94,6 +94,10 @@ describe('apply', () => {
     const api = memoryApi(refuse);
     const outcomes = await applyManifests(api, new RestMapper(api), [configMap('bad'), configMap('good')], options);
     expect(lines(outcomes)).toEqual(['The ConfigMap "bad" is invalid: data: Invalid value', 'configmap/good created']);
+    expect(outcomes.map(({ ok, ref, status }) => [ok, ref?.name, status?.code])).toEqual([
+      [false, 'bad', 422],
+      [true, 'good', undefined],
+    ]);
   });
 
   test('applies the items of a List, and reports manifests without a kind or with an unknown kind', async () => {

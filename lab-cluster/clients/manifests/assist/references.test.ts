@@ -187,3 +187,17 @@ describe('a rename', () => {
     expect(renameLabel(text, 0, 'a')).toEqual({ problem: 'Only the key or value of a pod label can be renamed here.' });
   });
 });
+
+test.each(['‸', '# no‸te\n', `${pod('')}--‸-\n`])('there is no hover, definition or rename outside a document: %j', (source) => {
+  const [text, offset] = marked(source);
+  expect([helpAt(text, offset), definitionsAt(text, offset, around), renamableAt(text, offset)]).toEqual([null, [], undefined]);
+});
+
+test('finds the place below the first key of a list item, in a document that cannot be parsed', () => {
+  const text = pod('    - resources:\n        limits: {}\n        ‸\n  volumes: [\n');
+  expect(
+    offers(text)
+      .map((offer) => offer.split(' ')[0] ?? '')
+      .sort(),
+  ).toEqual(['claims', 'requests']);
+});
