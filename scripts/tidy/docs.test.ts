@@ -74,7 +74,7 @@ describe('the manual', () => {
   test('names only commands, settings and scripts that exist', () => {
     const { contributes, scripts } = JSON.parse(readSource('package.json').text) as Manifest;
     const text = pages.map((page) => page.text.replaceAll('\n', ' ')).join(' ');
-    const titles = contributes.commands.map(({ title }) => title);
+    const titles = contributes.commands.map(({ title }) => title.replace(/ \(.*\)$/, ''));
     const ids = [...contributes.commands.map(({ command }) => command), ...Object.keys(contributes.configuration.properties)];
     expect(matches(text, /\*\*Kubelab: ([^*]+)\*\*/g).filter((title) => !titles.includes(title))).toEqual([]);
     expect(matches(text, /`(kubelab\.[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
@@ -82,7 +82,10 @@ describe('the manual', () => {
   });
 
   test('names only flags of kubelab that its help lists', () => {
-    const help = ['usage', 'etcd-snapshot'].map((name) => readSource(`lab-cluster/command/${name}.ts`).text).join('');
+    const sources = files.filter((file) =>
+      /^lab-cluster\/(command\/(usage|etcd-snapshot)|features\/cluster-commands\/[\w-]+)\.ts$/.test(file),
+    );
+    const help = sources.map((file) => readSource(file).text).join('');
     const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx )?(kubelab [^`]*)`/g));
     expect(commands.filter((command) => !matches(command, / (--[\w-]+)/g).every((flag) => help.includes(flag)))).toEqual([]);
     expect(commands.length).toBeGreaterThan(50);
