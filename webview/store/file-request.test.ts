@@ -1,5 +1,5 @@
 // Tests in a real simulated cluster that the view shows the writes from one file as one request.
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { withFileMark } from '../../lab-cluster/api/shared/requests/file-mark.ts';
 import type { Cluster } from '../../lab-cluster/index.ts';
 import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
@@ -22,7 +22,7 @@ const names = (prefix: string, count: number): readonly string[] => Array.from({
 describe('a file with several objects', () => {
   let cluster: Cluster;
   let files = 0;
-  beforeAll(() => {
+  beforeEach(() => {
     cluster = bootedCluster();
   });
 
@@ -43,6 +43,7 @@ describe('a file with several objects', () => {
   });
 
   it('is one request, whose replay leads to a container even if the file causes more steps than the view takes', () => {
+    applyFile('web.yaml', [service('web'), deployment('web')]);
     applyFile('shop.yaml', [
       ...names('settings', 11).map(configMap),
       ...names('shop', 12).flatMap((name) => [service(name), deployment(name)]),
@@ -63,7 +64,8 @@ describe('a file with several objects', () => {
   });
 
   it('is a new request each time, and is named by its object if only one has changed', () => {
-    applyFile('mixed.yaml', [configMap('bad')], 8);
+    applyFile('mixed.yaml', [configMap('good'), configMap('Bad')]);
+    applyFile('mixed.yaml', [configMap('bad')], 2);
     expect(cluster.episodes(2).map(({ title }) => title)).toEqual(['apply ConfigMap bad', 'apply mixed.yaml']);
   });
 });

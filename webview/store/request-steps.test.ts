@@ -1,5 +1,5 @@
 // Tests the steps that matter with traces of real simulated clusters.
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Cluster, Input } from '../../lab-cluster/index.ts';
 import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
@@ -19,7 +19,7 @@ function change(path: string, body: unknown): Input {
 
 describe('the steps that matter', () => {
   let cluster: Cluster;
-  beforeAll(() => {
+  beforeEach(() => {
     cluster = bootedCluster();
   });
 
@@ -36,6 +36,11 @@ describe('the steps that matter', () => {
 
   const actors = (input: Input, untilSeconds?: number) =>
     mainSteps(traceOf(input, untilSeconds)).map(({ number, component }) => `${number} ${component.replace(/node-\d/, 'NODE')}`);
+
+  function runWeb(): void {
+    traceOf(create(deployments, deploymentManifest('web', 3)));
+    traceOf(create('/api/v1/namespaces/default/services', serviceManifest('web')));
+  }
 
   it('include a webhook after the component whose request it was asked about, also if the call fails', () => {
     const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
@@ -58,7 +63,6 @@ describe('the steps that matter', () => {
     ]);
     const refused = actors(create('/api/v1/namespaces/default/secrets', { metadata: { name: 'key' } }));
     expect(refused).toEqual(['1 kubectl', '2 webhook/secrets.example.com', '3 kube-apiserver']);
-    traceOf({ type: 'api', request: { method: 'DELETE', path: `${path}/checks` } });
   });
 
   it('of a new Deployment lead from the request to a running container', () => {
@@ -75,6 +79,7 @@ describe('the steps that matter', () => {
   });
 
   it('of a Service lead to the rules on the nodes', () => {
+    traceOf(create(deployments, deploymentManifest('web', 3)));
     expect(actors(create('/api/v1/namespaces/default/services', serviceManifest('web')))).toEqual([
       '1 kubectl',
       '2 endpointslice-controller',
@@ -92,6 +97,7 @@ describe('the steps that matter', () => {
   });
 
   it('of scaling up end with the new pod, not with the Service that sends traffic to it', () => {
+    runWeb();
     expect(actors(change(`${deployments}/web`, { spec: { replicas: 5 } }))).toEqual([
       '1 kubectl',
       '2 deployment-controller',
@@ -102,6 +108,7 @@ describe('the steps that matter', () => {
   });
 
   it('of scaling down end with the stopped container', () => {
+    runWeb();
     expect(actors(change(`${deployments}/web`, { spec: { replicas: 2 } }))).toEqual([
       '1 kubectl',
       '2 deployment-controller',
@@ -111,6 +118,7 @@ describe('the steps that matter', () => {
   });
 
   it('of deleting a pod lead to its replacement', () => {
+    runWeb();
     const pod = cluster.picture().pods.find(({ workload }) => workload.endsWith('/web'));
     const path = `/api/v1/namespaces/default/pods/${pod?.name}`;
     expect(actors({ type: 'api', request: { method: 'DELETE', path } })).toEqual([
@@ -122,6 +130,7 @@ describe('the steps that matter', () => {
   });
 
   it('of killing a kubelet include the pods that replace those of its node', () => {
+    runWeb();
     const node = cluster.picture().pods.find(({ workload }) => workload.endsWith('/web'))?.node ?? '';
     expect(actors({ type: 'kill', process: `kubelet/${node}` }, 400)).toEqual([
       '1 outside',

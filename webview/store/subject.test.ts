@@ -15,7 +15,15 @@ function apply(cluster: Cluster, body: unknown): void {
   cluster.apply({ type: 'api', request: { method: 'POST', path: deployments, body } });
 }
 
+function withUnknownImage(): Cluster {
+  const cluster = bootedCluster();
+  apply(cluster, deploymentManifest('typo', 1, 'ngnix:1.27'));
+  cluster.runToIdle(60_000_000);
+  return cluster;
+}
+
 describe('the answer', () => {
+  /** Tests only read this cluster. */
   let cluster: Cluster;
   beforeAll(() => {
     cluster = bootedCluster();
@@ -114,9 +122,7 @@ describe('the answer', () => {
   });
 
   it('describes an image that does not exist as a problem with facts', () => {
-    apply(cluster, deploymentManifest('typo', 1, 'ngnix:1.27'));
-    cluster.runToIdle(60_000_000);
-    const state = viewOf(cluster);
+    const state = viewOf(withUnknownImage());
     expect(answerOf(state)).toMatchObject({
       tone: 'bad',
       place: 'Problem 1 of 1',
@@ -146,9 +152,10 @@ describe('the answer', () => {
   });
 
   it('says why the last request was refused', () => {
-    apply(cluster, deploymentManifest('Web', 1));
-    cluster.runToIdle(60_000_000);
-    const answer = answerOf(viewOf(cluster));
+    const failing = withUnknownImage();
+    apply(failing, deploymentManifest('Web', 1));
+    failing.runToIdle(60_000_000);
+    const answer = answerOf(viewOf(failing));
     expect(answer.text).toMatch(/^\*\*API server\*\* refused \*\*Deployment Web\*\*: metadata\.name “Web” is invalid: a lowercase/);
     expect(answer.place).toBe('Problem 1 of 2');
   });
