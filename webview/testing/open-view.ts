@@ -68,7 +68,7 @@ export function withPicture(scene: Scene, part: Partial<ClusterPicture>): Scene 
   return { ...scene, live: { ...liveOf(scene), ...part }, pasts: [] };
 }
 
-export function liveOf({ live }: Scene): ClusterPicture {
+function liveOf({ live }: Scene): ClusterPicture {
   if (live === undefined) throw new Error('the scene has no picture');
   return live;
 }

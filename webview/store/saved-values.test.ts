@@ -1,0 +1,114 @@
+// Tests what the view takes from saved data of any shape, and what stays on screen when a trace or a cluster changes.
+import { expect, test } from 'vitest';
+import { origin, span } from '../dev/rows.ts';
+import { labState } from '../dev/scene.ts';
+import { episodeOf, rejected, scaling, scalingTrace, stateWith, walkOf } from '../testing/pictures.ts';
+import { type Action, reduce } from './reduce.ts';
+import { loadSaved, toSaved } from './saved-view.ts';
+import { answerOf } from './subject.ts';
+
+const goal = { at: 'past', timeUs: 5 };
+const now = { kind: 'cluster-now', problem: 0 } as const;
+const past = { kind: 'cluster-past', timeUs: 5 } as const;
+const step = { kind: 'step', number: 2, timeUs: 5, walk: undefined } as const;
+const place = { key: 'a', top: 3 };
+
+test.each<[unknown, object, number?]>([
+  [null, {}],
+  ['text', {}],
+  [{ goal: { at: 'live', timeUs: 5 } }, {}],
+  [{ goal: { at: 'past', timeUs: '5' } }, {}],
+  [{ goal, step: 0, detail: 'story', root: 1 }, { subject: past }],
+  [{ goal, step: '2', detail: 'story' }, { subject: past }],
+  [{ goal, step: 2, followed: false }, { subject: past }],
+  [
+    { goal, step: 2, followed: true, root: '1' },
+    { subject: step, detail: 'all' },
+  ],
+  [{ goal, step: 2, detail: 'story', root: 1 }, { subject: step, detail: 'story' }, 1],
+  [{ selection: { kind: 'object', object: 7, component: 'a' } }, {}],
+  [{ selection: { kind: 'component', component: 7, object: 'a' } }, {}],
+  [{ selection: { kind: 'component', component: 'a' } }, { subject: { kind: 'component', component: 'a', scene: now } }],
+  [{ goal, selection: { kind: 'object', object: 'a' } }, { subject: { kind: 'object', object: 'a', scene: past } }],
+  [{ textView: 1, telling: 'other' }, {}],
+  [{ textView: false, telling: 'plain' }, { textView: false }],
+  [
+    { telling: 'port', scroll: { inspector: place, text: place } },
+    { telling: 'port', scroll: { inspector: place, text: place } },
+  ],
+  [{ scroll: { inspector: place, text: { key: 'a' } } }, {}],
+  [{ scroll: { inspector: { top: 3 }, text: place } }, {}],
+])('from %j the view takes %j', (saved, part, root?: number) => {
+  expect(loadSaved(saved)).toStrictEqual({ part, ...(root !== undefined && { root }) });
+});
+
+test('the view saves its instant, its step, its request and its preferences', () => {
+  const { scroll } = stateWith();
+  const usual = { goal: { at: 'live' }, step: 0, detail: 'story', textView: false, telling: 'plain', scroll };
+  expect(toSaved(stateWith())).toStrictEqual(usual);
+  expect(toSaved(stateWith({}, { subject: step, trace: scalingTrace }))).toStrictEqual({ ...usual, step: 2, root: 1 });
+});
+
+const walk = walkOf(['client']);
+const packet = { kind: 'packet', walk } as const;
+const packetTrace = episodeOf('packet', [span(7, 0, 'packet', 'Client', 'send', '', 0, 1)], { root: 7 });
+const trace = (episode: typeof scaling): Action => ({ do: 'episode', episode });
+
+test.each<[string, readonly Action[], object]>([
+  ['a step stays within a shorter trace', [{ do: 'step', step: 5 }, trace(rejected('no'))], { kind: 'step', number: 2 }],
+  ['a step gives way to its instant if its trace has none', [{ do: 'step', step: 2, timeUs: 5 }, trace(episodeOf('', []))], past],
+  ['a step number is at least 1', [{ do: 'step', step: -3 }], { kind: 'step', number: 1 }],
+  ['a step number is at most the last one', [{ do: 'step', step: 9 }], { kind: 'step', number: 5 }],
+  ['there is no step without a trace', [{ do: 'rewound' }, { do: 'step', step: 1 }], now],
+  [
+    'a selection stays when the steps are numbered anew',
+    [
+      { do: 'step', step: 2 },
+      { do: 'select', selection: { kind: 'object', object: 'a' } },
+      { do: 'detail', detail: 'all' },
+    ],
+    { object: 'a', scene: { number: 4 } },
+  ],
+  ['a packet stays while the same trace grows', [{ do: 'scene', scene: packet }, trace(scaling)], packet],
+  ['a packet stays when its own trace arrives', [{ do: 'scene', scene: packet }, trace(packetTrace)], packet],
+  ['a packet ends with the next request', [{ do: 'scene', scene: packet }, trace({ ...scaling, root: 9 })], now],
+  ['the steps of another request have no packet', [{ do: 'scene', scene: packet }, { do: 'step', step: 1 }, { do: 'live' }], now],
+  [
+    'the steps of a packet lead back to it',
+    [{ do: 'scene', scene: packet }, trace(packetTrace), { do: 'step', step: 1 }, { do: 'live' }],
+    packet,
+  ],
+  [
+    'a newer packet replaces the shown one',
+    [
+      { do: 'scene', scene: packet },
+      { do: 'packetSeen', walk: { ...walk, span: 2 } },
+    ],
+    { walk: { span: 2 } },
+  ],
+  [
+    'the shown problem stays when the user returns to live',
+    [{ do: 'scene', scene: { ...now, problem: 2 } }, { do: 'live' }],
+    { problem: 2 },
+  ],
+  ['the past stays when another request arrives', [{ do: 'scene', scene: past }, trace({ ...scaling, root: 9 })], past],
+])('%s', (_name, actions, subject) => {
+  expect(actions.reduce(reduce, stateWith({}, { trace: scalingTrace })).subject).toMatchObject(subject);
+});
+
+test('the answer describes the instant on screen until the trace of a step or the live picture has arrived', () => {
+  const waiting = [stateWith({}, { subject: { ...step, timeUs: origin } }), stateWith({}, { cursor: { at: 'past', timeUs: origin } })];
+  expect(waiting.map((state) => answerOf(state).text)).toEqual(
+    Array(2).fill('This is the cluster as it was 6 s ago, at revision **421**.'),
+  );
+});
+
+test('a cluster that starts keeps the last picture, and without a cluster it is empty', () => {
+  const nodes = [labState({ phase: 'starting' }), null].map((state) => reduce(stateWith(), { do: 'lab', state }).picture.nodes.length);
+  expect(nodes).toEqual([2, 0]);
+});
+
+test('the same level of detail changes nothing, so that the view does not render again', () => {
+  const state = stateWith();
+  expect(reduce(state, { do: 'level', level: 'names' })).toBe(state);
+});
