@@ -94,6 +94,12 @@ describe('the picture with tiles', () => {
     expect(texts('.legend>span').at(-1)).toBe('1 terminating');
   });
 
+  test('paints ready pods in the colour of text in a high-contrast theme, and leaves nothing in the page', async () => {
+    document.body.dataset['vscodeThemeKind'] = 'vscode-high-contrast-light';
+    await show({ rows: full });
+    expect([browser.painted.at(-1), texts('body>i')]).toEqual(['fillRect 388 24 10.5 10.5 var(--fg)', []]);
+  });
+
   test('paints only the node whose pods have changed', async () => {
     const picture = the.pictureWith(full);
     await show({ picture });

@@ -255,6 +255,10 @@ test('tiles get the largest cells that fit, preferably in full rows', async () =
   await tell('tiles', { grids: sizes.flatMap(([width, height]) => clusters.map(([nodes, most]) => grid(width, height, nodes, most))) });
 });
 
+test('cells of exactly 4 px still fit, and one more pod needs a square grid', () => {
+  expect([224, 225].map((mostPods) => layoutTiles({ width: 250, height: 60, nodeCount: 1, mostPods }).across)).toEqual([16, 15]);
+});
+
 test('a point belongs to the label or a cell of a node, up to the edges of the node', () => {
   const geometry = layoutTiles({ width: 640, height: 400, nodeCount: 20, mostPods: 56 });
   const { columns, rows, nodeWidth, nodeHeight, gapX, gapY, cell, across, gridX } = geometry;
