@@ -19,10 +19,12 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
   readonly #columns: EditorColumns;
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly #registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
+  readonly #registration: vscode.Disposable;
 
   constructor(columns: EditorColumns) {
     this.#columns = columns;
+    // VS Code reads `onDidChange` at once, so that field must have its value.
+    this.#registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
   }
 
   readonly onDidChange = this.#changed.event;
