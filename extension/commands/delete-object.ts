@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
-import { objectPath } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { objectPath, qualified } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import { showError } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
@@ -32,7 +32,8 @@ export const deleteObject = defineCommand({
       void showError(refusal(response.body));
       return;
     }
-    app.log(`${resource.kind.toLowerCase()} "${ref.name}" deleted`);
+    const where = ref.namespace === undefined ? '' : ` from ${ref.namespace} namespace`;
+    app.log(`${qualified(resource.kind.toLowerCase(), resource)} "${ref.name}" deleted${where}`);
     vscode.window.setStatusBarMessage(`$(check) ${resource.kind} ${ref.name} deleted`, 5000);
     // Users delete to see how the cluster reacts.
     if (app.clusterView.isOpen) await app.clusterView.showNewestEpisode();

@@ -112,7 +112,7 @@ export async function componentTarget(app: App, argument: unknown, up: boolean):
 }
 
 function itemOf(component: ComponentRow): vscode.QuickPickItem {
-  const restarts = component.restarts === 0 ? '' : `, ${component.restarts} restarts`;
+  const restarts = component.restarts === 0 ? '' : `, ${countOf(component.restarts, 'restart')}`;
   return { label: component.name, description: `on ${component.host}${restarts}` };
 }
 
