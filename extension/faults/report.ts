@@ -5,10 +5,11 @@ import type { App } from '../app.ts';
 const scheme = 'kubelab-fault';
 const refreshMs = 2000;
 
-let registration: vscode.Disposable | undefined;
+const registered = new WeakSet<App>();
 
 export async function showReport(app: App, id: number): Promise<void> {
-  registration ??= register(app);
+  if (!registered.has(app)) app.extension.subscriptions.push(register(app));
+  registered.add(app);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.from({ scheme, path: `/Fault ${id}.md`, query: String(id) }));
   await vscode.window.showTextDocument(document, { preview: true, viewColumn: await app.columns.forFiles() });
 }

@@ -1,0 +1,93 @@
+// Answers the requests about manifests, with the rules of the API server. It runs in a worker thread.
+import { fileURLToPath } from 'node:url';
+import { checkManifest, simplificationOf } from '../../lab-cluster/index.ts';
+import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
+import { apiVersionOf, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { textOf } from '../lab/errors.ts';
+import { completionsAt } from '../../lab-cluster/clients/manifests/assist/completion.ts';
+import { definitionsAt, rangeOfField } from '../../lab-cluster/clients/manifests/assist/definition.ts';
+import { fieldOfLine, lineOfField } from '../../lab-cluster/clients/manifests/assist/field-of-line.ts';
+import { helpAt } from '../../lab-cluster/clients/manifests/assist/hover.ts';
+import { renamableAt, renameLabel } from '../../lab-cluster/clients/manifests/assist/rename-label.ts';
+import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
+import { Definitions } from '../../lab-cluster/clients/manifests/definitions.ts';
+import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts';
+import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
+import { roleOfFile } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
+import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
+import { OpenManifests } from './open-manifests.ts';
+import { ReadingSlices } from './reading-slices.ts';
+import { refusedProblems } from './refused-problems.ts';
+import { WorkspaceObjects } from './workspace-objects.ts';
+
+type Handlers = {
+  readonly [M in ManifestMethod]: (
+    params: ManifestMethods[M]['params'],
+  ) => ManifestMethods[M]['result'] | Promise<ManifestMethods[M]['result']>;
+};
+
+export interface ManifestRequest {
+  readonly id: number;
+  readonly method: ManifestMethod;
+  readonly params: unknown;
+}
+
+/** Returns the function that takes a request. It passes the result or the error to `post`. */
+export function createManifestServer(post: (answer: object) => void): (request: ManifestRequest) => Promise<void> {
+  const handlers = createHandlers();
+  return async ({ id, method, params }) => {
+    try {
+      post({ id, result: await (handlers[method] as (params: unknown) => unknown)(params) });
+    } catch (error) {
+      post({ id, error: textOf(error) });
+    }
+  };
+}
+
+function createHandlers(): Handlers {
+  const customDefinitions = new Definitions();
+  const reader = new ManifestReader(checkManifest, customDefinitions);
+  const workspace = new WorkspaceObjects(reader);
+  const open = new ReadingSlices(new OpenManifests(reader, roleOfUri));
+  return {
+    read: async ({ file, text }) => JSON.stringify(await open.read(file, text)),
+    cancel: ({ file }) => {
+      open.cancel(file);
+      return null;
+    },
+    forget: ({ file }) => {
+      open.forget(file);
+      return null;
+    },
+    objects: ({ text, source }) => readObjects(text, source),
+    refused: ({ text, status }) => refusedProblems(text, status),
+    kindNotes: () =>
+      Object.fromEntries(
+        storedResources.flatMap((resource) => {
+          const note = simplificationOf(apiVersionOf(resource), resource.kind);
+          return note === undefined ? [] : [[resource.kind, note] as const];
+        }),
+      ),
+    render: ({ object }) => reader.render(object),
+    help: (at) => workspace.answer(at, ({ catalogFor }) => helpAt(at.text, at.offset, catalogFor)),
+    complete: (at) => workspace.answer(at, (around) => completionsAt(at.text, at.offset, around)),
+    definitions: (at) => workspace.answer(at, (around) => definitionsAt(at.text, at.offset, around)),
+    locate: ({ text, path }) => rangeOfField(text, path),
+    fieldOfLine: ({ text, line, namespace }) => fieldOfLine(text, line, namespace),
+    lineOfField: ({ text, field }) => lineOfField(text, field),
+    renamable: ({ text, offset }) => renamableAt(text, offset) ?? null,
+    rename: ({ text, offset, name }) => renameLabel(text, offset, name),
+    index: ({ files }) => ({
+      count: workspace.update(files),
+      hasNewDefinitions: files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true),
+    }),
+    clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),
+  };
+}
+
+/** The files around a manifest say whether it is a template or a patch. The worker can read them only on this computer. */
+function roleOfUri(uri: string): FileRole {
+  // The rules for new objects do not all apply to stored ones. So only single values are checked, as in a patch.
+  if (uri.startsWith(`${liveScheme}:`)) return 'patch';
+  return uri.startsWith('file:') ? roleOfFile(fileURLToPath(uri)) : 'manifest';
+}
