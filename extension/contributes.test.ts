@@ -1,8 +1,9 @@
 // Tests that package.json matches the registries, and that everything it refers to exists.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { contribution } from './contributes.ts';
 import { lessonsViewId } from './views/registry.ts';
 
 interface Contributes {
@@ -14,21 +15,19 @@ interface Contributes {
   }[];
 }
 
-/** The script has no types. */
-const script = new URL('../scripts/contributes.mjs', import.meta.url).href;
-const { committedContribution, generatedContribution } = (await import(script)) as {
-  committedContribution(): Promise<unknown>;
-  generatedContribution(): Promise<unknown>;
-};
-
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
-const committed = (await committedContribution()) as { readonly contributes: Contributes };
-const { contributes } = committed;
+const { activationEvents, capabilities, contributes } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
+  readonly activationEvents: unknown;
+  readonly capabilities: unknown;
+  readonly contributes: Contributes;
+};
 const ids = contributes.commands.map((command) => command.command);
 
 describe('package.json', () => {
-  test('equals what the registries generate', async () => {
-    expect(committed).toEqual(await generatedContribution());
+  test('equals what the registries generate', () => {
+    expect(JSON.stringify({ activationEvents, capabilities, contributes }, undefined, 1)).toBe(
+      JSON.stringify(contribution(), undefined, 1),
+    );
     expect(ids.length).toBeGreaterThan(20);
   });
 

@@ -39,6 +39,8 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
     platform: 'node',
     target: 'node20',
     packages: 'external',
+    // Only VS Code itself has this module.
+    alias: { vscode: './extension/test/stand-in/vscode.ts' },
     sourcemap: 'linked',
     sourcesContent: false,
     logLevel: 'warning',

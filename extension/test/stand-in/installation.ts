@@ -1,0 +1,77 @@
+// The temporary folders of a test: the installed extension, its storage and the workspace.
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { homedir, tmpdir } from 'node:os';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { Course } from '../../lessons/course.ts';
+import { Uri } from './values.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface Contents {
+  /** The files of the workspace. */
+  readonly files?: Texts;
+  /** The files of the course, such as `lessons/pods/lesson.yaml`. */
+  readonly course?: Texts;
+  /** Copies the samples of the repository. */
+  readonly hasSamples?: boolean;
+}
+
+export class Installation {
+  readonly root = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'kubelab-window-')));
+  readonly #courseBundle = this.path('extension/dist/extension/course.cjs');
+
+  constructor({ files = {}, course = {}, hasSamples = false }: Contents) {
+    mkdirSync(this.path('shop'));
+    this.#write('shop', files);
+    this.#write('extension/walkthroughs', course);
+    const pages = { 'webview/main.js': 'clusterView()', 'webview/lesson.js': 'lessonPage()' };
+    this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });
+    const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');
+    if (hasSamples) cpSync(samples, this.path('extension/walkthroughs/samples'), { recursive: true });
+    // The bundle of the course gets the code that the test has loaded.
+    Object.assign(createRequire(this.#courseBundle)(this.#courseBundle) as object, { Course });
+  }
+
+  path(name: string): string {
+    return path.join(this.root, name);
+  }
+
+  /** Makes the paths in a text the same on every computer. */
+  withoutPaths(text: string): string {
+    const uri = Uri.file(this.root);
+    const forms = [String(uri), uri.toString(true), JSON.stringify(uri.fsPath).slice(1, -1), uri.path, uri.fsPath, this.root];
+    const home = Uri.file(homedir()).fsPath + path.sep;
+    return forms
+      .reduce((rest, form) => rest.replaceAll(form, '~'), text)
+      .replace(/~[^\s"]*/g, (found) => found.replace(/\\+/g, '/'))
+      .replaceAll(`· ${home}`, '· HOME/');
+  }
+
+  remove(): void {
+    delete createRequire(this.#courseBundle).cache[this.#courseBundle];
+    rmSync(this.root, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #write(folder: string, files: Texts): void {
+    for (const [name, text] of Object.entries(files)) {
+      const file = this.path(`${folder}/${name}`);
+      mkdirSync(path.dirname(file), { recursive: true });
+      writeFileSync(file, text);
+    }
+  }
+}
+
+function indexOf(course: Texts): readonly object[] {
+  return ['lessons/', 'drills/'].flatMap((part) =>
+    Object.entries(course)
+      .filter(([name]) => name.startsWith(part) && name.endsWith('/lesson.yaml'))
+      .map(([name, text], index) => {
+        const { tasks, ...head } = parse(text) as { readonly tasks: readonly { readonly title: string }[] };
+        const id = path.posix.dirname(name);
+        const place = { id, folder: `walkthroughs/${id}`, number: index + 1 };
+        return { kind: 'lesson', chapter: '', summary: '', exams: [], ...head, ...place, taskTitles: tasks.map(({ title }) => title) };
+      }),
+  );
+}

@@ -1,0 +1,87 @@
+// Diagnostics, and the providers of language features. Like VS Code, it asks for CodeLenses shortly after a change, and keeps them.
+import type * as api from 'vscode';
+import type { Documents } from './documents.ts';
+import type { Screen } from './screen.ts';
+import type { Tabs } from './tabs.ts';
+import type { TextDocument } from './text-document.ts';
+import { Disposable, type Uri } from './values.ts';
+
+const LENS_DELAY_MS = 250;
+
+type Feature =
+  | 'provideCodeLenses'
+  | 'provideCodeActions'
+  | 'provideHover'
+  | 'provideCompletionItems'
+  | 'provideDefinition'
+  | 'prepareRename'
+  | 'provideRenameEdits';
+type Provider = Partial<Record<Feature, (document: TextDocument, ...args: unknown[]) => unknown>> &
+  Pick<api.CodeLensProvider, 'onDidChangeCodeLenses'>;
+type Selector = readonly api.DocumentFilter[];
+
+export class Languages {
+  /** What the editors show. */
+  readonly lenses = new WeakMap<TextDocument, readonly api.CodeLens[]>();
+  readonly #collections = new Set<Map<string, readonly api.Diagnostic[]>>();
+  readonly #providers = new Map<Provider, Selector>();
+  readonly #screen: Screen;
+  readonly #documents: Documents;
+  readonly #tabs: Tabs;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(screen: Screen, documents: Documents, tabs: Tabs) {
+    this.#screen = screen;
+    this.#documents = documents;
+    this.#tabs = tabs;
+    documents.changed.event(() => this.#askForLenses());
+    tabs.changes.event(() => this.#askForLenses());
+  }
+
+  /** Undefined if no provider serves the document. */
+  async ask<Result>(feature: Feature, document: TextDocument, ...args: unknown[]): Promise<Result | undefined> {
+    const [provider] = [...this.#providers].find(([each, selector]) => feature in each && this.api.match(selector, document) > 0) ?? [];
+    return (await provider?.[feature]?.(document, ...args)) as Result | undefined;
+  }
+
+  readonly #register = (selector: Selector, provider: Provider): Disposable => {
+    this.#providers.set(provider, selector);
+    provider.onDidChangeCodeLenses?.(() => this.#askForLenses());
+    return this.#screen.track('language provider', () => this.#providers.delete(provider));
+  };
+
+  readonly api = {
+    registerCodeLensProvider: this.#register,
+    registerCodeActionsProvider: this.#register,
+    registerHoverProvider: this.#register,
+    registerCompletionItemProvider: this.#register,
+    registerDefinitionProvider: this.#register,
+    registerRenameProvider: this.#register,
+    match: (selector: Selector, { languageId, uri }: TextDocument): number =>
+      selector.some(({ language = languageId, scheme = uri.scheme }) => language === languageId && scheme === uri.scheme) ? 10 : 0,
+    setTextDocumentLanguage: (document: TextDocument, languageId: string): Promise<TextDocument> => {
+      this.#screen.show(`the language becomes ${languageId}`);
+      this.#documents.closed.fire(document);
+      this.#documents.opened.fire(Object.assign(document, { languageId }));
+      return Promise.resolve(document);
+    },
+    getDiagnostics: (uri: Uri): readonly api.Diagnostic[] => [...this.#collections].flatMap((each) => each.get(String(uri)) ?? []),
+    createDiagnosticCollection: (name: string) => {
+      const collection = new Map<string, readonly api.Diagnostic[]>();
+      this.#collections.add(collection);
+      return Object.assign(Disposable.from(this.#screen.track(`diagnostics ${name}`, () => this.#collections.delete(collection))), {
+        set: (uri: Uri, diagnostics: readonly api.Diagnostic[]) => collection.set(String(uri), diagnostics),
+        delete: (uri: Uri) => collection.delete(String(uri)),
+        clear: () => collection.clear(),
+      });
+    },
+  };
+
+  #askForLenses(): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      for (const { document } of this.#tabs.visibleEditors)
+        void this.ask<api.CodeLens[]>('provideCodeLenses', document).then((lenses = []) => this.lenses.set(document, lenses));
+    }, LENS_DELAY_MS);
+  }
+}

@@ -1,0 +1,56 @@
+// Defines tests that drive the extension as a user, and compare the whole transcript with a file in testdata/.
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { startClock, stopClock } from './clock.ts';
+import { Installation } from './installation.ts';
+import { replaceWorkers } from './threads.ts';
+import { User, type WindowOptions } from './user.ts';
+
+/** `file` is the name of the transcript, without its extension. */
+type Scenario = (file: string, name: string, options: WindowOptions, act: (user: User) => Promise<void>) => void;
+
+/** `folder` has the folder testdata/. `npm run unit -- PATH -u` writes the transcripts anew. */
+export function scenariosIn(folder: string): Scenario {
+  return (file, name, options, act) =>
+    test(name, async () => {
+      const transcript = await withUser(options, async (user) => {
+        await act(user);
+        return user.transcript;
+      });
+      await expect(withoutChance(transcript)).toMatchFileSnapshot(path.join(folder, 'testdata', `${file}.txt`));
+    });
+}
+
+/** Opens a window for `act`, and removes all traces afterwards. */
+export async function withUser<T>(options: WindowOptions, act: (user: User) => Promise<T>): Promise<T> {
+  const user = new User(new Installation(options), options);
+  const restoreWorkers = replaceWorkers(user.threads);
+  startClock();
+  try {
+    await user.openWindow();
+    user.window.screen.lines.length = 0;
+    if (options.hasCluster !== false) await user.quietly(() => user.runs('start'));
+    const result = await act(user).catch(async (error: unknown) => {
+      await user.closeWindow().catch(() => undefined);
+      throw new Error(`The test failed after:\n${user.transcript.slice(-1500)}`, { cause: error });
+    });
+    await user.closeWindow();
+    return result;
+  } finally {
+    for (const thread of user.threads) void thread.terminate();
+    stopClock();
+    restoreWorkers();
+    user.installation.remove();
+  }
+}
+
+/** Replaces what the computer chooses: free ports, the process ID, the names of temporary folders, and facts of compressed files. */
+function withoutChance(text: string): string {
+  return text
+    .replace(/(127\.0\.0\.1|localhost|kubectl |here ):\d{4,5}\b/g, '$1:PORT')
+    .replace(/\bport \d+ on /g, 'port PORT on ')
+    .replace(/\(\d+ KiB\)/g, '(SIZE)')
+    .replace(/hash [\da-f]{16}/g, 'hash HASH')
+    .replaceAll(`serve-${process.pid}`, 'serve-PID')
+    .replace(/\/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g, '/UUID');
+}
