@@ -57,6 +57,7 @@ scenario('new-lesson', 'lessons of the workspace are listed, and their mistakes 
 const brush = `title: Brush
 summary: Create a ConfigMap.
 minutes: 2
+cluster: { workers: 1 }
 tasks:
   - title: Create it
     text: Use kubectl.

@@ -9,6 +9,7 @@ export const paintLesson = `title: Paint
 chapter: Basics
 summary: Change a ConfigMap.
 minutes: 3
+cluster: { workers: 1 }
 start: kubectl apply -f paint.yaml
 tasks:
   - title: Make it blue
@@ -41,6 +42,7 @@ export const smallCourse = {
 chapter: Tools
 summary: Create a ConfigMap.
 minutes: 2
+cluster: { workers: 1 }
 tasks:
   - title: Create it
     text: Use kubectl.
@@ -57,6 +59,7 @@ chapter: Trouble
 exams: [CKA]
 summary: The paint is wrong.
 minutes: 1
+cluster: { workers: 1 }
 start: kubectl create configmap paint --from-literal=colour=red
 tasks:
   - title: Repair it
