@@ -78,3 +78,17 @@ test('objects with missing and wrong fields, and the loss of all objects, stop n
   cluster.runUntil(cluster.nowUs + 120_000_000);
   expect(cluster.picture().pods).toEqual([]);
 });
+
+test.each([
+  [undefined, 'Pending'],
+  [{}, 'Pending'],
+  [{ phase: 'Running' }, 'Running'],
+])('a pod that a client puts with the status %j is %s, and gets a uid and a time', (status, phase) => {
+  const spec = { containers: [{ name: 'c', image: 'nginx' }] };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', namespace: 'default' }, spec, status };
+  const identity = { rng: { uuid: () => 'u' }, clock: { timestamp: '2026-01-01T00:00:00Z' } };
+  expect(storedValue('/registry/pods/default/a', JSON.stringify(pod), identity)).toMatchObject({
+    metadata: { uid: 'u', creationTimestamp: identity.clock.timestamp },
+    status: { phase },
+  });
+});

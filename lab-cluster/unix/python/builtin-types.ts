@@ -34,7 +34,7 @@ function toInt(call: Call): Value {
 }
 
 function toFloat(call: Call): Value {
-  const value = call.given[0] ?? 0;
+  const [value = 0] = call.given;
   if (typeof value === 'bigint' || typeof value === 'boolean' || typeof value === 'number') return Number(value);
   if (typeof value !== 'string') {
     return (

@@ -146,6 +146,7 @@ const leave = ({ given }: Call): never => {
 const functions: Functions = {
   abs(call) {
     const value = first(call);
+    if (typeof value === 'boolean') return BigInt(value);
     return typeof value === 'bigint'
       ? value < 0n
         ? -value
