@@ -339,6 +339,19 @@ describe('reads', () => {
     expect(group.member(3)).toMatchObject({ reads: [7], values: ['a'] });
   });
 
+  test('wait until a new leader has committed an entry of its term', () => {
+    const group = new Group(3);
+    group.drops = ({ type }) => type === 'appendReply';
+    group.node(1).transferLeadership(2);
+    group.settle();
+    group.node(2).read(7);
+    group.tick(2);
+    expect([group.node(2).role, group.member(2).reads]).toEqual(['leader', []]);
+    group.heal();
+    group.tick(3);
+    expect(group.member(2).reads).toEqual([7]);
+  });
+
   test('under a lease are safe from a follower that restarts, because it waits before it votes', () => {
     const node = followerWithEntries({ readMode: 'lease', random: (limit) => limit - 1 });
     const request = { type: 'vote', from: 3, to: 2, term: 5, lastIndex: 9, lastTerm: 4, forced: false } as const;
