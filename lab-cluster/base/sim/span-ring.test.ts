@@ -1,0 +1,80 @@
+// Tests how the trace finds spans by time and number, and that spans which share their texts stay distinct.
+import { expect, test } from 'vitest';
+import { hashText, Lane } from './lane.ts';
+import type { SpanEnd } from './sim.ts';
+import { TraceStore } from './trace-store.ts';
+
+const lane = (): Lane => new Lane('component', 'host');
+const start = (trace: TraceStore, atUs: number, background = false, of = lane()) =>
+  trace.start(atUs, of, 'sync', { span: 0, background }, { verb: 'do' });
+const ids = (spans: Iterable<{ readonly id: number }>): readonly number[] => Array.from(spans, ({ id }) => id);
+
+test('foreground spans have even numbers, background spans odd ones, and a range of time includes both ends', () => {
+  const trace = new TraceStore(1, 1);
+  for (const atUs of [1, 2, 2, 3, 4]) for (const background of [false, true]) start(trace, atUs, background);
+  expect([ids(trace.between(2, 3, false)), ids(trace.between(4, 9, true))]).toEqual([[4, 6, 8], [11]]);
+  expect([ids(trace.newestFirst()), ids(trace.newestFirst(true))]).toEqual([
+    [10, 8, 6, 4, 2],
+    [11, 9, 7, 5, 3],
+  ]);
+  expect([trace.count, trace.oldest, trace.nextForeground, trace.get(3)?.endUs]).toEqual([10, 2, 12, -1]);
+  expect([0, 1, 12].map((id) => trace.get(id))).toEqual([undefined, undefined, undefined]);
+});
+
+test('spans of one activity keep ends that differ in a single field', () => {
+  const trace = new TraceStore(1, 1);
+  const shared = lane();
+  const base = { wrote: 'w', revision: 1 };
+  const changes = [{ revision: 2 }, { wrote: 'x' }, { saw: 's' }, { decided: 'd' }, { did: 'd' }, { code: 3 }, { detail: 1 }];
+  const ends: readonly SpanEnd[] = [
+    ...changes.flatMap((change) => [base, { ...base, ...change }]),
+    { wrote: 'w' },
+    {},
+    { code: 0, revision: 5 },
+    ...changes.slice(1, 5),
+    { detail: 1 },
+  ];
+  const spans = ends.map((end) => {
+    const span = start(trace, 0, false, shared);
+    trace.end(1, span, end);
+    return span;
+  });
+  expect(spans.map(({ span }) => trace.get(span)?.end)).toEqual(ends);
+});
+
+test('ending a span twice is a bug, unless the trace has dropped it', () => {
+  const trace = new TraceStore(1, 1);
+  const span = start(trace, 0);
+  trace.end(0, span, {});
+  expect(() => trace.end(0, span, {})).toThrow('span 2 ended twice');
+  for (let count = 0; count < 4096; count++) start(trace, 1);
+  trace.end(2, span, {});
+  expect([trace.oldest, trace.get(2), trace.get(4)?.id, trace.get(8194)?.endUs]).toEqual([4, undefined, 4, -1]);
+});
+
+test('the hash depends on each fact of a span', () => {
+  const usual = { atUs: 1, component: 'c', verb: 'v', object: 'o', cause: 0, endUs: 2, code: 0, revision: 0 };
+  const changes = [
+    {},
+    { atUs: 2 },
+    { atUs: 2 ** 32 + 1 },
+    { component: 'd' },
+    { verb: 'w' },
+    { object: 'p' },
+    { cause: 2 },
+    { endUs: 3 },
+    { code: 1 },
+    { revision: 1 },
+  ];
+  const hashes = changes.map((change) => {
+    const { atUs, component, verb, object, cause, endUs, code, revision } = { ...usual, ...change };
+    const trace = new TraceStore(1, 1);
+    trace.end(endUs, trace.start(atUs, new Lane(component, ''), 'sync', { span: cause, background: false }, { verb, object }), {
+      code,
+      revision,
+    });
+    return trace.hash;
+  });
+  expect(new Set(hashes).size).toBe(changes.length);
+  expect(hashText('foobar') >>> 0).toBe(0xbf9cf968);
+});
