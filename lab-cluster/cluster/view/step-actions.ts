@@ -122,6 +122,8 @@ function serverAction(root: SpanRow, span: SpanRow, { commit, truncated }: Outco
   const title = objectTitle(span.object, catalog);
   if (root.verb === 'dry-run') return `checked ${title} and stored nothing, because this was a dry run`;
   if (commit !== undefined) {
+    // etcd has not confirmed the write yet.
+    if (commit.endUs < 0) return '';
     if (!span.verb.startsWith('delete')) return `stored ${title}`;
     return commit.verb === 'delete' ? `deleted ${title}` : `marked ${title} for deletion`;
   }

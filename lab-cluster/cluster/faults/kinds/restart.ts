@@ -16,7 +16,7 @@ export const restart = defineFault({
     return {
       title: `${name} is restarted`,
       badge: 'restarting',
-      repair: `Wait until the kubelet restarts ${name}`,
+      repair: process.isSupervised ? `Wait until the kubelet restarts ${name}` : `Wait until ${name} has started again`,
       action: ['restart', name],
       processes: [name],
       forecast: () => [

@@ -13,7 +13,10 @@ export function creationFailure(
   const reported = message ?? newestEvent(source, owner, ['FailedCreate'])?.message;
   if (reported === undefined) return undefined;
   const refusal = reported.replace(/^Error creating(?: job)?: /, '').replace(/^[\w.]+ "[^"]*" is forbidden: /, '');
-  return { because: `the API server refuses its pods: ${refusal}`, next: adviceFor(refusal, owner) };
+  return {
+    because: `the API server refuses its ${owner.kind === 'CronJob' ? 'Jobs' : 'pods'}: ${refusal}`,
+    next: adviceFor(refusal, owner),
+  };
 }
 
 /** These messages have no reason codes: each admission plugin writes its own text. */

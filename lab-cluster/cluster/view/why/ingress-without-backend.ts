@@ -52,10 +52,14 @@ function backendFinding({ service }: IngressBackend, services: readonly Service[
 
 function withoutController({ status, spec }: Ingress, classes: readonly string[]): Finding | undefined {
   if ((status.loadBalancer.ingress ?? []).length > 0) return undefined;
+  if (spec.ingressClassName !== undefined)
+    return {
+      state: STATE,
+      because: 'no ingress controller has taken it yet',
+      next: 'Check that the pod of the controller runs, and read its log',
+    };
   const because =
-    classes.length === 0
-      ? 'no ingress controller is installed'
-      : `no ingress controller has taken it${spec.ingressClassName === undefined ? ', because it names no class' : ' yet'}`;
+    classes.length === 0 ? 'no ingress controller is installed' : 'no ingress controller has taken it, because it names no class';
   const next =
     classes.length === 0 ? 'Install an ingress controller, for example ingress-nginx' : `Set spec.ingressClassName to ${listed(classes)}`;
   return { state: STATE, because, next };

@@ -42,7 +42,8 @@ function openGate(pod: Pod): Finding {
   };
 }
 
-function probeFinding(pod: Pod, { name, started }: ContainerStatus, source: WhySource): Finding {
+function probeFinding(pod: Pod, { name, started, state }: ContainerStatus, source: WhySource): Finding {
+  if (state?.terminated !== undefined) return { state: STATE, because: `container ${name} has ended, and is not restarted` };
   const container = pod.spec.containers.find((each) => each.name === name);
   const probe = started === false ? container?.startupProbe : container?.readinessProbe;
   const word = started === false ? 'startup' : 'readiness';

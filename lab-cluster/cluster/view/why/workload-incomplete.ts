@@ -97,7 +97,7 @@ function pausedRollout(workload: Workload): Finding | undefined {
 function waitingText(workload: Workload): string {
   const { updated, total, toUpdate, wanted } = workloadCounts(workload);
   if (total > wanted) return `${counted(total - wanted, 'old pod')} must end first`;
-  return updated < toUpdate ? 'its controller replaces the pods step by step' : 'its controller is creating the pods';
+  return updated < Math.min(total, toUpdate) ? 'its controller replaces the pods step by step' : 'its controller is creating the pods';
 }
 
 /** A workload with all its pods may still not follow its load. */
