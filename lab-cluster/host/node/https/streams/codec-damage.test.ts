@@ -1,69 +1,11 @@
 // Tests the codecs with written-out frames of a client, whole, in pieces and damaged. Damage must close the connection, not throw.
-import { constants, deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Rng } from '../../../../base/sim/sim.ts';
 import { createRng } from '../../../../base/sim/rng.ts';
-import type { ByteLink, LinkHandlers } from './byte-link.ts';
+import { control, data, masked, MemoryLink, newStream, number } from '../../../../testing/fixtures/client-frames.ts';
 import { SpdyConnection } from './spdy-connection.ts';
-import { DICTIONARY } from './spdy-headers.ts';
-import { frameHead, OPCODES } from './websocket-frames.ts';
+import { OPCODES } from './websocket-frames.ts';
 import { WebSocketConnection } from './websocket.ts';
-
-/** A connection in memory. `receive` is what arrives from the client. */
-class MemoryLink implements ByteLink {
-  readonly written: Buffer[] = [];
-  isEnded = false;
-  #handlers: LinkHandlers | undefined;
-
-  write(bytes: Buffer, written?: () => void): void {
-    this.written.push(bytes);
-    written?.();
-  }
-  pause(): void {}
-  resume(): void {}
-  end(): void {
-    this.isEnded = true;
-  }
-  destroy(): void {
-    this.isEnded = true;
-  }
-  start(handlers: LinkHandlers): void {
-    this.#handlers = handlers;
-  }
-  receive(bytes: Buffer): void {
-    this.#handlers?.data(Buffer.from(bytes));
-  }
-}
-
-/** A frame as a client sends it, with a mask. */
-function masked(opcode: number, text: string, isFinal = true): Buffer {
-  const mask = Buffer.from([1, 2, 3, 4]);
-  const data = Buffer.from(text);
-  const head = frameHead(opcode, data.length);
-  head[0] = (isFinal ? 0x80 : 0) | opcode;
-  head[1] = (head[1] ?? 0) | 0x80;
-  return Buffer.concat([head, mask, data.map((byte, at) => byte ^ (mask[at & 3] ?? 0))]);
-}
-
-function number(value: number, bytes = 4): Buffer {
-  const buffer = Buffer.alloc(bytes);
-  buffer.writeUIntBE(value, 0, bytes);
-  return buffer;
-}
-
-function control(type: number, content: Buffer): Buffer {
-  return Buffer.concat([Buffer.from([0x80, 3, 0, type, 0]), number(content.length, 3), content]);
-}
-
-function newStream(id: number, streamType: string): Buffer {
-  const words = ['streamtype', streamType].map((word) => Buffer.concat([number(word.length), Buffer.from(word)]));
-  const plain = Buffer.concat([number(1), ...words]);
-  const block = deflateSync(plain, { dictionary: DICTIONARY, finishFlush: constants.Z_SYNC_FLUSH });
-  return control(1, Buffer.concat([number(id), number(0), Buffer.from([0, 0]), block]));
-}
-
-const data = (id: number, text: string, isLast = false): Buffer =>
-  Buffer.concat([number(id), Buffer.from([isLast ? 1 : 0]), number(text.length, 3), Buffer.from(text)]);
 
 const ping = control(6, number(1));
 
@@ -91,7 +33,7 @@ const codecs: Readonly<Record<string, Codec>> = {
   },
   SPDY: {
     frames: [
-      newStream(1, 'data'),
+      newStream(1, { streamtype: 'data' }),
       ping,
       data(1, 'some'),
       data(1, ' bytes', true),

@@ -1,0 +1,20 @@
+// Tests each flag of the command at both sides of its limits. The cases are in testdata/.
+import path from 'node:path';
+import { test } from 'vitest';
+import { expectCaseFile } from '../testing/fixtures/case-file.ts';
+import { parseArguments } from './arguments.ts';
+
+function fieldsOf(words: readonly string[]): readonly string[] {
+  return Object.entries(parseArguments(words)).flatMap(([name, value]) =>
+    value === undefined ? [] : [`${name}=${JSON.stringify(value)}`],
+  );
+}
+
+test('a command line gives its values, or names its mistake', () =>
+  expectCaseFile(path.join(import.meta.dirname, 'testdata', 'arguments.txt'), (line) => {
+    const words = line.split(' ').slice(1);
+    const parsed = parseArguments(words);
+    if (parsed.command === 'help') return [parsed.usage.split(' ', 2).join(' ')];
+    if (parsed.command === 'wrong') return [`${parsed.problem} (${parsed.see})`];
+    return [fieldsOf(words).join(' ').replaceAll('"', '')];
+  }));
