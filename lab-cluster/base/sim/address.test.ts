@@ -6,7 +6,7 @@ test('an address is an unsigned number', () => {
   expect([parseAddress('255.1.2.3'), formatAddress(0xff010203), parseAddress('1.2.3')]).toEqual([0xff010203, '255.1.2.3', undefined]);
 });
 
-test.each([
+test.each<readonly [string, object | undefined]>([
   ['0.0.1.7/24', { first: 256, size: 256 }],
   ['0.0.1.7', { first: 263, size: 1 }],
   ['0.0.1.7/32', { first: 263, size: 1 }],
