@@ -28,7 +28,7 @@ describe('a StatefulSet', () => {
   });
 
   it('prints an empty service name, which the client that created it does not own', () => {
-    const { body } = lab.post(`${APPS}/statefulsets`, set({ serviceName: '' }), { dryRun: 'All' });
+    const { body } = lab.post(`${APPS}/statefulsets`, { ...set({ serviceName: '' }), metadata: { name: 'unnamed' } }, { dryRun: 'All' });
     const { metadata, spec } = body as StatefulSet;
     expect(spec.serviceName).toBe('');
     expect(JSON.stringify(metadata.managedFields)).not.toContain('f:serviceName');

@@ -60,17 +60,18 @@ describe('a service account token', () => {
   });
 
   test('authenticates its account, until the pod that it is bound to is deleted', () => {
-    const token = tokenFor({ boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: 'web' } });
+    lab.post(`${CORE}/pods`, { metadata: { name: 'brief' }, spec: { serviceAccountName: 'robot', containers } });
+    const token = tokenFor({ boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: 'brief' } });
     expect(whoIs(token).body).toMatchObject({
       status: {
         userInfo: {
           username: 'system:serviceaccount:default:robot',
           groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'],
-          extra: { 'authentication.kubernetes.io/pod-name': ['web'] },
+          extra: { 'authentication.kubernetes.io/pod-name': ['brief'] },
         },
       },
     });
-    lab.delete(`${CORE}/pods/web`, { gracePeriodSeconds: 0 });
+    lab.delete(`${CORE}/pods/brief`, { gracePeriodSeconds: 0 });
     expect(whoIs(token)).toMatchObject({ code: 401, body: { message: 'Unauthorized', reason: 'Unauthorized' } });
   });
 

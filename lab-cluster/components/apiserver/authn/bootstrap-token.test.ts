@@ -1,5 +1,5 @@
 // Tests of bootstrap tokens: which user they stand for, and when they are rejected.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
@@ -67,6 +67,7 @@ describe('a bootstrap token', () => {
 
   test("is accepted in a TokenReview, but only for the API server's audience", () => {
     lab.post(SECRETS, { metadata: { name: 'bootstrap-token-abcdef' }, type: TYPE, stringData: GOOD });
+    onTestFinished(() => void lab.delete(`${SECRETS}/bootstrap-token-abcdef`));
     const review = (spec: object): unknown =>
       lab.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: TOKEN, ...spec } }).body;
     expect(review({})).toMatchObject({ status: { authenticated: true, user: { username: 'system:bootstrap:abcdef' } } });

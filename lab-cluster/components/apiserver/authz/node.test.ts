@@ -1,17 +1,21 @@
 // Tests of the Node authoriser: a kubelet may read what its own pods use, and write its own objects. Errors say why.
-import { describe, expect, test } from 'vitest';
-import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
-const lab = createApiLab();
 const kubelet = { name: 'system:node:node-1', groups: ['system:nodes'] };
 const CORE = '/api/v1/namespaces/default';
 
-lab.post(`${CORE}/serviceaccounts`, { metadata: { name: 'robot' } });
-for (const name of ['mine', 'other']) lab.post(`${CORE}/secrets`, { metadata: { name } });
-const containers = [{ name: 'c', image: 'i', envFrom: [{ secretRef: { name: 'mine' } }] }];
-const volumes = [{ name: 'v', projected: { sources: [{ configMap: { name: 'projected' } }] } }];
-lab.post(`${CORE}/pods`, { metadata: { name: 'web' }, spec: { serviceAccountName: 'robot', containers, volumes } });
+let lab: ApiLab;
+beforeEach(() => {
+  lab = createApiLab();
+  lab.post(`${CORE}/serviceaccounts`, { metadata: { name: 'robot' } });
+  for (const name of ['mine', 'other']) lab.post(`${CORE}/secrets`, { metadata: { name } });
+  const containers = [{ name: 'c', image: 'i', envFrom: [{ secretRef: { name: 'mine' } }] }];
+  const volumes = [{ name: 'v', projected: { sources: [{ configMap: { name: 'projected' } }] } }];
+  lab.post(`${CORE}/pods`, { metadata: { name: 'web' }, spec: { serviceAccountName: 'robot', containers, volumes } });
+});
 
+const bindPod = () => lab.post(`${CORE}/pods/web/binding`, { metadata: { name: 'web' }, target: { kind: 'Node', name: 'node-1' } });
 const ask = (method: 'GET' | 'POST' | 'DELETE', path: string, more: { body?: unknown; query?: Record<string, string> } = {}) =>
   lab.ask({ method, path, user: kubelet, ...more });
 const why = (response: { body?: unknown }): string => (response.body as { message: string }).message.split(': ').slice(2).join(': ');
@@ -24,7 +28,7 @@ describe('a kubelet', () => {
   });
 
   test('may read what a pod on its node uses, and nothing else', () => {
-    lab.post(`${CORE}/pods/web/binding`, { metadata: { name: 'web' }, target: { kind: 'Node', name: 'node-1' } });
+    bindPod();
     expect(ask('GET', `${CORE}/secrets/mine`).code).toBe(200);
     expect(ask('GET', `${CORE}/configmaps/projected`).code).toBe(404);
     expect(ask('GET', `${CORE}/pods/web`).code).toBe(200);
@@ -51,6 +55,8 @@ describe('a kubelet', () => {
   });
 
   test('may not read these objects after the pod is deleted', () => {
+    bindPod();
+    expect(ask('GET', `${CORE}/secrets/mine`).code).toBe(200);
     lab.delete(`${CORE}/pods/web`, { gracePeriodSeconds: 0 });
     expect(ask('GET', `${CORE}/secrets/mine`).code).toBe(403);
   });

@@ -1,5 +1,5 @@
 // Tests the metrics of pods and nodes: what their containers use.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { APIService } from '../../../api/apiregistration/api-service/kind.ts';
 import type { NodeMetrics } from '../../../api/metrics/node-metrics/kind.ts';
 import type { PodMetrics } from '../../../api/metrics/pod-metrics/kind.ts';
@@ -12,6 +12,7 @@ const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:auth
 const METRICS = '/apis/metrics.k8s.io/v1beta1';
 const PODS = '/api/v1/namespaces/default/pods';
 const MEBIBYTE = 1024 ** 2;
+const SERVER_START_SECONDS = 31;
 
 let cluster: Cluster;
 
@@ -51,12 +52,8 @@ function nodeNames(): readonly string[] {
 }
 
 describe('metrics', () => {
-  beforeAll(() => {
+  beforeEach(() => {
     cluster = bootedCluster({ workers: 2, addons: true });
-    createPod('limited', { command: ['sh', '-c', 'while :; do :; done'], resources: { limits: { cpu: '200m' } } });
-    createPod('threads', { image: 'vish/stress', args: ['-cpus', '2'] });
-    createPod('memory', { image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '150M', '--vm-hang', '1'] });
-    createPod('web', { image: 'nginx:1.27' });
   });
 
   test('are not available until the metrics server is ready', () => {
@@ -69,6 +66,7 @@ describe('metrics', () => {
   });
 
   test('are missing until a container has run for a while', () => {
+    run(SERVER_START_SECONDS);
     createPod('sleeping', { command: ['sleep', '1d'] });
     run(6);
     expect(usageOf('sleeping')).toBeUndefined();
@@ -80,6 +78,12 @@ describe('metrics', () => {
   });
 
   test('show the CPU time and the memory that the processes of a container use', () => {
+    createPod('limited', { command: ['sh', '-c', 'while :; do :; done'], resources: { limits: { cpu: '200m' } } });
+    createPod('threads', { image: 'vish/stress', args: ['-cpus', '2'] });
+    createPod('memory', { image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '150M', '--vm-hang', '1'] });
+    createPod('web', { image: 'nginx:1.27' });
+    createPod('sleeping', { command: ['sleep', '1d'] });
+    run(SERVER_START_SECONDS + 36);
     expect(usageOf('limited')?.cpu).toBeCloseTo(200, -1);
     expect(usageOf('threads')?.cpu).toBeCloseTo(2000, -2);
     expect(usageOf('memory')?.memory).toBe(151);
@@ -90,7 +94,7 @@ describe('metrics', () => {
 
   test('rise with the requests that a server gets', () => {
     createPod('php', { image: 'registry.k8s.io/hpa-example', resources: { limits: { cpu: '500m' } } });
-    run(10);
+    run(SERVER_START_SECONDS);
     const { podIP = '' } = (cluster.objectAt('pods/default/php') as { status?: { podIP?: string } } | undefined)?.status ?? {};
     createPod('clients', { command: ['sh', '-c', `while sleep 0.01; do wget -q -O- http://${podIP}; done`] });
     run(35);
@@ -99,6 +103,8 @@ describe('metrics', () => {
   });
 
   test('come from the kubelets, which also show them to other clients', () => {
+    for (const name of ['one', 'two']) createPod(name, { command: ['sleep', '1d'] });
+    run(SERVER_START_SECONDS + 15);
     const page = ask('GET', '/api/v1/nodes/node-1/proxy/metrics/resource')?.raw?.text ?? '';
     expect(page).toMatch(/^container_cpu_usage_seconds_total\{container="c",namespace="default",pod="\w+"\} [\d.]+ \d+$/m);
     const summary = JSON.parse(ask('GET', '/api/v1/nodes/node-1/proxy/stats/summary')?.raw?.text ?? '') as { pods: unknown[] };

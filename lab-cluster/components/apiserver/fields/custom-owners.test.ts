@@ -1,5 +1,5 @@
 // Tests server-side apply and field owners of custom objects. A real API server 1.34 gives the same answers.
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -44,7 +44,7 @@ function owned({ body }: ApiResponse): unknown {
 }
 
 describe('an apply to a custom object', () => {
-  define('set');
+  beforeEach(() => define('set'));
 
   test('merges sets, items with defaulted keys, and unknown fields', () => {
     apply('ada', 'one', { ropes: ['a'], ports: [{ name: 'p' }], cargo: { x: 1 }, constructor: 'c' });

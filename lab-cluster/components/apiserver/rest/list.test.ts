@@ -1,13 +1,16 @@
 // Tests of lists: consistent pages, resource versions, selectors, and upstream's error messages.
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
-import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 
-const lab = createApiLab({ historyLimit: 40 });
-for (const name of ['a', 'b', 'c', 'd', 'e']) lab.post(MAPS, { metadata: { name, labels: { n: name, big: name > 'c' ? 'yes' : 'no' } } });
+let lab: ApiLab;
+beforeEach(() => {
+  lab = createApiLab({ historyLimit: 40 });
+  for (const name of ['a', 'b', 'c', 'd', 'e']) lab.post(MAPS, { metadata: { name, labels: { n: name, big: name > 'c' ? 'yes' : 'no' } } });
+});
 
 const list = (query: Record<string, string>, path = MAPS): ObjectList => lab.get(path, query).body as ObjectList;
 const names = ({ items }: ObjectList): readonly string[] => items.map(({ metadata }) => metadata.name);
@@ -15,6 +18,10 @@ const refusal = (query: Record<string, string>, path = MAPS): readonly [number, 
   const { code, body } = lab.get(path, query);
   return [code, (body as Status).message ?? ''];
 };
+
+function outrunHistory(): void {
+  for (let round = 0; round < 60; round++) lab.put(`${MAPS}/e`, { metadata: { name: 'e' }, data: { round: String(round) } });
+}
 
 describe('pages', () => {
   test('are consistent, count the remaining objects, and show the state of the first one', () => {
@@ -55,7 +62,6 @@ describe('pages', () => {
     expect(names(first)).toEqual(['a', 'b', 'c', 'd']);
     const second = list({ ...query, continue: first.metadata.continue ?? '' }, '/api/v1/configmaps');
     expect([names(second), second.metadata.continue]).toEqual([['e'], undefined]);
-    lab.delete('/api/v1/namespaces/zoo/configmaps/z');
   });
 
   test("of a node's pods are read from the index", () => {
@@ -91,7 +97,7 @@ describe('pages', () => {
 
   test('of a compacted revision can be continued in the newest state', () => {
     const first = list({ limit: '2' });
-    for (let round = 0; round < 60; round++) lab.put(`${MAPS}/e`, { metadata: { name: 'e' }, data: { round: String(round) } });
+    outrunHistory();
     const gone = lab.get(MAPS, { limit: '2', continue: first.metadata.continue ?? '' });
     const status = gone.body as Status & { readonly metadata: { readonly continue?: string } };
     expect([gone.code, status.reason]).toEqual([410, 'Expired']);
@@ -126,8 +132,14 @@ describe('versions', () => {
     expect(shown({ limit: '10', resourceVersionMatch: 'NotOlderThan' })).toBe(true);
   });
 
+  test('Exact is rejected for a compacted revision', () => {
+    const query = { resourceVersion: list({}).metadata.resourceVersion, resourceVersionMatch: 'Exact' };
+    outrunHistory();
+    expect(refusal(query)).toEqual([410, 'The resourceVersion for the provided list is too old.']);
+  });
+
   test('version 0 returns the complete list from the cache', () => {
-    expect(names(list({ resourceVersion: '0', limit: '2' }))).toContain('f');
+    expect(names(list({ resourceVersion: '0', limit: '2' }))).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
   test.each<readonly [Record<string, string>, number, string]>([
@@ -141,7 +153,6 @@ describe('versions', () => {
       400,
       'invalid resource version: resourceVersion: Invalid value: "99999999999999999999": strconv.ParseUint: parsing "99999999999999999999": value out of range',
     ],
-    [{ resourceVersion: '1', resourceVersionMatch: 'Exact' }, 410, 'The resourceVersion for the provided list is too old.'],
     [
       { resourceVersionMatch: 'Exact' },
       422,

@@ -224,6 +224,8 @@ describe('validating webhooks', () => {
 
 describe('calls to the computer', () => {
   it('are replayed from the log to the same hash', () => {
+    lab.register('Validating', 'near', {});
+    lab.post(CONFIG_MAPS, configMap('replayed'));
     const { cluster } = lab;
     let calls = 0;
     const create: typeof createCluster = (options) => {

@@ -1,18 +1,23 @@
 // Tests what the API server accepts from the webhooks of a custom resource with two versions.
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { messageOf, patching, WebhookLab } from '../../../testing/fixtures/webhook-lab.ts';
 
-const lab = new WebhookLab(bootedCluster({ workers: 1 }));
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
 const scale = { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' };
 const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema, subresources: { scale } }));
 const webhook = { clientConfig: { url: 'https://localhost:8443/convert' }, conversionReviewVersions: ['v1'] };
 const names = { plural: 'sites', kind: 'Site' };
 const spec = { group: 'example.com', scope: 'Cluster', names, versions, conversion: { strategy: 'Webhook', webhook } };
-lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { metadata: { name: 'sites.example.com' }, spec });
-lab.run(3);
+
+let lab: WebhookLab;
+beforeEach(() => {
+  lab = new WebhookLab(bootedCluster({ workers: 0, addons: false }));
+  lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { metadata: { name: 'sites.example.com' }, spec });
+  lab.run(3);
+  convertWith((object) => object);
+});
 
 function convertWith(change: (object: KubeObject) => object, response: object = {}): void {
   lab.responders.set('convert', (review) => {
@@ -22,6 +27,8 @@ function convertWith(change: (object: KubeObject) => object, response: object = 
 }
 
 const create = (name: string) => lab.post('/apis/example.com/v2/sites', { apiVersion: 'example.com/v2', kind: 'Site', metadata: { name } });
+const registerForOldVersion = () =>
+  lab.register('Mutating', 'old', { rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }] });
 const withMetadata = (fields: object) => (object: KubeObject) => ({ ...object, metadata: { ...object.metadata, ...fields } });
 
 describe('a conversion webhook', () => {
@@ -43,14 +50,15 @@ describe('a conversion webhook', () => {
   });
 
   it('converts an object for a mutating webhook of another version, and back', () => {
-    convertWith((object) => object);
     lab.responders.set('old', ({ object }) => patching({ op: 'add', path: '/spec', value: { seenAs: object?.apiVersion } }));
-    lab.register('Mutating', 'old', { rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }] });
+    registerForOldVersion();
     expect(create('mutated').body).toMatchObject({ apiVersion: 'example.com/v2', spec: { seenAs: 'example.com/v1' } });
   });
 });
 
 describe('the patch of a mutating webhook', () => {
+  beforeEach(registerForOldVersion);
+
   it('loses labels of the wrong type, and keeps the other metadata', () => {
     const labels = { op: 'add', path: '/metadata/labels', value: { a: 1 } };
     lab.responders.set('old', () => patching(labels, { op: 'add', path: '/metadata/annotations', value: { b: 'c' } }));
@@ -66,8 +74,9 @@ describe('the patch of a mutating webhook', () => {
 
 it('a webhook for the scale of another version gets the resource in that version', () => {
   const rules = [{ operations: ['UPDATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites/scale'] }];
+  create('scaled');
   lab.register('Validating', 'scale', { rules });
-  lab.patch('/apis/example.com/v2/sites/labelled/scale', { spec: { replicas: 2 } });
+  lab.patch('/apis/example.com/v2/sites/scaled/scale', { spec: { replicas: 2 } });
   const review = lab.calls.find(({ name }) => name === 'scale')?.review;
   expect(review).toMatchObject({ kind: { kind: 'Scale' }, resource: { version: 'v1' }, requestResource: { version: 'v2' } });
 });
@@ -87,6 +96,7 @@ describe('a paused cluster', () => {
   });
 
   it('answers no read that needs the conversion webhook, even in a new storage version', () => {
+    create('stored');
     changeVersions({ storage: false }, { storage: true });
     expect(read('v2')).toBeUndefined();
   });

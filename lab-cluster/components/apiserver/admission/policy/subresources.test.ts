@@ -1,6 +1,6 @@
 // Tests of what policies see of requests for subresources, of posted reviews, and of objects without a name in the request.
 // Models the attributes that apiserver/pkg/endpoints/handlers give admission.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { ApiRequest } from '../../../../api/shared/requests/request.ts';
 import { type ApiLab, createApiLab } from '../../../../testing/fixtures/api-lab.ts';
 
@@ -164,7 +164,10 @@ describe('a policy', () => {
     const options =
       "(has(request.options.dryRun) ? request.options.dryRun.join() : '-') + ' ' + (has(request.options.fieldManager) ? request.options.fieldManager : '-')" +
       " + ' ' + (has(request.options.propagationPolicy) ? request.options.propagationPolicy : '-')";
-    expect(lab.patch(policy, { spec: { validations: [{ expression: 'false', messageExpression: options }] } }, 'merge').code).toBe(200);
+    const report = (messageExpression: string) =>
+      lab.patch(policy, { spec: { validations: [{ expression: 'false', messageExpression }] } }, 'merge');
+    expect(report(options).code).toBe(200);
+    onTestFinished(() => void report(REPORT));
     expect(seen('POST', `${CORE}/configmaps`, { metadata: { name: 'z' } }, { dryRun: 'All', fieldManager: 'me' })).toBe('All me -');
     expect(seen('DELETE', `${CORE}/configmaps/m`, { propagationPolicy: 'Orphan' })).toBe('- - Orphan');
   });
