@@ -37,6 +37,7 @@ describe('the language', () => {
     (n > 0 ? s : 'a').contains(s) => 104
     (n > 0 ? 'a' : s).contains(s) => 104
     ['a', s][0].contains(s) => 113
+    ['a', self.name][0].contains(s) => 64
     {'a': s}['a'].contains(s) => 133
     (['a'] + [s])[0].contains(s) => 124
     (n > 0 ? ['a'] : [s])[0].contains(s) => 115`;

@@ -19,6 +19,12 @@ test('an alias stands for the last anchor with its name', () => {
   expect(read('a: &x {b: *x}')).toBe("anchor 'x' value contains itself");
 });
 
+test('an escape may name every character, but no surrogate', () => {
+  expect(read(String.raw`a: "\ud7ff\ue000\U0010ffff"`)).toEqual({ a: '\ud7ff\ue000\u{10ffff}' });
+  for (const code of ['ud800', 'udfff', 'U00110000'])
+    expect(read(`a: "\\${code}"`)).toContain('found invalid Unicode character escape code');
+});
+
 test('a merge key adds the fields of other maps, of which the first takes precedence', () => {
   expect(read('a: &x {k: 1, l: 2}\nb: {<<: *x, l: 3}')).toEqual({ a: { k: 1, l: 2 }, b: { k: 1, l: 3 } });
   expect(read('a: &x {k: 1}\nb: &y {k: 2, l: 3}\nc: {<<: [*x, *y]}')).toMatchObject({ c: { k: 1, l: 3 } });

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { CONTEXT, type KubeletLab, kubeletLab, type OpenRequest, outcomeOf, PODS } from '../../../testing/fixtures/kubelet-lab.ts';
 
 const V5 = { 'sec-websocket-protocol': 'v4.channel.k8s.io, v5.channel.k8s.io' };
-const REFUSED = 'dial tcp 10.0.0.11:10250: connect: connection refused';
-const connect = (lab: KubeletLab, path: string, query = {}, headers = {}): OpenRequest => lab.open({ path: `${PODS}/${path}`, query, headers, canUpgrade: true });
+const REFUSED = 'dial tcp 192.0.2.11:10250: connect: connection refused';
+const connect = (lab: KubeletLab, path: string, query = {}, headers = {}): OpenRequest =>
+  lab.open({ path: `${PODS}/${path}`, query, headers, canUpgrade: true });
 
 function running(): KubeletLab {
   const lab = kubeletLab();
@@ -14,7 +15,11 @@ function running(): KubeletLab {
 
 test('asks the kubelet for the container, the command and the streams', () => {
   const lab = running();
-  const opened = [connect(lab, 'web/exec', { command: ['ls', '-l'], stdin: 'true' }), connect(lab, 'web/attach', { tty: 'true', command: 'x' }), connect(lab, 'web/portforward')];
+  const opened = [
+    connect(lab, 'web/exec', { command: ['ls', '-l'], stdin: 'true' }),
+    connect(lab, 'web/attach', { tty: 'true', command: 'x' }),
+    connect(lab, 'web/portforward'),
+  ];
   expect(opened.map(({ response }) => response?.code)).toEqual([101, 101, 101]);
   const pod = { namespace: 'default', pod: 'web' };
   expect(lab.exchanges.map(({ request }) => request)).toEqual([
@@ -26,7 +31,15 @@ test('asks the kubelet for the container, the command and the streams', () => {
 
 test('answers with the first reason why it cannot connect', () => {
   const lab = kubeletLab();
-  const opened = [connect(lab, 'none/exec'), connect(lab, 'web/exec', { container: 'x' }), connect(lab, 'pending/exec'), connect(lab, 'lost/exec'), lab.open({ path: `${PODS}/web/exec` }), connect(lab, 'web/exec'), connect(lab, 'web/portforward', {}, V5)];
+  const opened = [
+    connect(lab, 'none/exec'),
+    connect(lab, 'web/exec', { container: 'x' }),
+    connect(lab, 'pending/exec'),
+    connect(lab, 'lost/exec'),
+    lab.open({ path: `${PODS}/web/exec` }),
+    connect(lab, 'web/exec'),
+    connect(lab, 'web/portforward', {}, V5),
+  ];
   lab.startKubelet({ code: 404, text: 'container not found ("app")' });
   expect([...opened, connect(lab, 'web/attach')].map(({ response }) => outcomeOf(response))).toEqual([
     '404 pods "none" not found',
@@ -49,7 +62,11 @@ test.each([{}, V5])('with the headers %j, passes messages both ways until the cl
   client.stream?.write({ type: 'data', stream: 0, bytes: 'in' }, CONTEXT);
   kubelet?.send({ type: 'data', stream: 1, bytes: 'out' }, CONTEXT);
   lab.run(100);
-  expect([input, client.received, kubelet?.open]).toEqual([[{ type: 'data', stream: 0, bytes: 'in' }], [{ type: 'data', stream: 1, bytes: 'out' }], true]);
+  expect([input, client.received, kubelet?.open]).toEqual([
+    [{ type: 'data', stream: 0, bytes: 'in' }],
+    [{ type: 'data', stream: 1, bytes: 'out' }],
+    true,
+  ]);
   client.stream?.cancel();
   lab.run(100);
   expect(kubelet?.open).toBe(false);
@@ -64,9 +81,12 @@ describe('a session of version 5', () => {
 
   test('reports inside the session that the kubelet cannot be reached or refuses', () => {
     const lab = kubeletLab();
-    const opened = [connect(lab, 'web/exec', { command: ['a b', '/c'] }, V5), connect(lab, 'web/attach', { stdin: 'true', tty: 'true' }, V5)];
+    const opened = [
+      connect(lab, 'web/exec', { command: ['a b', '/c'] }, V5),
+      connect(lab, 'web/attach', { stdin: 'true', tty: 'true' }, V5),
+    ];
     lab.startKubelet({ code: 404, text: 'gone' });
-    const failed = 'Internal error occurred: error sending request: Post "https://10.0.0.11:10250';
+    const failed = 'Internal error occurred: error sending request: Post "https://192.0.2.11:10250';
     expect([...opened, connect(lab, 'web/exec', {}, V5)].map(ending)).toEqual([
       [`${failed}/exec/default/web/app?command=a+b&command=%2Fc&error=1&output=1": ${REFUSED}`, 'closed'],
       [`${failed}/attach/default/web/app?input=1&output=1&tty=1": ${REFUSED}`, 'closed'],
@@ -78,7 +98,10 @@ describe('a session of version 5', () => {
     [undefined, 'Success'],
     [{ status: 'Success' }, 'Success'],
     [{ status: 'Failure', message: 'no such file' }, 'Internal error occurred: no such file'],
-    [{ status: 'Failure', reason: 'NonZeroExitCode', details: { causes: [{ reason: 'Other' }, { reason: 'ExitCode', message: '3' }] } }, 'command terminated with non-zero exit code: command terminated with exit code 3'],
+    [
+      { status: 'Failure', reason: 'NonZeroExitCode', details: { causes: [{ reason: 'Other' }, { reason: 'ExitCode', message: '3' }] } },
+      'command terminated with non-zero exit code: command terminated with exit code 3',
+    ],
   ])("ends with one status if the kubelet's is %j", (status, expected) => {
     const lab = running();
     const client = connect(lab, 'web/exec', {}, V5);
