@@ -23,7 +23,8 @@ const eventsOf = (reason: string): readonly string[] => {
   return [...new Set(events.filter((event) => event.reason === reason).map(({ message = '' }) => message))];
 };
 
-test('pods without room get a new machine, which is still there after a rewind and after the cluster was saved', () => {
+test('the cluster grows and shrinks with its pods', () => {
+  // Pods without room get a new machine, which is still there after a rewind and after the cluster was saved.
   const manifest = deploymentManifest('web', 9) as { spec: { template: object } };
   const template = { ...manifest.spec.template, spec: asking('1') };
   client.post(DEPLOYMENTS, { ...manifest, spec: { ...manifest.spec, template } });
@@ -46,9 +47,8 @@ test('pods without room get a new machine, which is still there after a rewind a
   again.run(60);
   expect(later.parts.machines.workers.map(({ name }) => name)).toEqual(['node-1', 'node-2', 'node-3']);
   expect(runningPods(again)).toBe(9);
-});
 
-test('a pod that no new machine can take says why, and so does one beyond the largest size', () => {
+  // A pod that no new machine can take says why, and so does one beyond the largest size.
   client.post(PODS, { metadata: { name: 'huge' }, spec: asking('8') });
   client.run(15);
   expect(eventsOf('NotTriggerScaleUp')).toEqual(["pod didn't trigger scale-up: 1 Insufficient cpu"]);
@@ -57,9 +57,8 @@ test('a pod that no new machine can take says why, and so does one beyond the la
   client.run(90);
   expect(nodesOf(client)).toHaveLength(4);
   expect(eventsOf('NotTriggerScaleUp')).toContain("pod didn't trigger scale-up: 1 max node group size reached");
-});
 
-test('nodes that are not needed for ten minutes are emptied and removed, down to the smallest size', () => {
+  // Nodes that are not needed for ten minutes are emptied and removed, down to the smallest size.
   client.patch(`${DEPLOYMENTS}/web`, { spec: { replicas: 3 } });
   client.run(500);
   expect(nodesOf(client)).toHaveLength(4);
@@ -71,9 +70,8 @@ test('nodes that are not needed for ten minutes are emptied and removed, down to
   expect(eventsOf('DeletingNode')[0]).toMatch(/^Deleting node node-\d because it does not exist in the cloud provider$/);
   const { machines } = client.cluster.parts;
   expect(machines.workers.map(({ name }) => name)).toEqual(left);
-});
 
-test('a pod that is not safe to evict keeps its node', () => {
+  // A pod that is not safe to evict keeps its node.
   client.patch(`${DEPLOYMENTS}/web`, { spec: { replicas: 8 } });
   client.run(30);
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };

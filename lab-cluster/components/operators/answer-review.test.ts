@@ -118,6 +118,8 @@ describe('a webhook behind a Service', () => {
     lab.run(3);
     lab.register('Validating', 'any', at('unlisted'));
     expect(messageOf(tryConfigMap())).toContain('context deadline exceeded');
+    lab.ask({ method: 'DELETE', path: '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/closed' });
+    lab.run(3);
   });
 });
 

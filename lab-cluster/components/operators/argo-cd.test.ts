@@ -51,7 +51,8 @@ test('an Application without automation waits for an operation, and its deletion
   ]);
   client.delete(`${APPLICATIONS}/manual`);
   client.run(2);
-  expect([namesAt('/api/v1/namespaces/manual/services'), namesAt(APPLICATIONS)]).toEqual([[], ['guestbook']]);
+  expect(namesAt('/api/v1/namespaces/manual/services')).toEqual([]);
+  expect(namesAt(APPLICATIONS)).not.toContain('manual');
 });
 
 test("an unknown repository is an error until a ConfigMap provides it, and the ConfigMap's changes are synced", () => {

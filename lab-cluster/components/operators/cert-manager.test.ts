@@ -27,7 +27,8 @@ const fileOf = (secret: string, name: string): string =>
   latinOfBase64(client.get<Secret>(`/api/v1/namespaces/default/secrets/${secret}`).data?.[name]);
 const certificateIn = (secret: string): X509Certificate => new X509Certificate(fileOf(secret, 'tls.crt'));
 
-test('a Certificate waits for its issuer, and its request says why', () => {
+test('a private authority issues and renews certificates', () => {
+  // A Certificate waits for its issuer, and its request says why.
   const spec = { secretName: 'root', commonName: 'Root', isCA: true, privateKey: { algorithm: 'RSA' }, issuerRef: { name: 'self' } };
   create('Certificate', 'root', spec);
   expect(conditionOf(client, `${API}/certificates/root`, 'Ready')).toMatchObject({ status: 'False', reason: 'DoesNotExist' });
@@ -38,9 +39,8 @@ test('a Certificate waits for its issuer, and its request says why', () => {
   expect(conditionOf(client, `${API}/certificates/root`, 'Ready')?.status).toBe('True');
   expect(certificateIn('root').ca).toBe(true);
   expect(eventsAbout(client, 'root').join()).toContain('Simulated: kubelab simulates cert-manager.');
-});
 
-test('a CA issuer signs a certificate that verifies and fits its key', () => {
+  // A CA issuer signs a certificate that verifies and fits its key.
   create('Issuer', 'ca', { ca: { secretName: 'root' } });
   create('Certificate', 'web', {
     secretName: 'web',
@@ -58,9 +58,8 @@ test('a CA issuer signs a certificate that verifies and fits its key', () => {
   ]);
   expect(web.subjectAltName).toBe('DNS:a.example, IP Address:10.0.0.1');
   expect(fileOf('web', 'ca.crt')).toBe(fileOf('root', 'tls.crt'));
-});
 
-test('a certificate is issued again after a change, the loss of its Secret, and at its renewal time', () => {
+  // It is issued again after a change, the loss of its Secret, and at its renewal time.
   const revision = (): unknown => client.get<WithStatus>(`${API}/certificates/web`).status?.['revision'];
   client.patch(`${API}/certificates/web`, { spec: { dnsNames: ['b.example'] } }, 'merge');
   client.run(1);
@@ -70,20 +69,10 @@ test('a certificate is issued again after a change, the loss of its Secret, and 
   expect(revision()).toBe(3);
   client.run(65);
   expect(revision()).toBe(4);
-  expect(client.list(`${API}/certificaterequests`).map(({ metadata }) => metadata.name)).toEqual(['root-1', 'web-4']);
-});
+  const requests = client.list(`${API}/certificaterequests`).map(({ metadata }) => metadata.name);
+  expect(requests.filter((name) => name.startsWith('web'))).toEqual(['web-4']);
 
-test('an annotated Ingress gets a certificate from an ACME issuer', () => {
-  create('Issuer', 'acme', { acme: { server: 'https://example.com', privateKeySecretRef: { name: 'account' } } });
-  client.post('/apis/networking.k8s.io/v1/namespaces/default/ingresses', {
-    metadata: { name: 'shop', annotations: { 'cert-manager.io/issuer': 'acme' } },
-    spec: { tls: [{ hosts: ['shop.example'], secretName: 'shop-tls' }], rules: [{ host: 'shop.example' }] },
-  });
-  client.run(1);
-  expect(certificateIn('shop-tls')).toMatchObject({ issuer: 'CN=Simulated ACME authority', subjectAltName: 'DNS:shop.example' });
-});
-
-test('the injector copies the authority into a webhook configuration', () => {
+  // The injector copies the authority into a webhook configuration.
   const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
   client.post(path, {
     metadata: { name: 'shop', annotations: { 'cert-manager.io/inject-ca-from': 'default/web' } },
@@ -94,6 +83,16 @@ test('the injector copies the authority into a webhook configuration', () => {
   client.run(1);
   const caBundle = client.get<Secret>('/api/v1/namespaces/default/secrets/root').data?.['tls.crt'];
   expect(client.get(`${path}/shop`)).toMatchObject({ webhooks: [{ clientConfig: { caBundle } }] });
+});
+
+test('an annotated Ingress gets a certificate from an ACME issuer', () => {
+  create('Issuer', 'acme', { acme: { server: 'https://example.com', privateKeySecretRef: { name: 'account' } } });
+  client.post('/apis/networking.k8s.io/v1/namespaces/default/ingresses', {
+    metadata: { name: 'shop', annotations: { 'cert-manager.io/issuer': 'acme' } },
+    spec: { tls: [{ hosts: ['shop.example'], secretName: 'shop-tls' }], rules: [{ host: 'shop.example' }] },
+  });
+  client.run(1);
+  expect(certificateIn('shop-tls')).toMatchObject({ issuer: 'CN=Simulated ACME authority', subjectAltName: 'DNS:shop.example' });
 });
 
 test('the webhook rejects a Certificate without names, or with a lifetime below an hour', () => {

@@ -29,9 +29,8 @@ function notesAbout(cluster: Cluster, name: string): readonly string[] {
   return events.filter((event) => event.regarding?.name === name).map(({ reason, note = '' }) => `${reason}: ${note}`);
 }
 
-const cluster = bootedCluster({ seed: 1 });
-
 test('a pod with scheduling gates or resource claims waits without events until the gates are removed', () => {
+  const cluster = bootedCluster({ seed: 1 });
   const containers = [{ name: 'c', image: 'nginx:1.27' }];
   create(cluster, `${CORE}/pods`, { metadata: { name: 'gated' }, spec: { containers, schedulingGates: [{ name: 'example.com/quota' }] } });
   const resourceClaims = [{ name: 'gpu', resourceClaimName: 'gpu' }];
@@ -44,11 +43,10 @@ test('a pod with scheduling gates or resource claims waits without events until 
   cluster.runUntil(cluster.nowUs + SECOND_US);
   expect(notesAbout(cluster, 'gated')[0]).toMatch(/^Scheduled: /);
   expect(notesAbout(cluster, 'claiming')).toEqual([]);
-  for (const name of ['gated', 'claiming']) cluster.apply({ type: 'api', request: { method: 'DELETE', path: `${CORE}/pods/${name}` } });
-  cluster.runUntil(cluster.nowUs + 40 * SECOND_US);
 });
 
 test('a pod of high priority replaces two pods, and one with preemptionPolicy Never waits', () => {
+  const cluster = bootedCluster({ seed: 1 });
   const classes = '/apis/scheduling.k8s.io/v1/priorityclasses';
   create(cluster, classes, { metadata: { name: 'high' }, value: 1000 });
   create(cluster, classes, { metadata: { name: 'patient' }, value: 2000, preemptionPolicy: 'Never' });

@@ -16,6 +16,7 @@ import { nodeNamed } from './snapshot.ts';
 import { planVolumes, type VolumePlan } from './volume-plan.ts';
 
 function fittingNodes(feasible: number, evaluated: number): string {
+  if (evaluated === 1) return feasible === 1 ? 'The only node' : 'No node';
   return feasible === evaluated ? `All ${evaluated} nodes` : `${feasible} of ${evaluated} nodes`;
 }
 

@@ -3,10 +3,17 @@ import type { KubeNode } from '../../api/core/node/types.ts';
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
+import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
 import type { Cluster, ClusterOptions, Input } from '../../index.ts';
+import { toText } from '../../unix/bytes.ts';
+import { ADMIN } from '../fixtures/api-lab.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
+import { valueText } from './changes-text.ts';
 import { StoryLog } from './story-log.ts';
 import { defineStories, pathTo, Story } from './story.ts';
+
+/** Without messages, the client leaves. */
+type Talk = (...messages: readonly ClientMessage[]) => void;
 
 export function nodeStories(folder: string, options: ClusterOptions = {}) {
   return defineStories(folder, () => new NodeStory(options));
@@ -19,6 +26,7 @@ export function shell(script: string, fields: object = {}): object {
 
 export class NodeStory extends Story {
   readonly cluster: Cluster;
+  #sessions = 0;
 
   constructor(options: ClusterOptions) {
     const cluster = bootedCluster({ workers: 1, ...options });
@@ -53,11 +61,49 @@ export class NodeStory extends Story {
     this.step(Object.values(input).join(' '), () => this.cluster.apply(input));
   }
 
+  /** Opens a session with a pod. Returns a function that sends messages, and lists what arrives during the next second. */
+  connect(pod: string, subresource: 'exec' | 'attach' | 'portforward', query: ApiRequest['query'] = {}): Talk {
+    const request = { method: 'POST', path: pathTo(`pods/${pod}`, subresource), query, user: ADMIN, canUpgrade: true } as const;
+    return this.#open(`${subresource} ${valueText(query)}`, (session) => ({ type: 'connect', session, request }));
+  }
+
+  /** Runs a command on the node, as ssh does. */
+  login(command: string, seconds = 1): void {
+    this.#open(`ssh ${command}`, (session) => ({ type: 'login', session, login: { host: 'node-1', command, stdin: false, tty: false } }));
+    this.wait(seconds - 1);
+  }
+
+  #open(title: string, inputOf: (session: number) => Input): Talk {
+    const session = ++this.#sessions;
+    this.step(title, () =>
+      this.cluster.apply(inputOf(session), (output) => {
+        if (output.type === 'message') this.log.add(`  < ${messageText(output.message)}`);
+        else if (output.type === 'api' && output.response.code !== 101)
+          this.log.add(`  < ${valueText(output.response.body ?? output.response.raw?.text)}`);
+      }),
+    );
+    return (...messages) =>
+      messages.length === 0
+        ? this.step('the client leaves', () => this.cluster.apply({ type: 'disconnect', session }))
+        : this.step(messages.map(messageText).join(', '), () => this.cluster.apply({ type: 'send', session, messages }));
+  }
+
   /** Lists a pod's log, or why there is none. */
   showLog(pod: string, query: Readonly<Record<string, string>> = {}): void {
     const { raw, body } = this.ask({ method: 'GET', path: pathTo(`pods/${pod}`, 'log'), query });
     this.log.add(`> log of ${pod} ${JSON.stringify(query)}: ${JSON.stringify(raw?.text ?? (body as { message?: string }).message)}`);
   }
+}
+
+function messageText(message: ClientMessage | ServerMessage): string {
+  if (message.type === 'data')
+    return `${message.stream}: ${toText(message.bytes)
+      .replaceAll('\r', '\\r')
+      .replaceAll('\u0003', '^C')
+      .replace(/\n(?=.)/g, '\n\t    ')
+      .replace(/ +$/gm, '')}`;
+  if (message.type === 'exit') return `exit ${message.status.message ?? message.status.status}`;
+  return Object.values(message).join(' ');
 }
 
 /** Reduces the status of a pod or node to what `kubectl describe` stresses. */

@@ -97,7 +97,7 @@ export class StoryLog {
 
   #event({ type, reason, message, note, count = 1, involvedObject, regarding }: AnyEvent): void {
     if (reason === 'LeaderElection') return;
-    const text = count > 1 ? `x${count}` : (message ?? note);
+    const text = count > 1 ? `x${count}` : (message ?? note ?? '');
     this.add(`  event ${type} ${reason} ${(involvedObject ?? regarding)?.name}: ${text}`);
   }
 

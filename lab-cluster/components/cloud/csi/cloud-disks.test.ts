@@ -1,10 +1,14 @@
 // Tests in a whole cluster that claims get disks of the cloud provider, and that their data outlives pods and moves between nodes.
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { VolumeAttachment } from '../../../api/storage/volume-attachment/kind.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
-const lab = new StorageLab(bootedCluster());
+let lab: StorageLab;
+beforeEach(() => {
+  lab = new StorageLab(bootedCluster());
+});
+
 const on = (node: string): object => ({ nodeSelector: { 'kubernetes.io/hostname': node } });
 const phaseOf = (pod: string): string | undefined => lab.podNamed(pod)?.status.phase;
 const attachments = (): readonly string[] =>
@@ -28,9 +32,8 @@ describe('the default storage class', () => {
     lab.run(12);
     expect(lab.logs('reader')).toBe('file\nlost+found\nkept\n');
     expect(attachments()).toEqual(['node-2']);
-  });
 
-  test('a pod on a second node waits until the first pod is gone', () => {
+    // A pod on a second node waits until the first pod is gone.
     lab.pod('third', ['data'], 'cat /data/file; sleep 1000', on('node-3'));
     lab.run(10);
     const name = lab.claimNamed('data')?.spec.volumeName ?? '';
@@ -41,9 +44,8 @@ describe('the default storage class', () => {
     lab.run(15);
     expect(lab.logs('third')).toBe('kept\n');
     expect(lab.events('third')).toContain(`SuccessfulAttachVolume: AttachVolume.Attach succeeded for volume "${name}" `);
-  });
 
-  test('a larger request expands the disk, then the file system', () => {
+    // A larger request expands the disk, then the file system.
     lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', { spec: { resources: { requests: { storage: '3Gi' } } } });
     lab.run(3);
     expect(lab.claimNamed('data')?.status).toMatchObject({
@@ -57,19 +59,16 @@ describe('the default storage class', () => {
     expect(lab.events('data').map((event) => event.split(':')[0])).toEqual(
       expect.arrayContaining(['ExternalExpanding', 'Resizing', 'FileSystemResizeRequired', 'FileSystemResizeSuccessful']),
     );
-  });
 
-  test('a volume gets the attributes class that its claim names later', () => {
+    // The volume gets the attributes class that its claim names later.
     lab.create('storage.k8s.io/v1', 'VolumeAttributesClass', 'fast', { driverName: 'disk.csi.cloud.lab', parameters: { speed: 'high' } });
     lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', { spec: { volumeAttributesClassName: 'fast' } });
     lab.run(2);
     expect(lab.claimNamed('data')?.status.currentVolumeAttributesClassName).toBe('fast');
     expect(lab.volumeNamed(lab.claimNamed('data')?.spec.volumeName ?? '')?.spec.volumeAttributesClassName).toBe('fast');
     expect(lab.events('data')).toContain('VolumeModifySuccessful: external resizer modified volume data with vac fast successfully');
-  });
 
-  test('the disk is deleted with the claim, after the last pod', () => {
-    const name = lab.claimNamed('data')?.spec.volumeName ?? '';
+    // The disk is deleted with the claim, after the last pod.
     lab.delete('persistentvolumeclaims', 'data');
     lab.run(2);
     expect(lab.claimNamed('data')?.metadata.deletionTimestamp).toBeDefined();
@@ -91,17 +90,16 @@ describe('the default storage class', () => {
 });
 
 test('the disks of pods that end at the same time are all detached', () => {
-  const own = new StorageLab(bootedCluster());
   const names = ['a', 'b', 'c'];
   for (const name of names) {
-    own.claim(name);
-    own.pod(name, [name], 'trap exit TERM; sleep 1000 & wait', on('node-1'));
+    lab.claim(name);
+    lab.pod(name, [name], 'trap exit TERM; sleep 1000 & wait', on('node-1'));
   }
-  own.run(15);
-  expect(own.list('/apis/storage.k8s.io/v1/volumeattachments')).toHaveLength(3);
-  for (const name of names) own.delete('pods', name);
-  own.run(15);
-  expect(own.list('/apis/storage.k8s.io/v1/volumeattachments')).toEqual([]);
+  lab.run(15);
+  expect(lab.list('/apis/storage.k8s.io/v1/volumeattachments')).toHaveLength(3);
+  for (const name of names) lab.delete('pods', name);
+  lab.run(15);
+  expect(lab.list('/apis/storage.k8s.io/v1/volumeattachments')).toEqual([]);
 });
 
 test('a class with the provisioner of another cluster, such as minikube, gets disks of this provider', () => {
@@ -166,6 +164,7 @@ describe('mounts', () => {
 
   test('a pod whose claim has no volume waits, and says which claim', () => {
     lab.claim('none', { storageClassName: '' });
+    lab.run(2);
     lab.pod('eager', ['none'], 'true', { nodeName: 'node-1' });
     lab.run(3);
     expect(lab.events('eager')).toContain(

@@ -1,5 +1,5 @@
 // Tests in a whole cluster what a claim gets from its data source.
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
@@ -7,10 +7,13 @@ const lab = new StorageLab(bootedCluster());
 const dataSource = { kind: 'PersistentVolumeClaim', name: 'data' };
 const sized = (storage: string): object => ({ resources: { requests: { storage } } });
 
-test('a clone begins with the files of its source, and changes only its own copy', () => {
+beforeAll(() => {
   lab.claim('data', sized('2Gi'));
   lab.pod('writer', ['data'], 'mkdir /data/a; echo first > /data/a/file');
   lab.run(15);
+});
+
+test('a clone begins with the files of its source, and changes only its own copy', () => {
   lab.claim('clone', { dataSource, ...sized('2Gi') });
   lab.pod('both', ['data', 'clone'], 'cat /clone/a/file; echo second > /clone/a/file; cat /data/a/file /clone/a/file');
   lab.run(20);

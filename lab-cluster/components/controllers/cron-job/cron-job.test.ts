@@ -1,5 +1,5 @@
 // Tests CronJobs and the TTL of Jobs in a whole cluster. It starts at 2026-01-01T00:00:00Z.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { cronJobs } from '../../../api/batch/cron-job/kind.ts';
 import { parseSchedule } from '../../../api/batch/cron-job/schedule.ts';
 import type { CronJob, CronJobSpec, CronJobStatus } from '../../../api/batch/cron-job/types.ts';
@@ -13,7 +13,7 @@ const FIRST_MINUTE = Date.UTC(2026, 0, 1) / 60_000;
 
 describe('a CronJob', () => {
   let lab: ControllerLab;
-  beforeAll(() => {
+  beforeEach(() => {
     lab = controllerLab();
   });
 
@@ -48,9 +48,8 @@ describe('a CronJob', () => {
     expect(lab.events('good').slice(0, 3)).toEqual(['SuccessfulCreate', 'SawCompletedJob', 'SuccessfulCreate']);
     const [job] = lab.list<Job>(jobsPath);
     expect(job?.metadata.annotations).toEqual({ 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-01-01T00:03:00Z' });
-  });
 
-  test('is the reason why a pod of its Job runs, with the user who created it', () => {
+    // It is the reason why a pod of its Job runs, with the user who created it.
     const [pod] = lab.list('/api/v1/namespaces/default/pods');
     const { reasons } = lab.cluster.explain({ object: `pods/default/${pod?.metadata.name}` });
     const texts = reasons.map(({ text }) => text.replace(/(good|bad)-\d+/, 'NAME'));
@@ -59,9 +58,8 @@ describe('a CronJob', () => {
       'CronJob controller created Job NAME, because it was due at 00:03 UTC',
       expect.stringMatching(/^You created CronJob (good|bad)$/),
     ]);
-  });
 
-  test('takes its Jobs with it when it is deleted', () => {
+    // It takes its Jobs with it when it is deleted.
     for (const name of ['good', 'bad']) lab.ask('DELETE', `${path}/${name}`, { propagationPolicy: 'Background' });
     lab.run(10);
     expect(lab.list(jobsPath)).toHaveLength(0);
@@ -75,18 +73,18 @@ describe('a CronJob', () => {
     expect(lab.events('slow')).toEqual(['SuccessfulCreate', 'JobAlreadyActive']);
     runUntil(7 * 60 + 30);
     expect(minutesOf('slow')).toEqual([6, 7]);
-    lab.ask('DELETE', `${path}/slow`, { propagationPolicy: 'Background' });
   });
 
   test('replaces the Job that still runs, if its policy is Replace', () => {
+    runUntil(7 * 60 + 30);
     create('fresh', { concurrencyPolicy: 'Replace' }, 'sleep 600');
     runUntil(9 * 60 + 10);
     expect(minutesOf('fresh')).toEqual([9]);
     expect(lab.events('fresh')).toEqual(['SuccessfulCreate', 'SuccessfulDelete', 'SuccessfulCreate']);
-    lab.ask('DELETE', `${path}/fresh`, { propagationPolicy: 'Background' });
   });
 
   test('starts the last run that it missed, when it is resumed or the controller manager is back', () => {
+    runUntil(9 * 60 + 10);
     create('late', { suspend: true });
     create('punctual', { startingDeadlineSeconds: 10 });
     runUntil(12 * 60 + 30);
@@ -102,7 +100,6 @@ describe('a CronJob', () => {
     expect(minutesOf('punctual')).not.toContain(16);
     runUntil(17 * 60 + 5);
     expect(minutesOf('punctual')).toContain(17);
-    for (const name of ['late', 'punctual']) lab.ask('DELETE', `${path}/${name}`, { propagationPolicy: 'Background' });
   });
 
   test('with a long interval runs on time after a jump of many hours', () => {

@@ -1,5 +1,5 @@
 // Tests DaemonSets in a whole cluster: where their pods run, how updates replace them, and what happens when nodes fail.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
@@ -14,7 +14,7 @@ const PODS = '/api/v1/namespaces/default/pods';
 const REVISIONS = '/apis/apps/v1/namespaces/default/controllerrevisions';
 
 let client: ClusterClient;
-beforeAll(() => {
+beforeEach(() => {
   client = new ClusterClient(bootedCluster());
 });
 
@@ -61,15 +61,15 @@ describe('a DaemonSet', () => {
   });
 
   test('replaces one pod at a time when its image changes', () => {
+    create('agent');
     setImage('agent', 'nginx:1.28');
     client.runUntil(() => {
       expect(podsOf('agent').filter(isPodReady).length).toBeGreaterThanOrEqual(2);
       return isRolledOut('agent');
     });
     expect(new Set(podsOf('agent').map((pod) => pod.spec.containers[0]?.image))).toEqual(new Set(['nginx:1.28']));
-  });
 
-  test('gives a restored template the highest revision', () => {
+    // A restored template gets the highest revision.
     const first = client.list<ControllerRevision>(REVISIONS).find((one) => one.revision === 1);
     client.patch(`${SETS}/agent`, first?.data);
     client.runUntil(() => isRolledOut('agent'));
@@ -132,6 +132,7 @@ describe('the nodes of a DaemonSet', () => {
   });
 
   test('keep their pod and get a new one while they are cordoned, but not with other taints', () => {
+    create('agent');
     client.patch('/api/v1/nodes/node-3', { spec: { unschedulable: true } });
     client.run(2);
     client.delete(`${PODS}/${podsOf('agent').find((pod) => pod.spec.nodeName === 'node-3')?.metadata.name}`);
@@ -142,10 +143,10 @@ describe('the nodes of a DaemonSet', () => {
     client.run(10);
     expect(nodesOf('agent')).toEqual(['node-1', 'node-2', 'node-3']);
     expect(setOf('agent').status).toMatchObject({ desiredNumberScheduled: 2, numberMisscheduled: 1 });
-    client.patch('/api/v1/nodes/node-2', { spec: { taints: null } }, 'merge');
   });
 
   test('keep their pod when they are unreachable', () => {
+    create('agent');
     const before = podsOf('agent')
       .map((pod) => pod.metadata.uid)
       .sort();
@@ -163,6 +164,7 @@ describe('the nodes of a DaemonSet', () => {
 });
 
 test('a failed daemon pod is replaced, and a Warning says so', () => {
+  create('agent');
   const pod = podsOf('agent')[0];
   client.cluster.apply({ type: 'kill', process: `kubelet/${pod?.spec.nodeName}` });
   client.patch(`${PODS}/${pod?.metadata.name}/status`, { status: { phase: 'Failed' } });
@@ -176,6 +178,7 @@ test('a failed daemon pod is replaced, and a Warning says so', () => {
 });
 
 test('a restart of the controller manager during an update does not stop the update', () => {
+  create('agent');
   setImage('agent', 'nginx:1.29');
   client.run(1);
   client.cluster.apply({ type: 'kill', process: 'kube-controller-manager' });
@@ -186,7 +189,8 @@ test('a restart of the controller manager during an update does not stop the upd
 });
 
 test('a deleted DaemonSet takes its pods and revisions with it', () => {
-  for (const name of ['agent', 'surge', 'manual', 'careful', 'fast']) client.delete(`${SETS}/${name}`);
+  create('agent');
+  client.delete(`${SETS}/agent`);
   client.run(60);
   expect(client.list(PODS)).toEqual([]);
   expect(client.list(REVISIONS)).toEqual([]);

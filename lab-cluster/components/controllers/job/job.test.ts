@@ -89,16 +89,6 @@ describe('a Job', () => {
     expect(lab.pods('foreign')).toHaveLength(0);
   });
 
-  test('lets the cluster be idle while it waits to replace a failed pod', () => {
-    lab.createJob('retried', { backoffLimit: 1 }, 'exit 1');
-    const startUs = lab.cluster.nowUs;
-    expect(lab.cluster.runToIdle(9_000_000)).toBe(true);
-    expect(lab.cluster.nowUs - startUs).toBeLessThan(9_000_000);
-    expect(lab.pods('retried')).toHaveLength(1);
-    lab.run(12);
-    expect(lab.pods('retried')).toHaveLength(2);
-  });
-
   test('creates no pods while it is suspended, and starts again when it is resumed', () => {
     expect(lab.conditions('paused')).toEqual(['Suspended JobSuspended']);
     expect(lab.status('paused')?.startTime).toBeUndefined();
@@ -160,4 +150,15 @@ describe('a Job', () => {
     expect(lab.pods('steady')).toHaveLength(12);
     expect(lab.conditions('steady')).toEqual(completed);
   });
+});
+
+test('a Job lets the cluster be idle while it waits to replace a failed pod', () => {
+  const lab = controllerLab();
+  lab.createJob('retried', { backoffLimit: 1 }, 'exit 1');
+  const startUs = lab.cluster.nowUs;
+  expect(lab.cluster.runToIdle(9_000_000)).toBe(true);
+  expect(lab.cluster.nowUs - startUs).toBeLessThan(9_000_000);
+  expect(lab.pods('retried')).toHaveLength(1);
+  lab.run(12);
+  expect(lab.pods('retried')).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 // Tests horizontal pod autoscalers in a whole cluster: their limits, their conditions, and what follows when metrics are missing.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { HorizontalPodAutoscaler, MetricSpec } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -23,7 +23,7 @@ describe('a HorizontalPodAutoscaler', () => {
     (statusOf(name)?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`);
   const replicasOf = (name: string) => (lab.cluster.objectAt(`deployments/default/${name}`) as Deployment | undefined)?.spec.replicas;
 
-  beforeAll(() => {
+  beforeEach(() => {
     lab = controllerLab({ addons: true });
     const names = ['small', 'large', 'off', 'custom', 'shared'];
     const counts = [1, 7, 0, 3, 2];
@@ -45,20 +45,17 @@ describe('a HorizontalPodAutoscaler', () => {
     expect(conditionsOf('small')).toEqual(['AbleToScale=True SucceededRescale']);
     expect(statusOf('large')).toMatchObject({ currentReplicas: 7, desiredReplicas: 5, currentMetrics: null });
     expect(lab.events('small')).toContain('SuccessfulRescale');
-  });
 
-  test('leaves a workload alone that is scaled to zero', () => {
+    // It leaves a workload alone that is scaled to zero.
     expect(conditionsOf('off')).toEqual(['AbleToScale=True SucceededGetScale', 'ScalingActive=False ScalingDisabled']);
     expect(replicasOf('off')).toBe(0);
-  });
 
-  test('says why it cannot find its workload', () => {
+    // It says why it cannot find its workload.
     expect(conditionsOf('lost')).toEqual(['AbleToScale=False FailedGetScale']);
     expect(statusOf('lost')?.conditions?.[0]?.message).toContain('deployments.apps "nothing" not found');
     expect(statusOf('odd')?.conditions?.[0]?.message).toContain('no matches for kind "Oddity" in group "apps"');
-  });
 
-  test('changes nothing without the API of its metric, and reports that', () => {
+    // It changes nothing without the API of its metric, and reports that.
     const text =
       'unable to get metric requests: unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
     expect(conditionsOf('custom')).toEqual(['AbleToScale=True SucceededGetScale', 'ScalingActive=False FailedGetPodsMetric']);
@@ -67,23 +64,21 @@ describe('a HorizontalPodAutoscaler', () => {
     expect(replicasOf('custom')).toBe(3);
   });
 
-  test('does not share its pods with another one', () => {
-    lab.run(15);
+  test('does not share its pods with another one, and needs the API of metrics', () => {
+    lab.run(18);
     const messages = ['shared', 'rival'].map((name) => statusOf(name)?.conditions?.find(({ type }) => type === 'ScalingActive')?.message);
     for (const message of messages)
       expect(message).toBe('pods by selector app=shared are controlled by multiple HPAs: [default/rival default/shared]');
-  });
 
-  test('reports that there are no metrics if their APIService is deleted', () => {
+    // It reports that there are no metrics if their APIService is deleted.
     lab.ask('DELETE', '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io');
     lab.run(16);
     const missing = 'the server could not find the requested resource (get pods.metrics.k8s.io)';
     expect(statusOf('small')?.conditions?.[1]?.message).toBe(
       `the HPA was unable to compute the replica count: failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: ${missing}`,
     );
-  });
 
-  test('lets the cluster be idle between its looks', () => {
+    // The cluster is idle between its looks.
     expect(lab.cluster.runToIdle(60_000_000)).toBe(true);
   });
 });

@@ -1,5 +1,5 @@
 // Tests StatefulSets in a whole cluster: the order of their pods, updates, claims, and restarts of the controller manager.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
@@ -16,7 +16,7 @@ const CLAIMS = '/api/v1/namespaces/default/persistentvolumeclaims';
 const REVISIONS = '/apis/apps/v1/namespaces/default/controllerrevisions';
 
 let client: ClusterClient;
-beforeAll(() => {
+beforeEach(() => {
   client = new ClusterClient(bootedCluster());
 });
 
@@ -42,6 +42,11 @@ function isSettled(name: string, updated?: number): boolean {
   return status.observedGeneration === metadata.generation && counts.every((count) => count === wanted);
 }
 
+function create(name: string, spec: object = {}): void {
+  client.post(SETS, database(name, spec));
+  client.runUntil(() => isSettled(name));
+}
+
 /** The pods in the order in which they were created since `fromUs`. */
 function createdSince(fromUs: number): readonly string[] {
   const spans = client.cluster.spans(fromUs, client.cluster.nowUs, Number.POSITIVE_INFINITY, false);
@@ -64,9 +69,8 @@ describe('a StatefulSet', () => {
       metadata: { labels: { 'statefulset.kubernetes.io/pod-name': 'db-1', 'apps.kubernetes.io/pod-index': '1' } },
       spec: { hostname: 'db-1', subdomain: 'db' },
     });
-  });
 
-  test('has pods whose causes lead back to the user, also if each waited for another', () => {
+    // The causes of its pods lead back to the user, also if each waited for another.
     const spans = new Map(client.cluster.spans(0, client.cluster.nowUs, Number.POSITIVE_INFINITY, false).map((span) => [span.id, span]));
     for (const name of ['db-0', 'db-1', 'db-2']) {
       let span = [...spans.values()].findLast(
@@ -75,9 +79,8 @@ describe('a StatefulSet', () => {
       while (span !== undefined && span.kind !== 'input') span = spans.get(span.cause);
       expect(span).toMatchObject({ component: 'outside', object: 'statefulsets/default/db' });
     }
-  });
 
-  test('has revisions with the names that a real cluster gives them', () => {
+    // Its revisions have the names that a real cluster gives them.
     // Recorded from Kubernetes 1.34 for the same template.
     expect(client.list(REVISIONS).map(({ metadata }) => metadata.name)).toEqual(['db-67956f8f98']);
     expect(setOf('db').status).toEqual({
@@ -94,6 +97,7 @@ describe('a StatefulSet', () => {
   });
 
   test('updates its pods from the highest ordinal down to the partition', () => {
+    create('db');
     client.patch(`${SETS}/db`, { spec: { updateStrategy: { rollingUpdate: { partition: 1 } } } });
     const startUs = client.cluster.nowUs;
     setImage('db', 'nginx:1.28');
@@ -105,9 +109,8 @@ describe('a StatefulSet', () => {
     client.patch(`${SETS}/db`, { spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
     client.runUntil(() => setOf('db').status.currentRevision === 'db-65f65559f9');
     expect(imagesOf('db')).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
-  });
 
-  test('gives a restored template the highest revision', () => {
+    // A restored template gets the highest revision.
     const first = client.list<ControllerRevision>(REVISIONS).find((one) => one.revision === 1);
     client.patch(`${SETS}/db`, first?.data);
     client.runUntil(() => setOf('db').status.currentRevision === first?.metadata.name);
@@ -120,6 +123,7 @@ describe('a StatefulSet', () => {
   });
 
   test('replaces a deleted pod with one of the same name', () => {
+    create('db');
     const before = podsOf('db')[1]?.metadata.uid;
     client.delete(`${PODS}/db-1`);
     client.runUntil(() => isSettled('db') && podsOf('db')[1]?.metadata.uid !== before);
@@ -127,6 +131,7 @@ describe('a StatefulSet', () => {
   });
 
   test('deletes its highest pods first when it shrinks, one after the other', () => {
+    create('db');
     scale('db', 1);
     client.runUntil(() => {
       expect(podsOf('db').filter((pod) => pod.metadata.deletionTimestamp !== undefined).length).toBeLessThanOrEqual(1);
@@ -136,8 +141,7 @@ describe('a StatefulSet', () => {
   });
 
   test('continues an update when the controller manager restarts', () => {
-    scale('db', 3);
-    client.runUntil(() => isSettled('db'));
+    create('db');
     setImage('db', 'nginx:1.29');
     client.run(1);
     client.cluster.apply({ type: 'kill', process: 'kube-controller-manager' });
@@ -167,13 +171,13 @@ describe('a StatefulSet', () => {
   });
 
   test('waits for the user to delete old pods with the strategy OnDelete', () => {
-    client.patch(`${SETS}/fast`, { spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } } }, 'merge');
+    create('fast', { updateStrategy: { type: 'OnDelete' } });
     setImage('fast', 'nginx:1.29');
     client.run(20);
-    expect(new Set(imagesOf('fast'))).toEqual(new Set(['nginx:1.28']));
-    client.delete(`${PODS}/fast-6`);
+    expect(new Set(imagesOf('fast'))).toEqual(new Set(['nginx:1.27']));
+    client.delete(`${PODS}/fast-1`);
     client.runUntil(() => setOf('fast').status.updatedReplicas === 1 && isSettled('fast'));
-    expect(imagesOf('fast')).toEqual(['nginx:1.28', 'nginx:1.29', 'nginx:1.28']);
+    expect(imagesOf('fast')).toEqual(['nginx:1.27', 'nginx:1.29', 'nginx:1.27']);
   });
 });
 

@@ -1,9 +1,13 @@
 // Tests in a whole cluster how claims and volumes are bound, released and reclaimed.
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { StorageLab } from '../../../testing/fixtures/storage-lab.ts';
 
-const lab = new StorageLab(bootedCluster());
+let lab: StorageLab;
+beforeEach(() => {
+  lab = new StorageLab(bootedCluster());
+});
+
 const phaseOf = (name: string): string | undefined => lab.claimNamed(name)?.status.phase;
 const volumePhase = (name: string): string | undefined => lab.volumeNamed(name)?.status.phase;
 
@@ -25,6 +29,8 @@ describe('static volumes', () => {
   });
 
   test('a claim that names its volume is bound at the next resync, while the volume is Bound at once', () => {
+    lab.volume('big', '5Gi');
+    lab.run(1);
     lab.claim('named', { storageClassName: 'manual', volumeName: 'big' });
     lab.run(0.5);
     expect([phaseOf('named'), volumePhase('big')]).toEqual(['Pending', 'Bound']);
@@ -33,13 +39,15 @@ describe('static volumes', () => {
   });
 
   test('a volume that does not fit the claim that names it is not bound', () => {
+    lab.volume('small', '1Gi');
+    lab.run(1);
     lab.claim('greedy', { storageClassName: 'manual', volumeName: 'small', resources: { requests: { storage: '3Gi' } } });
     lab.run(1);
     expect(lab.events('greedy')).toEqual(['VolumeMismatch: Cannot bind to requested volume "small": requested PV is too small']);
-    lab.delete('persistentvolumeclaims', 'greedy');
   });
 
   test('a selector restricts the volumes, and a reserved volume waits for its claim', () => {
+    lab.volume('small', '1Gi');
     const claimRef = { namespace: 'default', name: 'later' };
     lab.volume('reserved', '1Gi', { storageClassName: 'other', claimRef });
     lab.claim('other', { storageClassName: 'other' });
@@ -52,6 +60,9 @@ describe('static volumes', () => {
   });
 
   test('a retained volume is Released after its claim, and available again without its reference', () => {
+    lab.volume('mid', '2Gi');
+    lab.claim('fits', { storageClassName: 'manual' });
+    lab.run(1);
     lab.delete('persistentvolumeclaims', 'fits');
     lab.run(1);
     expect(volumePhase('mid')).toBe('Released');
@@ -61,6 +72,9 @@ describe('static volumes', () => {
   });
 
   test('a claim is Lost when its volume is deleted', () => {
+    lab.volume('huge', '10Gi');
+    lab.claim('huge', { storageClassName: 'manual' });
+    lab.run(1);
     lab.send('PATCH', '/api/v1/persistentvolumes/huge', { metadata: { finalizers: null } });
     lab.send('DELETE', '/api/v1/persistentvolumes/huge');
     lab.send('PATCH', '/api/v1/persistentvolumes/huge', { metadata: { finalizers: null } });

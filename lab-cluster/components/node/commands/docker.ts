@@ -22,7 +22,8 @@ export const dockerLike =
       const [command = '', ...words] = process.argv.slice(1).map(toText);
       const { flags, name, operands } = parse(words);
       const fail = function* (problem: string): Task<number> {
-        yield* process.complain(toBytes(`${tool === 'docker' ? 'Error response from daemon' : 'Error'}: ${problem}\n`));
+        const prefix = tool === 'docker' ? 'Error response from daemon: ' : 'Error: ';
+        yield* process.complain(toBytes(`${problem.startsWith(prefix) ? '' : prefix}${problem}\n`));
         return 1;
       };
       if (command === 'ps') return yield* list(host, process, seesPods, flags.has('-a') || flags.has('--all'));

@@ -1,16 +1,19 @@
 // Tests the commands that a user types on a node, in a pod that sees its whole file system, like that of `kubectl debug node/…`.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
-const lab = new PodLab({ addons: false, seed: 3, workers: 1 });
-lab.createPod(
-  'shell',
-  { command: ['sleep', '100000'], volumeMounts: [{ name: 'host', mountPath: '/host' }] },
-  { volumes: [{ name: 'host', hostPath: { path: '/' } }], hostNetwork: true, hostPID: true },
-);
-lab.createPod('broken', { image: 'nginx:latst' });
-lab.createPod('web', { image: 'nginx' });
-lab.wait(20);
+let lab: PodLab;
+beforeEach(() => {
+  lab = new PodLab({ addons: false, seed: 3, workers: 1 });
+  lab.createPod(
+    'shell',
+    { command: ['sleep', '100000'], volumeMounts: [{ name: 'host', mountPath: '/host' }] },
+    { volumes: [{ name: 'host', hostPath: { path: '/' } }], hostNetwork: true, hostPID: true },
+  );
+  lab.createPod('broken', { image: 'nginx:latst' });
+  lab.createPod('web', { image: 'nginx' });
+  lab.wait(20);
+});
 
 const onNode = (script: string, seconds = 5): string => lab.exec('shell', ['chroot', '/host', 'sh', '-c', script], { seconds });
 

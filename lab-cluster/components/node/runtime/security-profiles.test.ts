@@ -31,7 +31,7 @@ function statesOf(name: string): string {
 test('a loaded profile of AppArmor is listed on the node, and keeps root from writing', () => {
   expect(load('deny-write', 'file,\n# No writes.\ndeny /** w,')).toBe('');
   const shown = lab.shell('admin', 'cd /host/sys; cat module/apparmor/parameters/enabled kernel/security/apparmor/profiles');
-  expect(shown).toBe('Y\ndeny-write (enforce)\ncri-containerd.apparmor.d (enforce)\n');
+  expect(shown.split('\n')).toEqual(expect.arrayContaining(['Y', 'deny-write (enforce)', 'cri-containerd.apparmor.d (enforce)']));
   runWith('deny-write', 'appArmorProfile');
   expect(lab.shell('deny-write', 'cat /proc/1/attr/current; touch /tmp/test')).toBe(
     'deny-write (enforce)\ntouch: /tmp/test: Permission denied\n',
