@@ -12,12 +12,13 @@ function storyOf(rules: object[], user = ADMIN) {
     const problems: string[] = [];
     const definition = operatorOf(FieldReader.of({ name: 'tester', rules }, problems));
     expect(problems).toEqual([]);
-    let story: ControlPlaneStory | undefined;
-    const print = (line: string): void => story?.log.add(`  log ${line.replace(/^time=\S+ /, '')}`);
-    story = new ControlPlaneStory((sim, transport) => {
+    // What the operator prints while it starts is not part of the story.
+    let print = (_line: string): void => undefined;
+    const story = new ControlPlaneStory((sim, transport) => {
       const pod = { name: 'p', namespace: 'default', argv: [], rng: sim.rng, variable: () => '', kustomize: () => '' };
-      runOperator(sim, definition, { transport, user, pod, print, exit: (_, code) => print(`exit ${code}`) });
+      runOperator(sim, definition, { transport, user, pod, print: (line) => print(line), exit: (_, code) => print(`exit ${code}`) });
     });
+    print = (line) => story.log.add(`  log ${line.replace(/^time=\S+ /, '')}`);
     return story;
   });
 }

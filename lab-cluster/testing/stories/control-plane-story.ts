@@ -29,12 +29,13 @@ export class ControlPlaneStory extends Story {
   readonly #answers: { readonly pattern: RegExp; readonly response: ApiResponse }[] = [];
 
   constructor(start: (sim: Sim, transport: Transport) => void) {
-    let log: StoryLog | undefined;
-    const lab = createApiLab({ onAudit: (event) => log?.audit(event) });
+    const logs: StoryLog[] = [];
+    const lab = createApiLab({ onAudit: (event) => logs[0]?.audit(event) });
     const { kernel } = lab;
     lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
     kernel.runUntil(1_000_000);
-    log = new StoryLog(kernel, { agents: /^(?!kube-apiserver)./, components: /./ });
+    const log = new StoryLog(kernel, { agents: /^(?!kube-apiserver)./, components: /./ });
+    logs.push(log);
     super({ kernel, log, ask: lab.ask });
     this.lab = lab;
     kernel.start(lab.controlPlane, { name: PROCESS, run: (sim) => start(sim, this.#transport(sim)) });
