@@ -1,6 +1,7 @@
 // Tests how a kubelet admits a pod and translates its spec for the container runtime.
 import { expect, test } from 'vitest';
-import type { Container, Pod } from '../../../api/core/pod/types.ts';
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import { createKernel } from '../../../base/sim/kernel.ts';
 import { nowAt, type Parts, plainNode, plainPod, requesting } from '../../../testing/fixtures/plain-objects.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
