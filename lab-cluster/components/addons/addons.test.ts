@@ -20,7 +20,8 @@ test('a strict API server accepts every object', () => {
 });
 
 test('the objects are those that users see in a new cluster', async () => {
-  const lines = addons.flatMap(({ name, objects }) => [`# ${name}`, ...objects.map((object) => JSON.stringify(object))]);
+  const textOf = (object: object): string => JSON.stringify(object).replace('//10.0.0.10:', '//<API server>:');
+  const lines = addons.flatMap(({ name, objects }) => [`# ${name}`, ...objects.map(textOf)]);
   await expect(`${[...lines, '# images', ...imagesOf(addons)].join('\n')}\n`).toMatchFileSnapshot(
     join(import.meta.dirname, 'testdata/objects.txt'),
   );
