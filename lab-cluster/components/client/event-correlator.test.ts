@@ -31,6 +31,11 @@ describe('an event correlator', () => {
     expect(observe('a', 'x')).toMatchObject({ name: 'a.0', count: 2, messageChanged: false });
   });
 
+  test('counts the same message separately for each reason', () => {
+    const { observe } = correlator();
+    expect(['A', 'B', 'A'].map((reason) => observe('a', 'x', reason)?.count)).toEqual([1, 1, 2]);
+  });
+
   test('combines messages from the tenth different one of a reason, until ten minutes pass without one', () => {
     const { observe, wait } = correlator();
     for (let number = 1; number <= 9; number++) expect(observe('a', `message ${number}`)?.facts.message).toBe(`message ${number}`);

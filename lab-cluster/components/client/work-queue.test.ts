@@ -126,3 +126,34 @@ test('the trace has the report of each pass, and says why a failed one is repeat
     'things/a: rest',
   ]);
 });
+
+test('a key can wait again after its wait has ended', () => {
+  const { queue, run, passes } = started();
+  for (let round = 0; round < 2; round++) {
+    queue.addAfter('a', 500, ctx);
+    run(1);
+  }
+  expect(passes()).toEqual(['a 500', 'a 1500']);
+});
+
+test('a loop reconciles as many keys at once as it has workers', () => {
+  const kernel = createKernel({ seed: 1 });
+  const begun: string[] = [];
+  const run = (sim: Sim): void => {
+    const queue = createWorkQueue(sim);
+    startReconcileLoop(sim, {
+      queue,
+      workers: 2,
+      nameOf: (key) => `things/${key}`,
+      *reconcile(_, key) {
+        begun.push(key);
+        yield* sleep(sim, 1000);
+        return done({});
+      },
+    });
+    for (const key of ['a', 'b', 'c']) queue.add(key, ctx);
+  };
+  kernel.start(kernel.machine('m', '10.0.0.1'), { name: 'p', run });
+  kernel.runUntil(500_000);
+  expect(begun).toEqual(['a', 'b']);
+});
