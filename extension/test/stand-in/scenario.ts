@@ -23,6 +23,7 @@ export function scenariosIn(folder: string): Scenario {
 
 /** Opens a window for `act`, and removes all traces afterwards. */
 export async function withUser<T>(options: WindowOptions, act: (user: User) => Promise<T>): Promise<T> {
+  await loadLazyParts();
   const user = new User(new Installation(options), options);
   const restoreWorkers = replaceWorkers(user.threads);
   startClock();
@@ -42,6 +43,19 @@ export async function withUser<T>(options: WindowOptions, act: (user: User) => P
     restoreWorkers();
     user.installation.remove();
   }
+}
+
+/** The first import of a module reads a file. Its transcript would have another order than those of later tests. */
+function loadLazyParts(): Promise<unknown> {
+  return Promise.all([
+    import('../../debug/adapter.ts'),
+    import('../../debug/questions.ts'),
+    import('../../etcd/key-browser.ts'),
+    import('../../faults/apply.ts'),
+    import('../../faults/repair.ts'),
+    import('../../faults/short-forms.ts'),
+    import('../../time/time-commands.ts'),
+  ]);
 }
 
 /** Replaces what the computer chooses: free ports, the process ID, the names of temporary folders, and facts of compressed files. */
