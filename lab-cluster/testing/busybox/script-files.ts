@@ -3,10 +3,10 @@
 // To add scripts, write them into a file `unix/testdata/scripts/TOPIC.sh`, each below a line `### what it shows`. Then run
 // `npm run busybox -- --only TOPIC --record`, which writes busybox's results into `TOPIC.yaml` and compares. The tests compare with the
 // recorded results, so they need no busybox. Rules for scripts: touch only the current folder; print no process ids, dates or random
-// numbers; end within a second.
+// numbers; end within a second. A command whose error message differs from the real one has `2>/dev/null`, and its exit code counts.
 //
 // Topics that begin with `bash` run in bash instead of busybox's `sh`. Those that begin with `gnu` run in Debian's `sh`, which is dash, with
-// the GNU tools instead of busybox's.
+// the GNU tools instead of busybox's. They also need Debian's jq, perl, bc, dc, xxd and gettext-base.
 //
 // The scripts in `differences.sh` are those where the lab differs on purpose. A comment in each says why, and the lab's own results are
 // recorded.

@@ -110,7 +110,9 @@ test('a process that ends itself does nothing more', () => {
 
 test('accounts can be added, used and removed', () => {
   const script = 'adduser -D ann; id ann; addgroup dev; adduser ann dev; su ann -c id; deluser ann; id ann';
-  expect(run(script)).toBe('uid=1000(ann) gid=1000(ann)\nuid=1000(ann) gid=1000(ann) groups=1000(ann),1001(dev)\nid: unknown user ann\n');
+  expect(run(script)).toBe(
+    'uid=1000(ann) gid=1000(ann) groups=1000(ann)\nuid=1000(ann) gid=1000(ann) groups=1000(ann),1001(dev)\nid: unknown user ann\n',
+  );
   expect(run('useradd -m bob && useradd bob; echo $?', { toolkit: 'gnu' })).toBe("9\nuseradd: user 'bob' already exists\n");
   expect(run('su', { uid: 1000 })).toBe('su: must be suid to work properly\n');
 });

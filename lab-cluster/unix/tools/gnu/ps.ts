@@ -123,13 +123,14 @@ function addUsers(io: ToolIo, request: Request, list: Bytes): void {
 
 /** `pid,comm=NAME`. After `=`, the rest is the header. */
 function addColumns(request: Request, list: Bytes, columns: PsColumns): void {
-  const [, plain = '', header] = /^([^=]*)(?:=([^]*))?$/.exec(list) ?? [];
+  const [, plain = '', header, rest] = /^([^=]*)(?:=([^,]*)(?:,([^]*))?)?$/.exec(list) ?? [];
   const names = plain.split(/[\s,]+/).filter((name) => name !== '');
   for (const [index, name] of names.entries()) {
     const column = columns.find(name);
     if (column === undefined) throw new UsageFailure(`unknown user-defined format specifier "${name}"`);
     request.columns.push(header !== undefined && index === names.length - 1 ? { ...column, header } : column);
   }
+  if (rest !== undefined) addColumns(request, rest, columns);
 }
 
 function layoutOf(flags: ReadonlySet<string>, columns: PsColumns): readonly PsColumn[] {

@@ -65,7 +65,8 @@ function findUser(accounts: Accounts, name: Bytes | undefined, self: Credentials
   if (name === undefined) return self;
   const account = accounts.users.find((user) => user.name === name);
   if (account === undefined) throw new ToolFailure(`unknown user ${name}`);
-  return { ...account, groups: accounts.groups.filter(({ members }) => members.includes(name)).map(({ gid }) => gid) };
+  const others = accounts.groups.filter(({ gid, members }) => gid !== account.gid && members.includes(name));
+  return { ...account, groups: [account.gid, ...others.map(({ gid }) => gid)] };
 }
 
 function nameOrFail(accounts: Accounts, uid: number): Bytes {
