@@ -115,8 +115,8 @@ test('the start script of nginx says whether it may change the default configura
 
 test('the page of an image contains the version of its tag', () => {
   run('bootcamp', { image: 'docker.io/jocatalin/kubernetes-bootcamp:v2' }, { port: 8080 });
-  run('hello', { image: 'gcr.io/google-samples/hello-app:1.0' }, { port: 8080 });
-  expect(output('curl -s bootcamp:8080; curl -s hello:8080 | grep Version')).toBe(
+  run('greeter', { image: 'gcr.io/google-samples/hello-app:1.0' }, { port: 8080 });
+  expect(output('curl -s bootcamp:8080; curl -s greeter:8080 | grep Version')).toBe(
     'Hello Kubernetes bootcamp! | Running on: bootcamp | v=2\nVersion: 1.0.0\n',
   );
 });
@@ -164,7 +164,6 @@ test('a container that limits the requests of its pod rejects the sixth', () => 
 });
 
 test('a frontend passes requests to its backend', () => {
-  ask('DELETE', '/api/v1/namespaces/default/services/hello');
   run(
     'front',
     { image: 'gcr.io/google-samples/hello-frontend:1.0', lifecycle: { preStop: { exec: { command: ['/usr/sbin/nginx', '-s', 'quit'] } } } },
