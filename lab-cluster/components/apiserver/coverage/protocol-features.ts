@@ -17,7 +17,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   { name: 'Watches: bookmarks, initial events, 410 Gone', test: `${here}/rest/watch.test.ts` },
   {
     name: 'The timeout parameter: 504 in virtual time',
-    simplified: 'Requests without it never time out, while Kubernetes ends writes after 34 s and all other requests after 60 s.',
+    simplified:
+      'Requests without it time out only in webhooks, aggregated servers or etcd. Kubernetes ends all writes after 34 s, and other requests after 60 s.',
     test: `${here}/request/request-timeout.test.ts`,
   },
   {
@@ -54,7 +55,11 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified:
       'Only servers on your computer get the client certificate. No upgrades of the protocol; OpenAPI version 2 omits their schemas.',
   },
-  { name: 'OpenAPI v3 and v2', test: `${here}/openapi/openapi.test.ts` },
+  {
+    name: 'OpenAPI v3 and v2',
+    simplified: 'The deprecated watch paths and the paths below proxy are left out, and parameters are described briefly.',
+    test: `${here}/openapi/openapi.test.ts`,
+  },
   { name: 'JSON, YAML, Table and metadata answers', test: `${here}/encoding/negotiation.test.ts` },
   {
     name: 'Protobuf bodies, answers and watches',
@@ -72,7 +77,11 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   { name: 'Bootstrap tokens of joining machines', test: `${here}/authn/bootstrap-token.test.ts` },
   { name: 'Client certificates, impersonation, anonymous users', test: `${here}/authn/authentication.test.ts` },
   { name: 'RBAC: escalation checks, aggregation, bootstrap policy', test: `${here}/authz/rbac.test.ts` },
-  { name: 'Node authoriser', test: `${here}/authz/node.test.ts` },
+  {
+    name: 'Node authoriser',
+    simplified: 'Kubelets may not read Secrets that only a PersistentVolume names.',
+    test: `${here}/authz/node.test.ts`,
+  },
   {
     name: 'Audit log (audit.k8s.io/v1), RequestResponse of every request',
     simplified: 'Contents of Secrets and tokens read REDACTED. Events do not say how long each layer took.',
