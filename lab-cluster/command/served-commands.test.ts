@@ -4,7 +4,7 @@ import { ServedLab } from '../testing/fixtures/served-lab.ts';
 import { parseArguments } from './arguments.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 
-const lab = new ServedLab();
+let lab: ServedLab;
 const CORE = '/api/v1/namespaces/default';
 const POLICIES = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
 
@@ -30,7 +30,8 @@ async function kubelab(line: string): Promise<string> {
   return `${code} ${lines.join('\n')}`;
 }
 
-beforeAll(async () => {
+async function startCluster(): Promise<void> {
+  lab = new ServedLab();
   await lab.start();
   const containers = [{ name: 'c', image: 'nginx' }];
   await create(`${CORE}/pods`, { metadata: { name: 'web', labels: { app: 'web' } }, spec: { nodeName: 'node-1', containers } });
@@ -40,8 +41,9 @@ beforeAll(async () => {
   });
   await loop('client', 'busybox', 'wget -qO /dev/null -T 2 web');
   await skip(90);
-}, 60_000);
+}
 
+beforeAll(startCluster);
 afterAll(() => lab.stop());
 
 describe('kubelab packet', () => {
@@ -128,7 +130,9 @@ test('only the administrator calls lab methods over HTTPS, and only those of the
     expect((await lab.request('POST', '/kubelab/v1/setMachine', { body: wrong })).code).toBe(400);
 });
 
-test('why names CoreDNS and kube-proxy if requests fail without them', async () => {
+test('why names CoreDNS and kube-proxy if requests fail without them', async ({ onTestFinished }) => {
+  // The other tests need the add-ons.
+  onTestFinished(() => lab.stop().then(startCluster));
   const system = '/apis/apps/v1/namespaces/kube-system';
   await lab.request('DELETE', `${system}/deployments/coredns`);
   await skip(60);

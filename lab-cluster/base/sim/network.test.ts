@@ -12,7 +12,7 @@ class Pair {
   readonly here = this.kernel.machine('here', '10.0.0.1');
   readonly there = this.kernel.machine('there', '10.0.0.2');
   readonly served: Exchange[] = [];
-  #log: string[] = [];
+  readonly #log: string[] = [];
   client!: Sim;
 
   constructor(onlyFrom?: readonly string[]) {

@@ -5,9 +5,14 @@ import type { Verdict, World } from '../../features/course/check.ts';
 import { testCheck } from '../../features/course/checks/registry.ts';
 import { FaultLab } from '../../testing/fixtures/fault-lab.ts';
 
+function shellOf({ cluster }: FaultLab): (script: string) => string {
+  const runner = new ScriptRunner(cluster);
+  return (script) => runner.run(`(${script}) 2>&1`).output;
+}
+
+/** A test that uses this cluster repairs its faults. */
 const lab = new FaultLab({ addons: true });
-const runner = new ScriptRunner(lab.cluster);
-const sh = (script: string): string => runner.run(`(${script}) 2>&1`).output;
+const sh = shellOf(lab);
 
 sh(`kubectl run server --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}' && kubectl expose pod server --port=80
   kubectl run client --image=busybox:1.36 --overrides='{"spec":{"nodeName":"node-2"}}' -- sleep 100000
@@ -16,16 +21,17 @@ const address = sh('kubectl get pod server -o jsonpath={.status.podIP}');
 const get = (host: string): string => sh(`kubectl exec client -- wget -q -T 20 -O- http://${host}`);
 
 test('forecasts without a change, applies, lists, reports and repairs', () => {
-  expect(sh('kubelab fault forecast switch-off node/node-3')).toMatch(
+  const run = shellOf(new FaultLab());
+  expect(run('kubelab fault forecast switch-off node/node-3')).toMatch(
     /^If node-3 is switched off:\n.*\n {2}- The heartbeats of node-3 stop/,
   );
-  expect(sh('kubelab fault list')).toContain('No fault is active.');
-  expect(sh('kubelab fault apply pause kubelet/node-3')).toContain('Repair it with: kubelab fault repair 1');
-  expect(sh('sleep 60; kubelab fault')).toContain('1  kubelet/node-3 is paused, for 60 s');
-  expect(sh('kubelab fault report')).toMatch(/s {2}node-3 became NotReady \(forecast: \d+ s\)[^]*Not yet: After about/);
-  expect(sh('kubelab why node/node-3')).toContain('Fault 1 is active: kubelet/node-3 is paused.\n  → Continue kubelet/node-3');
-  expect(sh('kubelab fault repair pause; sleep 20')).toContain('Fault 1 is repaired after 60 s');
-  expect(sh('kubelab fault repair all')).toBe('No fault is active.\n');
+  expect(run('kubelab fault list')).toContain('No fault is active.');
+  expect(run('kubelab fault apply pause kubelet/node-3')).toContain('Repair it with: kubelab fault repair 1');
+  expect(run('sleep 60; kubelab fault')).toContain('1  kubelet/node-3 is paused, for 60 s');
+  expect(run('kubelab fault report')).toMatch(/s {2}node-3 became NotReady \(forecast: \d+ s\)[^]*Not yet: After about/);
+  expect(run('kubelab why node/node-3')).toContain('Fault 1 is active: kubelet/node-3 is paused.\n  → Continue kubelet/node-3');
+  expect(run('kubelab fault repair pause; sleep 20')).toContain('Fault 1 is repaired after 60 s');
+  expect(run('kubelab fault repair all')).toBe('No fault is active.\n');
 });
 
 test.each([
@@ -86,28 +92,34 @@ test('a container prints the time of its machine', () => {
 });
 
 test('a goal of a lesson tells whether a fault is active or repaired', () => {
+  const own = new FaultLab();
+  const run = shellOf(own);
   const verdict = (name: string, target: string | undefined, state: string): Verdict =>
-    testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: lab.cluster, marks: new Map() } as World);
+    testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: own.cluster, marks: new Map() } as World);
   expect(verdict('unplug', 'node-3', 'repaired')).toEqual({ holds: false, text: 'The cluster has had no fault unplug on node-3.' });
-  sh('kubelab machine node-3 unplug');
+  run('kubelab machine node-3 unplug');
   expect(verdict('unplug', 'node-3', 'active')).toEqual({ holds: true, text: 'Active: node-3 is unplugged.' });
   expect([verdict('unplug', 'node-1', 'active').holds, verdict('any', undefined, 'repaired').holds]).toEqual([false, false]);
-  sh('kubelab fault repair unplug node-3');
+  run('kubelab fault repair unplug node-3');
   expect([verdict('unplug', 'node-3', 'repaired').holds, verdict('any', undefined, 'repaired').holds]).toEqual([true, true]);
 });
 
 test('a short form prints its own line, then the forecast, and has a report', () => {
-  expect(sh('kubelab machine node-3 unplug')).toMatch(
+  const run = shellOf(new FaultLab());
+  expect(run('kubelab machine node-3 unplug')).toMatch(
     /^node-3 is unplugged\. Its .*\nFault \d+: .*What will happen:\n[^]*node-3 is NotReady/,
   );
-  expect(sh('sleep 60; kubelab machine node-3 plug-in; kubelab fault report')).toMatch(/^node-3 is plugged in[^]*became NotReady/);
-  expect(sh('kubelab component kube-scheduler stop')).toMatch(/^kube-scheduler is stopped\. .*\nFault \d+: kube-scheduler is killed/);
-  expect(sh('kubelab component kube-scheduler stop')).toBe('kube-scheduler is stopped already.\n');
-  expect(sh('kubelab component kube-scheduler start')).toBe('kube-scheduler is started.\n');
+  expect(run('sleep 60; kubelab machine node-3 plug-in; kubelab fault report')).toMatch(/^node-3 is plugged in[^]*became NotReady/);
+  expect(run('kubelab component kube-scheduler stop')).toMatch(/^kube-scheduler is stopped\. .*\nFault \d+: kube-scheduler is killed/);
+  expect(run('kubelab component kube-scheduler stop')).toBe('kube-scheduler is stopped already.\n');
+  expect(run('kubelab component kube-scheduler start')).toBe('kube-scheduler is started.\n');
 });
 
 test('"repair all" leaves a restored backup', () => {
-  sh('kubelab fault backup old; kubectl create configmap newer; kubelab fault apply restore-backup old; kubelab fault apply stop-registry');
-  expect(sh('sleep 20; kubelab fault repair all')).toMatch(/is repaired[^]*\nThe restored backup old stays\./);
-  expect(sh('sleep 20; kubectl get configmap newer')).toContain('NotFound');
+  const run = shellOf(new FaultLab());
+  run(
+    'kubelab fault backup old; kubectl create configmap newer; kubelab fault apply restore-backup old; kubelab fault apply stop-registry',
+  );
+  expect(run('sleep 20; kubelab fault repair all')).toMatch(/is repaired[^]*\nThe restored backup old stays\./);
+  expect(run('sleep 20; kubectl get configmap newer')).toContain('NotFound');
 });

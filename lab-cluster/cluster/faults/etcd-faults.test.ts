@@ -41,24 +41,26 @@ describe('with three members on machines of their own', () => {
     lab.begin('slow-disk etcd-1');
     expect(lab.expectForecast(lab.begin('slow-disk etcd-2'))).toEqual(['slower']);
     lab.expectRecovery();
+    lab.run(10);
   });
 
   test('a restore removes newer objects, brings deleted ones back, and has a reverse', () => {
+    const own = new FaultLab({ etcdMembers: 3 });
     const apps = (): readonly string[] => [
       ...new Set(
-        lab.list<Pod>('/api/v1/namespaces/default/pods').flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || []),
+        own.list<Pod>('/api/v1/namespaces/default/pods').flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || []),
       ),
     ];
-    lab.ask({ action: 'backup', target: 'yesterday' });
-    lab.post(DEPLOYMENTS, deploymentManifest('today', 1));
-    lab.delete(`${DEPLOYMENTS}/web`);
-    lab.run(40);
-    const record = lab.begin('restore-backup yesterday');
-    expect(lab.expectForecast(record, 30)).toEqual(['restored']);
-    expect(lab.story(record)).toMatch(/disappear \(3\): deployments\/default\/today.*\n.*come back \(\d\): deployments\/default\/web/);
+    own.ask({ action: 'backup', target: 'yesterday' });
+    own.post(DEPLOYMENTS, deploymentManifest('today', 1));
+    own.delete(`${DEPLOYMENTS}/web`);
+    own.run(40);
+    const record = own.begin('restore-backup yesterday');
+    expect(own.expectForecast(record, 30)).toEqual(['restored']);
+    expect(own.story(record)).toMatch(/disappear \(3\): deployments\/default\/today.*\n.*come back \(\d\): deployments\/default\/web/);
     expect(apps()).toEqual(['web']);
-    lab.ask({ action: 'repair', fault: 'restore-backup' });
-    lab.run(30);
+    own.ask({ action: 'repair', fault: 'restore-backup' });
+    own.run(30);
     expect(apps()).toEqual(['today']);
   });
 });

@@ -37,6 +37,8 @@ describe('the forecast comes true, and the repair restores the cluster', () => {
   ])('%s', (order, signs) => {
     expect(lab.expectForecast(lab.begin(order.replace('NODE', busyNode())))).toEqual(signs);
     lab.expectRecovery();
+    // The next forecast counts from the last heartbeat.
+    lab.run(15);
   });
 });
 

@@ -1,12 +1,18 @@
 // Tests what the picture and the explanation say about the members of etcd, now and at earlier instants.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { FaultLab } from '../../testing/fixtures/fault-lab.ts';
+import type { Cluster } from '../cluster-types.ts';
 import { explainEtcd } from './explain-etcd.ts';
 import { etcdSignature } from './observe-etcd.ts';
 
 const SECOND_US = 1_000_000;
-const lab = new FaultLab({ etcdMembers: 3 });
-const { cluster } = lab;
+let lab: FaultLab;
+let cluster: Cluster;
+
+beforeEach(() => {
+  lab = new FaultLab({ etcdMembers: 3 });
+  ({ cluster } = lab);
+});
 
 function wait(seconds: number): void {
   cluster.runUntil(cluster.nowUs + seconds * SECOND_US);

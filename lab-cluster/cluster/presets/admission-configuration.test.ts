@@ -1,10 +1,14 @@
 // Tests pod security for a whole cluster, which an administrator sets in the static pod of the API server.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { PodLab } from '../../testing/fixtures/pod-lab.ts';
 
-const lab = new PodLab({ preset: 'kubeadm', workers: 1 });
+let lab: PodLab;
 const container = { image: 'busybox', command: ['sleep', '1d'], volumeMounts: [{ name: 'etc', mountPath: '/k' }] };
-lab.startPod('admin', container, { nodeName: 'control-plane', volumes: [{ name: 'etc', hostPath: { path: '/etc/kubernetes' } }] });
+
+beforeEach(() => {
+  lab = new PodLab({ preset: 'kubeadm', workers: 1 });
+  lab.startPod('admin', container, { nodeName: 'control-plane', volumes: [{ name: 'etc', hostPath: { path: '/etc/kubernetes' } }] });
+});
 
 function configure(file: string, configuration: object): void {
   const content = JSON.stringify({ kind: 'AdmissionConfiguration', plugins: [{ name: 'PodSecurity', configuration }] });

@@ -1,5 +1,5 @@
 // Tests in a whole cluster what the preset `kubeadm` has, and what it lacks until it is installed.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
@@ -10,7 +10,9 @@ import { applySample } from '../../testing/fixtures/apply-sample.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 
-const client = new ClusterClient(bootedCluster({ preset: 'kubeadm', workers: 2 }));
+let client: ClusterClient;
+beforeEach(() => void (client = new ClusterClient(bootedCluster({ preset: 'kubeadm', workers: 2 }))));
+
 const ROLE = 'node-role.kubernetes.io/control-plane';
 const SYSTEM_PODS = '/api/v1/namespaces/kube-system/pods';
 const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => `${name}-control-plane`);
@@ -41,6 +43,7 @@ test('the components of the control plane are ready static pods', () => {
 
 test('a killed component starts again with its container, and stays away without its manifest', () => {
   const isRunning = (): boolean => client.cluster.parts.kernel.isRunning('kube-scheduler');
+  client.run(20);
   client.cluster.apply({ type: 'kill', process: 'kube-scheduler' });
   client.run(5);
   expect(isRunning()).toBe(true);

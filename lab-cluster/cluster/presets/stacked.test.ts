@@ -1,5 +1,5 @@
 // Tests in a whole cluster that three control-plane nodes act as one, and survive the loss of one of them.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { Service } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -7,7 +7,9 @@ import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { CONFIG_MAPS, PODS, ReplicatedCluster } from '../../testing/fixtures/replicated-cluster.ts';
 import { ADMIN } from '../inputs/kubectl-process.ts';
 
-const lab = new ReplicatedCluster({ preset: 'stacked' });
+let lab: ReplicatedCluster;
+beforeEach(() => void (lab = new ReplicatedCluster({ preset: 'stacked' })));
+
 const NODES = ['control-plane', 'control-plane-2', 'control-plane-3'];
 const ADDRESSES = ['10.0.0.10', '10.0.0.11', '10.0.0.12'];
 const SERVICES = '/api/v1/namespaces/default/services';
@@ -116,7 +118,6 @@ test('a watch ends with its server, and continues on another one without a gap',
   open();
   lab.run(0.1);
   expect(names).toEqual(['before', 'between']);
-  lab.run(30);
 });
 
 test('when the machine of the leader loses power, another node takes over and the endpoints follow', () => {
@@ -139,5 +140,4 @@ test('a leader that is cut off ends before another one begins', () => {
   lab.runUntil(() => !kernel.isRunning(`kube-controller-manager/${first}`), 13);
   expect(lab.leaderOf('kube-controller-manager')).toBeUndefined();
   lab.runUntil(() => lab.leaderOf('kube-controller-manager') !== undefined, 20);
-  lab.change('plugIn', first);
 });

@@ -1,5 +1,5 @@
-// Tests in one whole cluster what the view learns from its history: past requests with their traces, data flows, and versions of pods.
-import { beforeAll, describe, expect, test } from 'vitest';
+// Tests in whole clusters what the view learns from its history: past requests with their traces, data flows, and versions of pods.
+import { beforeEach, describe, expect, test } from 'vitest';
 import { builtInCatalog } from '../../api/catalog.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
@@ -24,7 +24,7 @@ function removedBy(change: (pod: string) => void): string {
   return before.find((name) => podsOf('web').every((pod) => pod.name !== name)) ?? 'none';
 }
 
-beforeAll(() => {
+beforeEach(() => {
   client = new ClusterClient(bootedCluster());
   client.post(`${APPS}/deployments`, deploymentManifest('web', 4));
   client.run(30);

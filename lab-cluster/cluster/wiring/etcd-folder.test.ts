@@ -19,9 +19,8 @@ const CHANGE = 'kubectl delete deployment old; kubectl create deployment new --i
 const pointAt = (folder: string): string => `"sed -i 's,path: /var/lib/etcd[a-z-]*,path: ${folder},' /etc/kubernetes/manifests/etcd.yaml"`;
 
 describe('on a kubeadm node', () => {
-  const run = start('kubeadm');
-
   test('etcdctl needs the certificates of etcd', () => {
+    const run = start('kubeadm');
     expect(run('ssh control-plane etcdctl member list')).toContain('context deadline exceeded');
     expect(run(`ssh control-plane etcdctl --cacert ${PKI}/ca.crt member list`)).toContain('certificate required');
     expect(run(`ssh control-plane etcdctl ${TLS.replace('ca.crt', 'peer.crt')} member list`)).toContain('signed by unknown authority');
@@ -29,36 +28,33 @@ describe('on a kubeadm node', () => {
     expect(run(`ssh control-plane sudo ETCDCTL_API=3 etcdctl --endpoints 10.0.0.10:2379 ${TLS} endpoint health`)).toContain('is healthy');
   });
 
-  test('the etcd pod saves a snapshot in a folder of the node', () => {
+  test('a snapshot of the etcd pod is restored in other folders and in place', () => {
+    const run = start('kubeadm');
     const exec = 'kubectl -n kube-system exec etcd-control-plane --';
     expect(run(`${exec} sh -c 'ETCDCTL_API=3 etcdctl ${TLS} snapshot save /var/lib/etcd/backup.db'`)).toContain('Snapshot saved at');
     expect(run(`${exec} etcdutl snapshot status /var/lib/etcd/backup.db -w table`)).toMatch(/TOTAL KEYS.*3\.6\.0/s);
     expect(run('ssh control-plane mv /var/lib/etcd/backup.db /opt/')).toBe('');
-  });
 
-  test('a restored folder brings the old objects back, and their pods run', () => {
+    // A restored folder brings the old objects back, and their pods run.
     run(`${CHANGE}; ssh control-plane etcdctl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored`);
     run(`ssh control-plane ${pointAt('/var/lib/etcd-restored')}; sleep 120`);
     expect(run(NAMES)).toBe('deployment.apps/old\nRunning Running');
     expect(run('kubectl exec deploy/old -- echo alive; crictl --node node-1 ps -q | wc -l')).toBe('alive\n2\n');
-  });
 
-  test('the earlier folder still has the newer objects, and an empty one has none', () => {
+    // The earlier folder still has the newer objects, and an empty one has none.
     run(`ssh control-plane ${pointAt('/var/lib/etcd-typo')}; sleep 60`);
     expect(run('etcdctl get /registry/deployments --prefix')).toBe('');
     run(`ssh control-plane ${pointAt('/var/lib/etcd')}; sleep 180`);
     expect(run(NAMES)).toBe('deployment.apps/new\nRunning');
-  });
 
-  test('a pod that was starting at the time of the backup gets its present status', () => {
+    // A pod that was starting at the time of the backup gets its present status.
     run('kubectl run late --image redis; sleep 0.2; etcdctl snapshot save early.db; sleep 30');
     run("ssh control-plane 'cat > early.db; etcdutl snapshot restore early.db --data-dir /var/lib/etcd-early' < early.db");
     run(`ssh control-plane ${pointAt('/var/lib/etcd-early')}; sleep 60`);
     expect(run('kubectl get pod late --no-headers')).toMatch(/1\/1 +Running +0/);
     run(`ssh control-plane ${pointAt('/var/lib/etcd')}; sleep 40`);
-  });
 
-  test('a restore in place works while the manifests are moved away', () => {
+    // A restore in place works while the manifests are moved away.
     const restore = 'etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd --bump-revision 1000000 --mark-compacted';
     const manifests = '/etc/kubernetes/manifests';
     run(`ssh control-plane 'mv ${manifests}/* /tmp/; sleep 60; rm -r /var/lib/etcd; ${restore}; mv /tmp/*.yaml ${manifests}/'; sleep 180`);

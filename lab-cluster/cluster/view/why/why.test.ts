@@ -1,5 +1,5 @@
-// Tests the answers to "why?" in one whole cluster with many faults: each object must get the sentence that names its cause.
-import { beforeAll, describe, expect, test } from 'vitest';
+// Tests the answers to "why?" in whole clusters: each object must get the sentence that names its cause.
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ApiRequest, Cluster, ObjectList, Why } from '../../../index.ts';
 import { packetAction } from '../../inputs/packet-action.ts';
@@ -9,6 +9,7 @@ import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { ClusterApi } from '../../../command/cluster-api.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { faults } from '../../../testing/fixtures/faults.ts';
+import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';
 
 let cluster: Cluster;
 
@@ -44,14 +45,21 @@ function podOf(workload: string): string {
   return items.find(({ metadata }) => metadata.name.startsWith(`${workload}-`))?.metadata.name ?? '';
 }
 
-beforeAll(async () => {
-  cluster = bootedCluster({ addons: true });
-  const manifests = faults.flatMap(({ manifest }) => (manifest === '' ? [] : [manifest]));
-  await apply(manifests.join('\n---\n'));
-  run(180);
-}, 60_000);
+/** The test gets a cluster of its own, with two sound Deployments. */
+function useNewCluster(): void {
+  cluster = bootedCluster();
+  for (const name of ['shop', 'sound']) request('POST', '/apis/apps/v1/namespaces/default/deployments', deploymentManifest(name, 1));
+  run(20);
+}
 
 describe('why', () => {
+  beforeAll(async () => {
+    cluster = bootedCluster({ addons: true });
+    const manifests = faults.flatMap(({ manifest }) => (manifest === '' ? [] : [manifest]));
+    await apply(manifests.join('\n---\n'));
+    run(180);
+  });
+
   test.each(faults)('names the cause for $name', ({ object, says, adds = '' }) => {
     const { text, steps, next } = why(object);
     expect(text).toContain(says);
@@ -81,6 +89,8 @@ describe('why', () => {
 });
 
 describe('why is a deleted object still there', () => {
+  beforeEach(useNewCluster);
+
   test('names the finalizer that no controller removes, and the namespace that waits for it', async () => {
     await apply(`apiVersion: v1
 kind: Namespace
@@ -120,6 +130,8 @@ spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: used}}], container
 });
 
 describe('why is a pod with an ephemeral volume pending', () => {
+  beforeEach(useNewCluster);
+
   test('names what the nodes lack, and not its claim, which only waits for the node', async () => {
     await apply(`apiVersion: v1
 kind: Pod
@@ -135,6 +147,8 @@ spec:
 });
 
 describe('why is a user forbidden to act', () => {
+  beforeEach(useNewCluster);
+
   test('names the verb, the resource and a role that allows it, until the user has the role', async () => {
     const headers = { 'impersonate-user': 'system:serviceaccount:default:default' };
     request('GET', '/api/v1/namespaces/default/pods', undefined, headers);
@@ -153,6 +167,8 @@ subjects: [{kind: ServiceAccount, name: default, namespace: default}]`);
 });
 
 describe('why does a packet not arrive', () => {
+  beforeEach(useNewCluster);
+
   test('gives the end of its path, until it arrives', async () => {
     await apply(`apiVersion: v1
 kind: Service
@@ -169,6 +185,8 @@ spec: {type: NodePort, selector: {app: sound}, ports: [{port: 81, targetPort: 80
 });
 
 describe('why does a workload not change', () => {
+  beforeEach(useNewCluster);
+
   test('names a paused rollout', () => {
     const path = '/apis/apps/v1/namespaces/default/deployments/shop';
     patch(path, { spec: { paused: true, template: { metadata: { labels: { version: '2' } } } } });
@@ -180,6 +198,8 @@ describe('why does a workload not change', () => {
 });
 
 describe('why does nothing happen after the user killed a component', () => {
+  beforeEach(useNewCluster);
+
   test('names the kubelet for its node and pods', () => {
     const pod = `pods/default/${podOf('shop')}`;
     const node = (cluster.objectAt(pod) as Pod).spec.nodeName ?? '';
@@ -212,8 +232,8 @@ describe('why does nothing happen after the user killed a component', () => {
     await apply('apiVersion: v1\nkind: Pod\nmetadata: {name: late}\nspec: {containers: [{name: c, image: nginx}]}');
     expect(why('pods/default/late').text).toBe('Pod late is pending: you killed the scheduler, so nothing chooses its node.');
     cluster.apply({ type: 'kill', process: 'kube-controller-manager' });
-    patch('/apis/apps/v1/namespaces/default/deployments/stuck', { spec: { replicas: 4 } });
-    expect(why('deployments/default/stuck').text).toContain('you killed the controller manager, so nothing creates or deletes its pods');
+    patch('/apis/apps/v1/namespaces/default/deployments/shop', { spec: { replicas: 4 } });
+    expect(why('deployments/default/shop').text).toContain('you killed the controller manager, so nothing creates or deletes its pods');
   });
 });
 

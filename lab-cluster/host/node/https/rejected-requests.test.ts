@@ -3,19 +3,19 @@
 import http2 from 'node:http2';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type AnsweredEvent, answersTo } from '../../../testing/audit-answers.ts';
 import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { createAuthority, createSigned } from './certificates.ts';
 import { LIMITS } from './limits.ts';
 
-const lab = new ServedLab();
+let lab: ServedLab;
 let events: AnsweredEvent[] = [];
-beforeAll(async () => {
-  await lab.start();
+beforeEach(async () => {
+  lab = await new ServedLab().start();
   lab.cluster?.onAudit(answersTo((event) => events.push(event)));
 });
-afterAll(() => lab.stop());
+afterEach(() => lab.stop());
 
 const CORE = '/api/v1/namespaces/default';
 const CONFIG_MAPS = `${CORE}/configmaps`;

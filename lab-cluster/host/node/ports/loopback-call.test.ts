@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Webhook } from '../../../api/admissionregistration/webhooks.ts';
 import { type DialRequest, MAX_ANSWER_BYTES, TOO_LARGE } from '../../../index.ts';
 import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
@@ -86,7 +86,7 @@ describe('a call to this computer', () => {
 });
 
 describe('a served cluster with a webhook on this computer', () => {
-  const lab = new ServedLab();
+  let lab: ServedLab;
   let onReview: (review: SentReview, response: ServerResponse) => void = () => {};
   let calls = 0;
   let port = 0;
@@ -110,9 +110,11 @@ describe('a served cluster with a webhook on this computer', () => {
       void json(request).then((review) => onReview((review as { request: SentReview }).request, response));
     };
     port = await serve(handle, ['127.0.0.1', 'outside.default.svc']);
-    await lab.start({ workers: 1 });
   });
-  afterAll(() => lab.stop());
+  beforeEach(async () => {
+    lab = await new ServedLab().start({ workers: 1 });
+  });
+  afterEach(() => lab.stop());
 
   it('answers other requests while the webhook is asked, and virtual time does not end the call', async () => {
     await register('slow', { url: `https://127.0.0.1:${port}` });

@@ -85,7 +85,12 @@ describe('the official JavaScript client', () => {
   });
 
   test('follows a Deployment to its running pods with an informer', async () => {
-    const informer = makeInformer(config, `/api/v1/namespaces/${namespace}/pods`, () => core.listNamespacedPod({ namespace }));
+    const informer = makeInformer(
+      config,
+      `/api/v1/namespaces/${namespace}/pods`,
+      () => core.listNamespacedPod({ namespace, labelSelector: 'app=web' }),
+      'app=web',
+    );
     const added: string[] = [];
     informer.on('add', (pod) => added.push(pod.metadata?.name ?? ''));
     informer.on('error', (error: unknown) => added.push(`error ${String(error)}`));
@@ -134,9 +139,8 @@ describe('the official JavaScript client', () => {
     await expect.poll(() => log).toContain('delete before');
     await informer.stop();
     expect(log.filter((line) => line === 'add before')).toHaveLength(1);
-  });
 
-  test('gets 410 for a watch from a compacted resourceVersion', async () => {
+    // The restarted server has no history for an old resourceVersion.
     const seen: unknown[] = [];
     const closed = new Promise((resolve) => {
       void new Watch(config).watch(
@@ -150,7 +154,7 @@ describe('the official JavaScript client', () => {
     expect(seen).toEqual([['ERROR', 410, 'Expired']]);
   });
 
-  test('reads and follows logs', async () => {
+  test('reads and follows the log of a container, and runs a command there', async () => {
     await core.createNamespacedPod({
       namespace,
       body: { metadata: { name: 'talks' }, spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] } },
@@ -167,9 +171,7 @@ describe('the official JavaScript client', () => {
     const stop = await new Log(config).log(namespace, 'talks', 'c', stream, { follow: true });
     await expect.poll(() => followed).toContain(text.split('\n')[0]);
     stop.abort();
-  });
 
-  test('runs a command in a container, and gets its output and exit code', async () => {
     const [output, errors] = [new PassThrough(), new PassThrough()];
     const status = await new Promise<V1Status>((resolve, reject) => {
       const command = ['sh', '-c', 'echo $((6 * 7)); exit 3'];

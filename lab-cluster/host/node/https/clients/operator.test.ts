@@ -14,7 +14,7 @@ import {
   setHeaderOptions,
   Watch,
 } from '@kubernetes/client-node';
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type Boat, BoatOperator, BOATS, FINALIZER, startBoatWebhook } from '../../../../testing/fixtures/boat-operator.ts';
 import { parseArguments, type ServeArguments } from '../../../../command/arguments.ts';
 import { createAuthority, createSigned } from '../certificates.ts';
@@ -30,7 +30,6 @@ let cluster: Awaited<ReturnType<typeof startCluster>>;
 let operators: BoatOperator[] = [];
 let webhook: Server;
 let webhookPort = 0;
-let hasFailed = false;
 
 async function startCluster(port: string) {
   let end = (): void => {};
@@ -98,12 +97,6 @@ beforeAll(async () => {
   operators = [new BoatOperator('first', config).start()];
 });
 
-// Each test continues from the one before it. After a failure, the others would wait minutes for an operator that was never started.
-beforeEach(({ skip, onTestFailed }) => {
-  skip(hasFailed, 'an earlier test has failed');
-  onTestFailed(() => void (hasFailed = true));
-});
-
 afterAll(async () => {
   await Promise.all(operators.map((operator) => operator.stop()));
   await stopWebhook();
@@ -111,14 +104,14 @@ afterAll(async () => {
   rmSync(data, { recursive: true, force: true });
 });
 
-test('the webhook completes a new object, the operator reconciles it, and an outdated update conflicts', async () => {
+test('an operator and its webhook do their work through failures and restarts', async () => {
+  // The webhook completes a new object, the operator reconciles it, and an outdated update conflicts.
   const created = await create('ada');
   expect(created.spec).toEqual({ crew: 1, flag: 'blue' });
   expect(await reconciled('ada', 1)).toBe('first');
   await expect(boats().replaceNamespacedCustomObject({ ...BOATS, name: 'ada', body: created })).rejects.toMatchObject({ code: 409 });
-});
 
-test('a webhook that is silent, garbled or sends 100 MB fails only its own request', async () => {
+  // A webhook that is silent, garbled or sends 100 MB fails only its own request.
   const failures = ['silent', 'garbled', 'flood'].map((name) => create(name).catch(({ body }: { body: string }) => body));
   expect((await create('bea')).spec.flag).toBe('blue');
   expect(await Promise.all(failures)).toEqual([
@@ -127,9 +120,8 @@ test('a webhook that is silent, garbled or sends 100 MB fails only its own reque
     expect.stringContaining('larger than 8388608 bytes'),
   ]);
   await reconciled('bea', 1);
-});
 
-test('while the operator is away a finalizer holds the object, and its successor finishes the deletion', async () => {
+  // While the operator is away a finalizer holds the object, and its successor finishes the deletion.
   await operators[0]?.stop();
   await boats().deleteNamespacedCustomObject({ ...BOATS, name: 'bea' });
   await setCrew('ada', 2);
@@ -137,17 +129,15 @@ test('while the operator is away a finalizer holds the object, and its successor
   operators = [new BoatOperator('second', config).start()];
   expect(await reconciled('ada', 2)).toBe('second');
   await eventually(() => expect(core().readNamespacedConfigMap({ namespace, name: 'bea' })).rejects.toMatchObject({ code: 404 }));
-});
 
-test('objects are refused while the webhook is away, and accepted after its restart', async () => {
+  // Objects are refused while the webhook is away, and accepted after its restart.
   await stopWebhook();
   await expect(create('cleo')).rejects.toMatchObject({ code: 500, body: expect.stringContaining('connection refused') });
   [webhook] = await startBoatWebhook(config, keys, webhookPort);
   await create('cleo');
   await reconciled('cleo', 1);
-});
 
-test('after a restart of the cluster both go on, and a watch from before it gets 410', async () => {
+  // After a restart of the cluster both go on, and a watch from before it gets 410.
   await cluster.stop();
   cluster = await startCluster(cluster.port);
   await eventually(() => boats().listNamespacedCustomObject(BOATS));
