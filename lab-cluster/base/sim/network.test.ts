@@ -123,6 +123,15 @@ describe('a stream', () => {
     expect(pair.run()).toEqual(log);
   });
 
+  test('is refused by a machine that has started again without its server', () => {
+    const pair = new Pair();
+    pair.kernel.start(pair.there, { name: 'container', run: (sim) => sim.net.listen('container:1', () => {}), onEnd: () => {} });
+    pair.kernel.switchOff(pair.there);
+    pair.kernel.switchOn(pair.there);
+    pair.stream('container:1');
+    expect(pair.run()).toEqual(['0 s closed: refused']);
+  });
+
   test('is refused without a listener', () => {
     const pair = new Pair();
     pair.stream('nobody:1');

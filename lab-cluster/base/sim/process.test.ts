@@ -173,6 +173,18 @@ test('the kernel runs events up to and including an instant, counts them, and ne
   expect(() => kernel.advanceTo(4)).toThrow('the clock would run backwards, from 5 to 4');
 });
 
+test('a task that an input or an event makes ready runs within it', () => {
+  const { kernel, sim, log, note } = started();
+  function* task(): Task<void> {
+    note('input')();
+    yield* sleep(sim, 1);
+    note('event')();
+  }
+  kernel.input('start', 'task', () => sim.spawn(task()));
+  expect(log).toEqual(['0 input']);
+  expect([kernel.step(), kernel.step(), log]).toEqual([true, false, ['0 input', '1000 event']]);
+});
+
 test('an outage concerns one service, until its end', () => {
   const { kernel } = started();
   expect(isOut(kernel, 'registry')).toBe(false);

@@ -21,6 +21,12 @@ test('foreground spans have even numbers, background spans odd ones, and a range
   expect([0, 1, 12].map((id) => trace.get(id))).toEqual([undefined, undefined, undefined]);
 });
 
+test('a range of time has the spans of one ring only', () => {
+  const trace = new TraceStore(1, 1);
+  start(trace, 1, true);
+  expect([ids(trace.between(0, 9, true)), ids(trace.between(0, 9, false))]).toEqual([[3], []]);
+});
+
 test('spans of one activity keep ends that differ in a single field', () => {
   const trace = new TraceStore(1, 1);
   const shared = lane();
