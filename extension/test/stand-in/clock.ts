@@ -17,7 +17,7 @@ export function stopClock(): void {
 }
 
 /** Resolves when only timers and sockets can cause more work. */
-export async function untilIdle(): Promise<void> {
+async function untilIdle(): Promise<void> {
   for (let spins = 0; ; ) {
     await new Promise((resolve) => (spins > MAX_SPINS ? setRealTimeout(resolve, 1) : setImmediate(resolve)));
     // Lets the promises settle that other callbacks of this turn have resolved.
