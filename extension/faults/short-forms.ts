@@ -10,7 +10,7 @@ import { showReport } from './report.ts';
 export type Order = Pick<LabMethods['fault']['params'], 'fault' | 'parameters'>;
 
 /** Each forecast examines the cluster, so a long list has them only for its first items. */
-const mostForecasts = 40;
+const maxForecasts = 40;
 
 /**
  * A click on a row shows no list with forecasts, so a dialog shows the forecast and asks. Other callers, such as key bindings, get no
@@ -38,7 +38,7 @@ export async function announceFault(app: App, name: string, target: string, chan
 /** Gives the items of a list the forecast of their fault as the second line. An impossible fault has none. */
 export function withForecasts<Item extends vscode.QuickPickItem>(app: App, items: readonly Item[], order: Order): Promise<Item[]> {
   const described = items.map(async (item, index): Promise<Item> => {
-    if (index >= mostForecasts) return item;
+    if (index >= maxForecasts) return item;
     const planned = await forecastOf(app, order, item.label);
     return planned === undefined ? item : { ...item, detail: planned.forecast.join(' ') };
   });

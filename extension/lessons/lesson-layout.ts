@@ -15,8 +15,8 @@ interface Area {
 
 const twoColumnsPx = standardPx.lesson + standardPx['cluster view'];
 /** VS Code enlarges a group of 220 pixels to the whole window when it gets the focus. */
-const leastGroupPx = 230;
-const leastGroupHeightPx = 100;
+const minGroupPx = 230;
+const minGroupHeightPx = 100;
 /** A file needs less than its standard width beside a lesson. */
 const threeColumnsPx = twoColumnsPx + 250;
 /** The side bar closes unless a file gets this much room, because its lines would be cut off. */
@@ -134,7 +134,7 @@ async function editorArea(): Promise<Area> {
 async function hasCollapsedGroup(): Promise<boolean> {
   const isCollapsed = (groups: readonly unknown[], isRow: boolean): boolean =>
     (groups as EditorLayout['groups']).some(
-      ({ size, groups: inner = [] }) => size < (isRow ? leastGroupPx : leastGroupHeightPx) || isCollapsed(inner, !isRow),
+      ({ size, groups: inner = [] }) => size < (isRow ? minGroupPx : minGroupHeightPx) || isCollapsed(inner, !isRow),
     );
   const { orientation, groups } = await vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
   return isCollapsed(groups, orientation === 0);
@@ -145,7 +145,7 @@ async function setColumns({ widthPx, heightPx }: Area, hasFileColumn: boolean): 
   const sparePx = Math.max(0, widthPx - twoColumnsPx - (hasFileColumn ? standardPx.files : 140));
   const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
   const restPx = widthPx - pagePx;
-  const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - leastGroupPx);
+  const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - minGroupPx);
   const terminalPx = Math.round(heightPx * terminalShare);
   const beside = hasFileColumn ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
   const right = { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] };

@@ -7,7 +7,7 @@ import { showInformation } from '../notifications.ts';
 import { bookmarkFacts, bookmarkIcon } from '../views/bookmarks-view.ts';
 import { announceFork, withReplay } from './travel.ts';
 
-const longestName = 80;
+const maxName = 80;
 
 /** The bookmark marks the instant of the command, not that of the answer to the question. */
 export async function addBookmark(app: App, argument?: unknown): Promise<void> {
@@ -69,6 +69,6 @@ function askName(title: string, value: string): Thenable<string | undefined> {
     title,
     value,
     prompt: 'The name of the bookmark',
-    validateInput: (name) => (name.trim() === '' || name.length > longestName ? `A name has 1 to ${longestName} characters.` : undefined),
+    validateInput: (name) => (name.trim() === '' || name.length > maxName ? `A name has 1 to ${maxName} characters.` : undefined),
   });
 }

@@ -11,7 +11,7 @@ export interface Column {
 export const standardPx: Readonly<Record<ColumnContent, number>> = { lesson: 308, files: 300, 'cluster view': 438 };
 
 /** The columns that shrink for a new one, in this order, with the least width of each. */
-const shrinkOrder: readonly (readonly [content: ColumnContent, leastPx: number])[] = [
+const shrinkOrder: readonly (readonly [content: ColumnContent, minPx: number])[] = [
   ['files', standardPx.files],
   ['lesson', standardPx.lesson],
   ['cluster view', standardPx['cluster view']],
@@ -30,11 +30,11 @@ export function widthsWithNewColumn(before: readonly Column[], added: ColumnCont
   const contents = before.map(({ content }) => content).toSpliced(index, 0, added);
   const widths = before.map(({ widthPx }) => widthPx).toSpliced(index, 0, addedPx);
   let missingPx = addedPx;
-  for (const [shrinking, leastPx] of shrinkOrder) {
-    if (shrinking === added && leastPx === standardPx[added]) continue;
+  for (const [shrinking, minPx] of shrinkOrder) {
+    if (shrinking === added && minPx === standardPx[added]) continue;
     for (const [at, widthPx] of widths.entries()) {
       if (contents[at] !== shrinking) continue;
-      const takenPx = Math.min(missingPx, Math.max(0, widthPx - leastPx));
+      const takenPx = Math.min(missingPx, Math.max(0, widthPx - minPx));
       widths[at] = widthPx - takenPx;
       missingPx -= takenPx;
     }
@@ -46,12 +46,12 @@ export function widthsWithNewColumn(before: readonly Column[], added: ColumnCont
 const objectPx = { least: 400, most: 640 };
 
 /** The width that `widthsBesideStack` needs to give each column enough room. */
-export const leastBesideStackPx = standardPx.lesson + objectPx.least + standardPx['cluster view'];
+export const minBesideStackPx = standardPx.lesson + objectPx.least + standardPx['cluster view'];
 
 /** The widths of the lesson page, a new column for files, and the cluster view with the terminal below it. */
 export function widthsBesideStack(totalPx: number): readonly number[] {
-  const scale = Math.min(1, totalPx / leastBesideStackPx);
+  const scale = Math.min(1, totalPx / minBesideStackPx);
   const lessonPx = Math.round(standardPx.lesson * scale);
-  const filesPx = Math.round(Math.min(objectPx.most, objectPx.least * scale + Math.max(0, totalPx - leastBesideStackPx)));
+  const filesPx = Math.round(Math.min(objectPx.most, objectPx.least * scale + Math.max(0, totalPx - minBesideStackPx)));
   return [lessonPx, filesPx, totalPx - lessonPx - filesPx];
 }

@@ -1,13 +1,13 @@
 // Keeps the lesson page, files and the cluster view in separate columns, in this order. In a narrow window the files are tabs beside
 // the lesson page.
 import { vscode } from '../vscode.ts';
-import { type ColumnContent, leastBesideStackPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
+import { type ColumnContent, minBesideStackPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
 import { clusterViewType, lessonPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
 const threeColumnsPx = 1200;
 /** The width of the editor area in such a window if the side bar is open. */
-const leastAreaPx = 850;
+const minAreaPx = 850;
 
 /** The URI schemes of documents from the cluster, and of new files. */
 const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'kubelab-fault', 'untitled']);
@@ -130,7 +130,7 @@ async function addColumn(added: ColumnContent, create: () => Thenable<unknown>):
   const after = await columnWidths();
   if (before.length !== contents.length || after.length !== before.length + 1) return;
   const totalPx = after.reduce((sum, widthPx) => sum + widthPx, 0);
-  if (totalPx < leastAreaPx || !(added === 'lesson' || contents.includes('lesson'))) return;
+  if (totalPx < minAreaPx || !(added === 'lesson' || contents.includes('lesson'))) return;
   const index = { lesson: 0, files: 1, 'cluster view': before.length }[added];
   const columns = contents.map((content, at) => ({ content, widthPx: before[at] ?? 0 }));
   const widths = widthsWithNewColumn(columns, added, index);
@@ -147,7 +147,7 @@ async function widenFileColumn(): Promise<void> {
   let layout = await read();
   const shape = layout.groups.map(({ groups }) => (groups === undefined ? 'single' : 'stack')).join(' ');
   if (layout.orientation !== 0 || shape !== 'single single stack') return;
-  if (widthOf(layout) < leastBesideStackPx) {
+  if (widthOf(layout) < minBesideStackPx) {
     await vscode.commands.executeCommand('workbench.action.closeSidebar');
     layout = await read();
   }

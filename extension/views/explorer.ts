@@ -21,7 +21,7 @@ const refreshMs = 250;
 /** The watches stay open for this time after the view is hidden, because users often return to it soon. */
 const lingerMs = 30_000;
 /** The first rows appear after this time, even if the cluster has not listed all objects yet. */
-const mostWaitMs = 3_000;
+const maxWaitMs = 3_000;
 
 const colors: Readonly<Record<Health, string | undefined>> = { ok: undefined, plain: undefined, busy: 'charts.yellow', bad: 'charts.red' };
 
@@ -99,7 +99,7 @@ function untilListed(store: LiveStore): Promise<void> {
     const timer = setTimeout(() => {
       subscription.dispose();
       resolve();
-    }, mostWaitMs);
+    }, maxWaitMs);
     check();
   });
 }

@@ -13,7 +13,7 @@ import { ViewElement } from './view-element.ts';
 /** A mouse that only passes a component opens nothing. */
 const restMs = 300;
 /** The explanation of a component lists all. */
-const mostItems = 6;
+const maxItems = 6;
 
 @customElement('kl-flow')
 export class FlowCard extends ViewElement {
@@ -57,7 +57,7 @@ export class FlowCard extends ViewElement {
     const title = component === 'more' ? 'All controllers' : placeOf(component).title;
     return lines.length === 0
       ? nothing
-      : html`<div class="flow-card" id="flow-card" role="tooltip"><b>${title}</b>${flowList(lines, mostItems)}</div>`;
+      : html`<div class="flow-card" id="flow-card" role="tooltip"><b>${title}</b>${flowList(lines, maxItems)}</div>`;
   }
 
   protected override updated(): void {

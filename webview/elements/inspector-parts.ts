@@ -57,15 +57,15 @@ export function nextPart(next: string): Part {
   return next === '' ? nothing : section('What you can do', html`<p class="sentence">${prose(next)}</p>`);
 }
 
-const mostDiffLines = 60;
+const maxDiffLines = 60;
 
 export function diffPart(diff: readonly DiffLine[]): Part {
   if (diff.length === 0) {
     return nothing;
   }
-  const rest = diff.length - mostDiffLines;
+  const rest = diff.length - maxDiffLines;
   const more = html`<div class="muted">${rest} lines more in the editor</div>`;
-  return section('Object', html`<div class="code">${diff.slice(0, mostDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
+  return section('Object', html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
 }
 
 /** Spaces are visible in the code, so there are none between these tags. */

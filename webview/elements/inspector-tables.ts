@@ -7,17 +7,17 @@ import { addStyles } from '../theme/styles.ts';
 import { section, type Part } from './inspector-parts.ts';
 
 /** How many nodes have room beside the names of plugins. */
-const mostNodes = { wide: 4, narrow: 3 };
+const maxNodes = { wide: 4, narrow: 3 };
 
 type NodeVerdicts = SchedulerTable['nodes'][number];
 
 /** The chosen node is blue. If there are too many nodes, the table has those with the highest totals. */
-export function schedulerPart(table: SchedulerTable | undefined, room: keyof typeof mostNodes): Part {
+export function schedulerPart(table: SchedulerTable | undefined, room: keyof typeof maxNodes): Part {
   if (table === undefined || table.nodes.length === 0) {
     return nothing;
   }
   const { chosen, message } = table;
-  const nodes = shownNodes(table, mostNodes[room]);
+  const nodes = shownNodes(table, maxNodes[room]);
   const rest = table.nodes.length - nodes.length;
   const heads = nodes.map(({ node }) => html`<th class=${node === chosen ? 'chosen' : ''}>${node}</th>`);
   return section(

@@ -27,7 +27,7 @@ interface Move extends Line {
   readonly shape: 'request' | 'watch' | 'commit';
 }
 
-const mostGlyphs = 12;
+const maxGlyphs = 12;
 /** Without animations, an edge is marked for this time after a message. */
 const markMs = 900;
 /** From the client to the pod. */
@@ -126,7 +126,7 @@ export class MessageLayer extends ViewElement {
   }
 
   #send(move: Move, duration: number, delay: number): void {
-    if (this.#moving >= mostGlyphs) {
+    if (this.#moving >= maxGlyphs) {
       return this.#mark(move);
     }
     const glyph = document.createElement('i');

@@ -17,7 +17,7 @@ import { reducedMotion, ViewElement } from './view-element.ts';
 
 const agentNames = ['kube-proxy', 'kubelet', 'runtime'] as const;
 /** If more pods disappear at once, the rest is not animated. */
-const mostLeaving = 12;
+const maxLeaving = 12;
 /** Width of a character in the widest editor fonts, at 12 px. */
 const monoWidth = 7.23;
 
@@ -48,7 +48,7 @@ export class NodeElement extends ViewElement {
       return;
     }
     const now = new Set(this.pods.map((pod) => pod.uid));
-    for (const pod of before.filter((candidate) => !now.has(candidate.uid)).slice(0, mostLeaving)) {
+    for (const pod of before.filter((candidate) => !now.has(candidate.uid)).slice(0, maxLeaving)) {
       this.#fade(this.querySelector(`[data-object="${podObject(pod)}"]`));
     }
   }

@@ -6,10 +6,10 @@ import { nameOf, percent, plural } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { section } from './inspector-parts.ts';
 
-const mostOwners = 8;
+const maxOwners = 8;
 /** The picture names so few pods itself. */
 const fewPods = 6;
-const mostOthers = 5;
+const maxOthers = 5;
 
 export function nodeFacts(picture: Picture, name: string): TemplateResult | typeof nothing {
   const row = picture.nodes.find((node) => node.name === name);
@@ -22,7 +22,7 @@ export function nodeFacts(picture: Picture, name: string): TemplateResult | type
     const owner = pod.workload === '' ? pod.name : nameOf(pod.workload);
     owners.set(owner, (owners.get(owner) ?? 0) + 1);
   }
-  const largest = [...owners].sort((a, b) => b[1] - a[1]).slice(0, mostOwners);
+  const largest = [...owners].sort((a, b) => b[1] - a[1]).slice(0, maxOwners);
   const most = largest[0]?.[1] ?? 1;
   const ready = pods.filter((pod) => pod.ready).length;
   const cpu = percent(row.cpuMilli.requested, row.cpuMilli.allocatable);
@@ -39,7 +39,7 @@ export function nodeFacts(picture: Picture, name: string): TemplateResult | type
 /** Problems of other objects, because the tiles do not name them. */
 export function elsewhere(picture: Picture, name: string, select: (object: string) => void): TemplateResult | typeof nothing {
   const others = needsAttention(picture).filter((item) => item.object !== `nodes/${name}` && item.object !== '');
-  const rows = others.slice(0, mostOthers).map((item) => {
+  const rows = others.slice(0, maxOthers).map((item) => {
     const link = html`<button class="link" @click=${() => select(item.object)}>${item.name}</button>`;
     return html`<tr><td>${link}</td><td>${item.text}</td></tr>`;
   });

@@ -10,7 +10,7 @@ import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { ViewElement } from './view-element.ts';
 
-const mostRequests = 100;
+const maxRequests = 100;
 const typingMs = 120;
 const refreshMs = 2000;
 const results = { done: 'Done', rejected: 'Rejected', pending: 'Pending', 'dry run': 'Dry run' } as const;
@@ -55,7 +55,7 @@ export class RequestList extends ViewElement {
     if (!this.isConnected) {
       return;
     }
-    void this.conductor.findRequests(search, mostRequests).then((found) => {
+    void this.conductor.findRequests(search, maxRequests).then((found) => {
       if (search === this.search) this.found = found;
     });
   }
@@ -110,7 +110,7 @@ function summary(amount: number): string {
   if (amount === 0) {
     return `No request in the trace has all these words. The trace drops its oldest steps. ${hint}`;
   }
-  return `${amount < mostRequests ? `${plural(amount, 'request')}, newest first` : `The newest ${amount} requests`}. ${hint}`;
+  return `${amount < maxRequests ? `${plural(amount, 'request')}, newest first` : `The newest ${amount} requests`}. ${hint}`;
 }
 
 addStyles(`

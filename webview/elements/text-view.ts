@@ -23,7 +23,7 @@ import { ScrollMemory } from './scroll-memory.ts';
 import { ViewElement } from './view-element.ts';
 import { loopObject } from '../store/loops.ts';
 
-const mostPods = 40;
+const maxPods = 40;
 
 @customElement('kl-text')
 export class TextView extends ViewElement {
@@ -84,7 +84,7 @@ function now(state: ViewState): TemplateResult {
   const pods = pending.length === 0 ? 'Every pod has a node.' : `${plural(pending.length, 'pod')} unscheduled.`;
   const text = `Virtual time ${shownClock(state)}, revision ${count(picture.revision)}, ${place}.`;
   const items = pending
-    .slice(0, mostPods)
+    .slice(0, maxPods)
     .map((pod) => html`<li>${objectLink(podObject(pod))}: ${pod.reason || 'waiting for the scheduler'}</li>`);
   const marks = bookmarks
     .map((mark) => `${mark.name} (revision ${count(mark.revision)}${mark.isHere ? '' : ' of another timeline'})`)
@@ -163,7 +163,7 @@ function node(
   const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${downOn(picture, name)}`;
   const agents = ['kubelet', runtime, 'kube-proxy'].map((agent) => html` ${componentLink(`${agent}/${name}`, agent)}`);
   const pods = podsOn(picture, name);
-  const shown = listAll && pods.length > mostPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, mostPods) : pods;
+  const shown = listAll && pods.length > maxPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, maxPods) : pods;
   const items = shown.map(
     (pod) => html`<li>${objectLink(podObject(pod))}${podLabel(pod).slice(pod.name.length)}${pod.ip === '' ? '' : `, ${pod.ip}`}</li>`,
   );

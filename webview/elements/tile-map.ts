@@ -47,8 +47,8 @@ export class TileMap extends ViewElement {
   @property({ attribute: false }) font: Font = wideFont;
   @query('canvas') private readonly canvas!: HTMLCanvasElement | null;
 
-  readonly #layout = memo((width: number, height: number, nodeCount: number, mostPods: number) =>
-    layoutTiles({ width, height, nodeCount, mostPods }),
+  readonly #layout = memo((width: number, height: number, nodeCount: number, maxPods: number) =>
+    layoutTiles({ width, height, nodeCount, maxPods }),
   );
   readonly #colors = memo((_version: number) => readTileColors());
   #painted: { readonly key: string; readonly nodes: Map<number, unknown> } | undefined;

@@ -13,7 +13,7 @@ import { replayChoice } from './replay-choice.ts';
 import { ViewElement } from './view-element.ts';
 
 /** More steps are ticks without a number. */
-const mostDots = 8;
+const maxDots = 8;
 /** In a narrower panel, the choice of steps takes the room of the dots. The answer has the number too. */
 const narrowest = 400;
 
@@ -57,7 +57,7 @@ export class TraceLine extends ViewElement {
 
   #steps() {
     const steps = shownSteps(this.state);
-    if (steps.length > mostDots) {
+    if (steps.length > maxDots) {
       return this.#ticks(steps);
     }
     if (this.width < narrowest) {

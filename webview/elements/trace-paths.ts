@@ -46,11 +46,11 @@ function rounded(placed: PlacedBar, inset: number): string {
   return `M${(x + r).toFixed(1)} ${y}${right}h-${across}q${-r} 0 ${-r} ${-r}v${-down}q0 ${-r} ${r} ${-r}z`;
 }
 
-const mostArrows = 80;
+const maxArrows = 80;
 
 /** If there are too many arrows, only those that lead to the current step are drawn. */
 function shownArrows(trace: TraceModel, steps: readonly RequestStep[], step: number): readonly Arrow[] {
-  if (trace.arrows.length <= mostArrows) {
+  if (trace.arrows.length <= maxArrows) {
     return trace.arrows;
   }
   const line = new Set<number>();

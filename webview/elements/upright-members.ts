@@ -10,7 +10,7 @@ import type { UprightModel } from '../views/upright-model.ts';
 import { cellPitch, logCells, roleMark } from './member-marks.ts';
 import { spot } from './upright-control.ts';
 
-const mostCells = 10;
+const maxCells = 10;
 
 export function membersStrip(model: UprightModel): TemplateResult | typeof nothing {
   const { strip } = model.geometry;
@@ -40,7 +40,7 @@ function memberBox(member: EtcdMemberRow, box: Box, { lines }: MemberStrip, { in
   const revisionWidth = widest((row) => count(row.index)) + 4;
   const fitsTerm = lines === 2 || widest((row) => `${row.name} term ${row.term}`) + 2 <= room;
   const beside = lines === 2 ? widest((row) => `term ${row.term}`) + 6 : 0;
-  const cells = Math.max(1, Math.min(mostCells, Math.floor((room - revisionWidth - beside) / cellPitch)));
+  const cells = Math.max(1, Math.min(maxCells, Math.floor((room - revisionWidth - beside) / cellPitch)));
   const title = html`<span class="ellipsis">${name}</span>`;
   const roleWords = html`<span class="member-role ${role}">${roleMark(role)}${role}</span>`;
   const termWords = html`<span class="muted number">${fitsTerm ? 'term ' : 't'}${term}</span>`;

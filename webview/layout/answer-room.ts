@@ -10,17 +10,17 @@ export type AnswerShape = 'side' | 'line' | 'two' | 'wrapped' | 'tall';
 
 /** Width of the icon, the padding, and the place and buttons. */
 const besideAnswer: Readonly<Record<AnswerShape, number>> = { side: 48, line: 274, two: 274, wrapped: 208, tall: 48 };
-const mostAnswerLines = 10;
+const maxAnswerLines = 10;
 
 /** Width of a fact's padding and title. */
 const besideFact = 128;
-const mostFactLines = 2;
-const mostExtraFactLines = 3;
+const maxFactLines = 2;
+const maxExtraFactLines = 3;
 
 /** Lines of the longest text. Names in the texts are between two asterisks. */
 export function answerLines(texts: readonly string[], shape: AnswerShape, width: number, font: Font): number {
   const room = width - besideAnswer[shape];
-  return Math.min(mostAnswerLines, Math.max(1, ...texts.map((text) => wrappedLines(text, room, font))));
+  return Math.min(maxAnswerLines, Math.max(1, ...texts.map((text) => wrappedLines(text, room, font))));
 }
 
 function wrappedLines(text: string, room: number, font: Font): number {
@@ -46,7 +46,7 @@ function wrappedLines(text: string, room: number, font: Font): number {
 /** Lines of the three facts beyond one line each, for the step that needs most. `facts` has the texts of each step. */
 export function extraFactLines(facts: readonly (readonly string[])[], width: number, font: Font): number {
   const room = (width - besideFact) * 0.94;
-  const linesOf = (text: string) => Math.min(mostFactLines, Math.max(1, Math.ceil(font.width(text, 13) / room)));
+  const linesOf = (text: string) => Math.min(maxFactLines, Math.max(1, Math.ceil(font.width(text, 13) / room)));
   const extra = facts.map((texts) => texts.reduce((sum, text) => sum + linesOf(text) - 1, 0));
-  return Math.min(mostExtraFactLines, Math.max(0, ...extra));
+  return Math.min(maxExtraFactLines, Math.max(0, ...extra));
 }

@@ -8,7 +8,7 @@ const lineHeight = 16;
 /** The width of a member with two lines, and the least with three. */
 const widths = { two: 132, three: 76 };
 /** A folded bar, and nodes with an agent and one row of pods. */
-const leastRest = 144;
+const minRest = 144;
 
 /** Its top is at 0. Undefined for a single member, and if the nodes need the room. */
 export function memberStrip(count: number, width: number, height: number): MemberStrip | undefined {
@@ -19,7 +19,7 @@ export function memberStrip(count: number, width: number, height: number): Membe
   const lines = each >= widths.two ? 2 : 3;
   const rowHeight = lines * lineHeight + 6;
   const h = rows * rowHeight + 2 * pad;
-  if (count < 2 || height - h - stripGap < leastRest) {
+  if (count < 2 || height - h - stripGap < minRest) {
     return undefined;
   }
   const members = Array.from({ length: count }, (_, index) => ({

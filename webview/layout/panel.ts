@@ -84,16 +84,16 @@ const factsOf = ({ extraLines = 0, hasRepair = false }: PanelInput) => 79 + extr
 /** Height of an opened trace. Further lanes scroll. */
 const openTraceHeight = 188;
 /** A trace with less room shows too few lanes. It becomes one line. */
-const leastTrace = 124;
+const minTrace = 124;
 /** If the picture would be lower than this, the opened part gets all of its room. */
-const leastPicture = 200;
+const minPicture = 200;
 /** The same beside an answer of many lines. */
-const leastBesideAnswer = 160;
+const minBesideAnswer = 160;
 const usualSideways = { least: 384, most: 620 };
 /** The upright picture becomes sideways again only with room for two more pods, so that a rolling update does not turn it back and forth. */
 const spareRows = 48;
 
-function leastSideways({ stageLeast = 0 }: PanelInput): number {
+function minSideways({ stageLeast = 0 }: PanelInput): number {
   return clamp(usualSideways.least, stageLeast, usualSideways.most);
 }
 
@@ -133,7 +133,7 @@ function formAndRows(input: PanelInput, room: number): Heights & Pick<PanelLayou
   }
   const rows = form === 'sideways' ? stackedRows(input, room) : undefined;
   // Beside an open explanation, only the upright picture has room.
-  const isTooLow = input.isExplained && rows !== undefined && rows.stageHeight > 0 && rows.stageHeight < leastSideways(input);
+  const isTooLow = input.isExplained && rows !== undefined && rows.stageHeight > 0 && rows.stageHeight < minSideways(input);
   return rows === undefined || isTooLow || isCrowded(input, room - stackedAround)
     ? { form: 'upright', ...uprightRows(input, room) }
     : { form, ...rows };
@@ -174,10 +174,10 @@ function startRows(side: boolean, room: number): Heights {
 function besideRows(input: PanelInput, room: number): Heights {
   const { lanes, height, isTraceOpen } = input;
   const loopsHeight = 40;
-  const least = leastSideways(input);
+  const least = minSideways(input);
   const wished = Math.min(height >= 880 ? 236 : 216, 56 + Math.max(3, lanes) * 18);
   const free = room - loopsHeight - least;
-  if (free < leastTrace) {
+  if (free < minTrace) {
     const picture = room - loopsHeight - lineHeight;
     return { ...nothing, showsFacts: true, showsRest: true, ...pictureOrTrace(picture, isTraceOpen), loopsHeight, lineHeight };
   }
@@ -200,16 +200,16 @@ function pictureOrTrace(height: number, isTraceOpen: boolean): Pick<Heights, 'st
 /** For panels from 640 to 919 px wide and at least 600 px high. */
 function stackedRows(input: PanelInput, room: number): Heights {
   const { width, height, lanes, hasFacts, isExplained, isTraceOpen } = input;
-  const leastStage = leastSideways(input);
+  const minStage = minSideways(input);
   const loopsHeight = 40;
   const showsFacts = height >= 780 && hasFacts;
   const [usual, usualLines] = width >= 860 ? [40, 1] : [58, 2];
   const facts = showsFacts ? factsOf(input) : 0;
-  const answerLines = linesWithRoom(input, usualLines, room - usual - facts - loopsHeight - leastStage - lineHeight);
+  const answerLines = linesWithRoom(input, usualLines, room - usual - facts - loopsHeight - minStage - lineHeight);
   const least = usual + (answerLines - usualLines) * answerLine + facts;
   const wished = Math.min(236, 52 + Math.max(3, lanes) * 17);
-  const free = room - least - loopsHeight - leastStage;
-  const traceHeight = free >= leastTrace ? Math.min(wished, free) : 0;
+  const free = room - least - loopsHeight - minStage;
+  const traceHeight = free >= minTrace ? Math.min(wished, free) : 0;
   const line = traceHeight === 0 ? lineHeight : 0;
   const spare = free - traceHeight - line;
   const belowHeight = spare >= 100 ? Math.min(264, spare) : 0;
@@ -240,7 +240,7 @@ function uprightRows(input: PanelInput, room: number): Heights {
   const below = room - lineHeight;
   const loopsHeight = isTall ? 44 : 0;
   const usual = (width < 480 ? 78 : 56) + (showsFacts ? factsOf(input) : 0);
-  const answerLines = linesWithRoom(input, 2, below - usual - loopsHeight - leastBesideAnswer);
+  const answerLines = linesWithRoom(input, 2, below - usual - loopsHeight - minBesideAnswer);
   const answer = usual + (answerLines - 2) * answerLine;
   if (isExplained) {
     const open = openHeight(answer, below);
@@ -249,7 +249,7 @@ function uprightRows(input: PanelInput, room: number): Heights {
   if (isTraceOpen) {
     const wished = Math.min(openTraceHeight, 52 + Math.max(3, lanes) * 17);
     const left = below - answer - wished;
-    const traceHeight = left < leastPicture ? below - answer : wished;
+    const traceHeight = left < minPicture ? below - answer : wished;
     return {
       ...nothing,
       answerHeight: answer,
@@ -270,6 +270,6 @@ function linesWithRoom({ answerLines = 1 }: PanelInput, usual: number, spare: nu
 
 /** An open explanation takes a part of the picture's room, or all of it if too little would be left. */
 function openHeight(answer: number, room: number): number {
-  const wished = clamp(answer + 120, room - leastPicture - 40, answer + 220);
-  return room - wished < leastPicture ? room : wished;
+  const wished = clamp(answer + 120, room - minPicture - 40, answer + 220);
+  return room - wished < minPicture ? room : wished;
 }

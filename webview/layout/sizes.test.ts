@@ -5,7 +5,7 @@ import { boxText, evenFont as font, flags, px, sweep } from '../testing/sweep.ts
 import { chooseLevel, type Level } from './level.ts';
 import { memberStrip } from './member-strip.ts';
 import { answerShapeOf, layoutPanel, type PanelInput } from './panel.ts';
-import { layoutStage, leastStageHeight, type StageInput, stageFits } from './stage.ts';
+import { layoutStage, minStageHeight, type StageInput, stageFits } from './stage.ts';
 import { layoutTiles, nodeCorner, tileAt } from './tiles.ts';
 import { planPods, type PodPlan, type PodWish, wishedHeight } from './upright-pods.ts';
 import type { UprightColumn, UprightInput } from './upright-types.ts';
@@ -82,11 +82,11 @@ test('the sideways picture has narrower columns, lower nodes and then no names o
       return [decision, `hub ${hub.h}, etcd ${boxText(etcd)}, agents ${strip}, pods at ${podX}`];
     });
   const least = (pods: readonly number[], etcdMembers: number, width = 800) =>
-    `pods ${pods.join(' ')}, ${etcdMembers} members, ${width} px: ${leastStageHeight({ width, nodes: nodesWith(...pods), etcdMembers, controllers: ['a'] })}`;
+    `pods ${pods.join(' ')}, ${etcdMembers} members, ${width} px: ${minStageHeight({ width, nodes: nodesWith(...pods), etcdMembers, controllers: ['a'] })}`;
   await tell('sideways', {
     widths: sweep(400, 1000, (width) => {
       const { wide, slim, hub, nodesX, nodesWidth, outside, etcdCells, strip } = layoutStage({ ...usual, width });
-      const decision = `${flags({ wide, slim, leastNodes: nodesWidth === 96 })} hub ${hub.x}+${hub.w}, ${etcdCells} cells, agents ${strip}`;
+      const decision = `${flags({ wide, slim, minNodes: nodesWidth === 96 })} hub ${hub.x}+${hub.w}, ${etcdCells} cells, agents ${strip}`;
       return [decision, `nodes ${nodesX}+${nodesWidth}, outside ${Object.values(outside).join(' ')}`];
     }),
     'heights with names': heights({}),
@@ -225,15 +225,15 @@ test('the members of etcd need more lines and rows in a narrower strip', async (
 });
 
 test('tiles get the largest cells that fit, preferably in full rows', async () => {
-  const grid = (width: number, height: number, nodeCount: number, mostPods: number) => {
+  const grid = (width: number, height: number, nodeCount: number, maxPods: number) => {
     const { columns, rows, across, down, cell, gapX, gapY, gridX, hubHeight, hiddenNodes, wide } = layoutTiles({
       width,
       height,
       nodeCount,
-      mostPods,
+      maxPods,
     });
     const nodes = `${columns}x${rows} nodes of ${across}x${down} cells of ${cell}, gaps ${gapX} ${gapY}`;
-    return `${nodeCount} nodes with ${mostPods} pods in ${width}x${height}: ${nodes}, from ${gridX}, hub ${hubHeight}, ${hiddenNodes} hidden ${flags({ wide })}`;
+    return `${nodeCount} nodes with ${maxPods} pods in ${width}x${height}: ${nodes}, from ${gridX}, hub ${hubHeight}, ${hiddenNodes} hidden ${flags({ wide })}`;
   };
   const sizes = [
     [639, 400],
@@ -256,11 +256,11 @@ test('tiles get the largest cells that fit, preferably in full rows', async () =
 });
 
 test('cells of exactly 4 px still fit, and one more pod needs a square grid', () => {
-  expect([224, 225].map((mostPods) => layoutTiles({ width: 250, height: 60, nodeCount: 1, mostPods }).across)).toEqual([16, 15]);
+  expect([224, 225].map((maxPods) => layoutTiles({ width: 250, height: 60, nodeCount: 1, maxPods }).across)).toEqual([16, 15]);
 });
 
 test('a point belongs to the label or a cell of a node, up to the edges of the node', () => {
-  const geometry = layoutTiles({ width: 640, height: 400, nodeCount: 20, mostPods: 56 });
+  const geometry = layoutTiles({ width: 640, height: 400, nodeCount: 20, maxPods: 56 });
   const { columns, rows, nodeWidth, nodeHeight, gapX, gapY, cell, across, gridX } = geometry;
   const node = columns + 1;
   const corner = nodeCorner(geometry, node);

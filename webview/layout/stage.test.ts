@@ -5,7 +5,7 @@ import type { Scene } from '../dev/scene.ts';
 import { buildTrace } from '../store/build-trace.ts';
 import { applyDelta, emptyPicture } from '../store/picture.ts';
 import { allSteps } from '../store/request-steps.ts';
-import { createSidewaysModeler, leastMapHeight } from '../views/stage-model.ts';
+import { createSidewaysModeler, minMapHeight } from '../views/stage-model.ts';
 import { type Box, overlaps, textWidth } from './boxes.ts';
 import { type Font, wideFont } from './font.ts';
 import { layoutPanel } from './panel.ts';
@@ -28,7 +28,7 @@ function modelOf(scene: Scene, width: number, step: number, height = 900, font: 
   }
   const picture = applyDelta(emptyPicture, { ...live, reset: true });
   const trace = episode === undefined ? undefined : buildTrace(episode);
-  const map = leastMapHeight(picture, width);
+  const map = minMapHeight(picture, width);
   const stageLeast = map === undefined ? undefined : map + 28;
   const panel = layoutPanel({ ...usual, width, height, stageLeast });
   return createSidewaysModeler()({
@@ -100,7 +100,7 @@ describe.each(Object.entries(scenes))('the sideways picture of %s', (_name, scen
 describe.each([760, 900])('a low panel of %i px width', (width) => {
   it.each([700, 760, 815, 860])('has names and ports at %i px height', (height) => {
     const picture = applyDelta(emptyPicture, { ...written.threeEtcd.live, reset: true } as never);
-    const stageLeast = 28 + (leastMapHeight(picture, width) ?? 0);
+    const stageLeast = 28 + (minMapHeight(picture, width) ?? 0);
     const panel = layoutPanel({ ...usual, width, height, stageLeast });
     const { geometry, level, edges } = modelOf(written.threeEtcd, width, 12, height);
     expect([level, stageFits(geometry)]).toEqual(['names', true]);

@@ -88,7 +88,7 @@ const agentRows = 3;
 const usualRows = 4;
 /** Top of the first row of the control plane. */
 const leftTop = 60 + 26;
-const leastLeftRow = rowHeight;
+const minLeftRow = rowHeight;
 /** Heading and reason. A slim picture also has a line for the pods between them if there is room. */
 const trayHeights = { usual: 40, slim: 64 };
 
@@ -264,7 +264,7 @@ function glyphRows(pods: number, width: number): number {
 
 function layoutLeft(input: StageInput, etcdY: number) {
   const rows = ['kube-scheduler', 'kube-controller-manager', ...input.controllers, 'cloud-controller-manager'];
-  const row = clamp(leastLeftRow, Math.floor((etcdY - hubToEtcd - leftTop - 16) / rows.length), 30);
+  const row = clamp(minLeftRow, Math.floor((etcdY - hubToEtcd - leftTop - 16) / rows.length), 30);
   const y = new Map<string, number>([['kubectl', 38]]);
   let at = leftTop;
   for (const key of rows) {
@@ -276,7 +276,7 @@ function layoutLeft(input: StageInput, etcdY: number) {
 }
 
 /** The least height with room for named pods, the left column and the API server. */
-export function leastStageHeight(input: Pick<StageInput, 'width' | 'nodes' | 'etcdMembers' | 'controllers'>): number {
+export function minStageHeight(input: Pick<StageInput, 'width' | 'nodes' | 'etcdMembers' | 'controllers'>): number {
   const { nodes } = input;
   const rowsOf = (pods: number) => Math.max(agentRows, pods);
   const rows = nodes.reduce((sum, node) => sum + rowsOf(node.pods), 0);
@@ -284,7 +284,7 @@ export function leastStageHeight(input: Pick<StageInput, 'width' | 'nodes' | 'et
   const belowHub = hubToEtcd + Math.max(1, input.etcdMembers) * rowHeight + 8 + 12;
   // The line of the last kubelet must reach the API server.
   const lastPort = boxes - nodeFoot - (rowsOf(nodes.at(-1)?.pods ?? 0) - 2) * rowHeight;
-  const left = leftTop + 16 + (input.controllers.length + 3) * leastLeftRow;
+  const left = leftTop + 16 + (input.controllers.length + 3) * minLeftRow;
   return Math.max(boxes + 8 + columnsOf(input.width).tray, lastPort + belowHub, left + belowHub);
 }
 

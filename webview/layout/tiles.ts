@@ -5,7 +5,7 @@ export interface TilesInput {
   readonly height: number;
   readonly nodeCount: number;
   /** Number of pods on the fullest node. */
-  readonly mostPods: number;
+  readonly maxPods: number;
 }
 
 export interface TilesGeometry {
@@ -55,7 +55,7 @@ export function layoutTiles(input: TilesInput): TilesGeometry {
   const gridX = hubX + hubWidth + gap;
   const width = Math.max(80, input.width - gridX - pad);
   const height = Math.max(80, input.height - 16);
-  const grid = chooseGrid(width, height, Math.max(1, input.nodeCount), Math.max(1, input.mostPods));
+  const grid = chooseGrid(width, height, Math.max(1, input.nodeCount), Math.max(1, input.maxPods));
   const nodeWidth = grid.across * grid.cell;
   const nodeHeight = tileLabelHeight + grid.down * grid.cell;
   const gapX = grid.columns > 1 ? Math.min(72, Math.max(minGapX, Math.floor((width - nodeWidth * grid.columns) / (grid.columns - 1)))) : 0;
@@ -88,8 +88,8 @@ export function layoutTiles(input: TilesInput): TilesGeometry {
 function chooseGrid(width: number, height: number, nodes: number, pods: number): Grid {
   let best: Grid | undefined;
   let even: Grid | undefined;
-  const mostColumns = Math.min(nodes, Math.max(1, Math.floor((width + minGapX) / (2 * minCell + minGapX))));
-  for (let columns = 1; columns <= mostColumns; columns++) {
+  const maxColumns = Math.min(nodes, Math.max(1, Math.floor((width + minGapX) / (2 * minCell + minGapX))));
+  for (let columns = 1; columns <= maxColumns; columns++) {
     const rows = Math.ceil(nodes / columns);
     const grid = bestCell(width, height, columns, rows, pods);
     best = isBetter(grid, best, width, height) ? grid : best;

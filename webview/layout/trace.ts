@@ -10,7 +10,7 @@ export const axisHeight = 18;
 const belowLanes = 6;
 /** Height of the line that says how many lanes are out of sight. */
 export const noteHeight = 24;
-const leastLane = 16;
+const minLane = 16;
 
 export interface PlacedBar {
   readonly bar: Bar;
@@ -61,7 +61,7 @@ export function layoutTrace(trace: TraceModel, width: number, height: number, no
   const { x0, x1 } = axisEnds(width);
   const room = Math.max(0, height - traceHead - axisHeight - belowLanes);
   const lanes = Math.max(1, trace.lanes.length);
-  const laneHeight = clamp(leastLane, Math.floor(room / lanes), 18);
+  const laneHeight = clamp(minLane, Math.floor(room / lanes), 18);
   const fits = lanes * laneHeight <= room;
   const viewHeight = fits ? room : Math.max(1, Math.floor((room + belowLanes - noteHeight) / laneHeight)) * laneHeight;
   const endOf = (bar: Bar) => (bar.endUs < 0 ? Math.max(bar.startUs, nowUs) : bar.endUs);
@@ -76,7 +76,7 @@ export function layoutTrace(trace: TraceModel, width: number, height: number, no
   const bars = trace.bars.map((bar): PlacedBar => {
     const left = x(bar.startUs);
     const middle = ((laneIndex.get(bar.lane) ?? 0) + 0.5) * laneHeight;
-    return { bar, x: left, y: middle - barHeight / 2, w: Math.max(leastBar, x(endOf(bar)) - left), h: barHeight };
+    return { bar, x: left, y: middle - barHeight / 2, w: Math.max(minBar, x(endOf(bar)) - left), h: barHeight };
   });
   return {
     x0,
@@ -97,10 +97,10 @@ const labelSize = 12;
 const beside = 4;
 /** Least distance between labels, so that two numbers do not look like one. */
 const apart = 5;
-const leastBar = 3;
+const minBar = 3;
 const cross = 11;
 /** A longer list would not change the result, because there is no room for more labels. */
-const mostNeeds = 160;
+const maxNeeds = 160;
 
 /** The room that labels need: first the numbers of steps, then revisions. The axis is stretched where bars are dense. */
 function labelNeeds(bars: readonly Bar[], endOf: (bar: Bar) => Micros, width: number, font: Font): readonly (readonly Need[])[] {
@@ -119,7 +119,7 @@ function labelNeeds(bars: readonly Bar[], endOf: (bar: Bar) => Micros, width: nu
           bar,
           group: [
             { fromUs: endOf(bar), toUs: next.startUs, share: room / width },
-            { fromUs: bar.startUs, toUs: next.startUs, share: (leastBar + room) / width },
+            { fromUs: bar.startUs, toUs: next.startUs, share: (minBar + room) / width },
           ],
         });
       }
@@ -127,7 +127,7 @@ function labelNeeds(bars: readonly Bar[], endOf: (bar: Bar) => Micros, width: nu
   }
   return needs
     .sort((a, b) => Number(a.bar.revision > 0) - Number(b.bar.revision > 0) || a.bar.startUs - b.bar.startUs)
-    .slice(0, mostNeeds)
+    .slice(0, maxNeeds)
     .map(({ group }) => group);
 }
 

@@ -44,11 +44,11 @@ const tileTop = 4;
 const tilePadding = 8;
 const pitches = [12, 10, 8, 6, 5, 4];
 /** Least width for a glyph and a name. */
-const leastColumn = 145;
+const minColumn = 145;
 const columnGap = 8;
 
 function podColumns(width: number): number {
-  return Math.max(1, Math.floor((width + columnGap) / (leastColumn + columnGap)));
+  return Math.max(1, Math.floor((width + columnGap) / (minColumn + columnGap)));
 }
 
 function heightOf(wish: PodWish, rowHeight: number, words: boolean): number {

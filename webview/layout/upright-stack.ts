@@ -21,10 +21,10 @@ const usualPod = 121;
 const tileWords = 78;
 const tilePitches = [10, 8, 6, 5, 4];
 /** If no row is left, the tiles are beside the name of the node. */
-const leastNode = headerHeight + 2 * frame;
+const minNode = headerHeight + 2 * frame;
 const besideHeader = { agent: 98, tiles: 134, tilesAndAgent: 80 };
 /** A node with few pods grows by this if there is room. */
-const mostSpare = 16;
+const maxSpare = 16;
 
 /** The width of a node if so many nodes are side by side. */
 export function columnWidth(width: number, nodes: number): number {
@@ -39,25 +39,25 @@ export function hasRoomForNames(width: number, nodes: number): boolean {
 
 /** The way of a packet needs nodes side by side. */
 export function isStacked({ width, height, columns, packet }: UprightInput, top: number): boolean {
-  const least = columns.length * (leastNode + stackGap) + trayRoom + end;
+  const least = columns.length * (minNode + stackGap) + trayRoom + end;
   return !packet && !hasRoomForNames(width, columns.length) && top + least <= height && !columns.some(({ service }) => service);
 }
 
 export function stackNodes({ width, height, columns, waiting }: UprightInput, top: number): readonly UprightNode[] {
   const w = width - trunk.room - margin;
   const room = height - top - end - (waiting ? trayRoom : 0) - (columns.length - 1) * stackGap;
-  const most = Math.floor((room - columns.length * leastNode) / rowHeight);
+  const most = Math.floor((room - columns.length * minNode) / rowHeight);
   const rows = shareRows(
     columns.map(({ pods }) => pods),
     w - 8,
     most,
   );
-  const used = rows.reduce((sum, count) => sum + leastNode + count * rowHeight, 0);
-  const spare = Math.min(mostSpare, Math.floor((room - used) / columns.length));
+  const used = rows.reduce((sum, count) => sum + minNode + count * rowHeight, 0);
+  const spare = Math.min(maxSpare, Math.floor((room - used) / columns.length));
   let y = top;
   return columns.map((column, index) => {
     const count = rows[index] ?? 0;
-    const h = leastNode + count * rowHeight + spare;
+    const h = minNode + count * rowHeight + spare;
     const agentWidth = column.agent ? besideHeader.agent : 0;
     const hasTilesBeside = count === 0 && column.pods.length > 0;
     const tilesWidth = !hasTilesBeside ? 0 : column.agent ? besideHeader.tilesAndAgent : besideHeader.tiles;

@@ -137,12 +137,12 @@ function roomOfPacket({ packet, fromOutside = true, height }: UprightInput) {
 function layoutRows(input: UprightInput, tight: boolean, top: number): Rows {
   const { height, packet } = input;
   const { below, hasBar, hasOutside } = roomOfPacket(input);
-  const leastEdge = hasBar ? edges.nodes : 0;
+  const minEdge = hasBar ? edges.nodes : 0;
   const barFolded = hasBar ? foldedBar : 0;
   const barLeast = tight && !input.followed ? barHeights.name : barHeights.text;
   const heightWith = (content: number, isFolded: boolean) =>
     6 +
-    leastEdge +
+    minEdge +
     (packet ? headerHeights.name : headerHeights.whole) +
     content +
     nodeFoot +

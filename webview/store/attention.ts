@@ -15,7 +15,7 @@ export interface Attention {
   readonly text: string;
 }
 
-const mostPods = 16;
+const maxPods = 16;
 
 /** etcd first, then nodes, then processes, then workloads, then pods. */
 export function needsAttention(picture: Picture): readonly Attention[] {
@@ -46,7 +46,7 @@ export function needsAttention(picture: Picture): readonly Attention[] {
     const look = podLook(pod);
     // Of several pods of a workload in the same state for the same reason, only the first is listed.
     const same = `${pod.workload} ${look} ${pod.reason}`;
-    if (found.length < mostPods && (look === 'broken' || look === 'pending') && !said.has(same)) {
+    if (found.length < maxPods && (look === 'broken' || look === 'pending') && !said.has(same)) {
       said.add(same);
       found.push({ object: podObject(pod), process: '', name: shortPodName(pod), text: pod.reason || podWords(pod) });
     }

@@ -25,11 +25,11 @@ export function stateText(state: ViewData): string {
   return nothingElse ? 'Desired state reached; controllers are idle.' : 'Desired state reached.';
 }
 
-const mostNamed = 2;
+const maxNamed = 2;
 
 function workText(trace: TraceModel | undefined): string {
   const titles = new Set(trace?.steps.flatMap((step) => (step.endUs < 0 && step.spans[0] ? [placeOf(step.spans[0].component).title] : [])));
-  const named = [...titles].slice(0, mostNamed);
+  const named = [...titles].slice(0, maxNamed);
   const others = titles.size - named.length;
   if (named.length === 0) {
     return 'Work is still pending.';

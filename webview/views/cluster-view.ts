@@ -39,7 +39,7 @@ import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { handleKey } from './keys.ts';
-import { createStageModeler, leastMapHeight } from './stage-model.ts';
+import { createStageModeler, minMapHeight } from './stage-model.ts';
 
 /** Height of the line above the sideways picture. */
 const headHeight = 28;
@@ -262,7 +262,7 @@ export class ClusterView extends ViewElement {
 
   /** The least height of the sideways picture with the line above it. */
   readonly #stageLeast = memo((picture: ViewState['picture'], width: number) => {
-    const map = leastMapHeight(picture, width);
+    const map = minMapHeight(picture, width);
     return map === undefined ? undefined : headHeight + map;
   });
 

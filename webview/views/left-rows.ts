@@ -23,7 +23,7 @@ export interface LeftRow {
 export const moreKey = 'more';
 /** Guests take the rows of controllers. */
 const sharedRows = 4;
-const mostGuests = 3;
+const maxGuests = 3;
 const usual = ['deployment-controller', 'replicaset-controller', 'endpointslice-controller', 'node-lifecycle-controller'];
 /** The most rows that the controller manager can have. */
 export const fullColumn: readonly string[] = [...usual, moreKey];
@@ -113,9 +113,9 @@ function words(plurals: readonly string[]): string {
 
 /** The first webhooks and operators of the request. A later one takes the last row during its own step. */
 function chooseGuests(trace: TraceModel | undefined, acting: readonly string[]): readonly string[] {
-  const first = [...new Set(trace?.steps.flatMap(({ places }) => places.filter(isGuest)))].slice(0, mostGuests);
+  const first = [...new Set(trace?.steps.flatMap(({ places }) => places.filter(isGuest)))].slice(0, maxGuests);
   const current = acting.find(isGuest);
-  return current === undefined || first.includes(current) ? first : [...first.slice(0, mostGuests - 1), current];
+  return current === undefined || first.includes(current) ? first : [...first.slice(0, maxGuests - 1), current];
 }
 
 /** Controllers that take part in the request are shown first. Their order on screen is always the same, so that rows do not move. */

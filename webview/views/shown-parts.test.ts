@@ -10,7 +10,7 @@ import { litPath, nothingLit } from '../store/touched-places.ts';
 import * as the from '../testing/pictures.ts';
 import { evenFont as font, sweep } from '../testing/sweep.ts';
 import { leftRows } from './left-rows.ts';
-import { createSidewaysModeler, leastMapHeight } from './stage-model.ts';
+import { createSidewaysModeler, minMapHeight } from './stage-model.ts';
 import { actionWords, clientsWithRoom } from './upright-clients.ts';
 import { uprightModel } from './upright-model.ts';
 import { nodeColumns, type NodesInput, podName, tilesText } from './upright-nodes.ts';
@@ -107,14 +107,14 @@ test('the places of a packet have the numbers of their steps, and 0 for a place 
 });
 
 test('the upright picture keeps room for the pods of the request that have no node yet', () => {
-  const leastHeight = (pods: ClusterPicture['pods'], episode = the.scaling) => {
+  const minHeight = (pods: ClusterPicture['pods'], episode = the.scaling) => {
     const trace = buildTrace(episode);
     const picture = the.pictureWith({ ...the.nodes(1), pods: [...the.webPods(2, 'node-1'), ...pods] });
     const input = { picture, trace, steps: mainSteps(trace), step: 1, width: 250, font, walk: undefined, followed: '', selected: '' };
     return [200, 224, 248].find((height) => uprightModel({ ...input, height }).geometry.hasFacts);
   };
   const states = [[], [the.webPod('x2kqp', '')], [the.webPod('x2kqp', 'node-1')]];
-  expect([...states.map((pods) => leastHeight(pods)), leastHeight([], the.rejected('no'))]).toEqual([224, 224, 224, 200]);
+  expect([...states.map((pods) => minHeight(pods)), minHeight([], the.rejected('no'))]).toEqual([224, 224, 224, 200]);
 });
 
 test('the upright picture has four clients while their names fit, and the name of a controller fills two lines', () => {
@@ -179,6 +179,6 @@ test('the left column has the usual controllers before the first picture, and no
 });
 
 test('the sideways picture has a least height only while every node has at most six pods', () => {
-  const least = (pods: number) => leastMapHeight(the.pictureWith({ pods: the.webPods(pods, 'node-1') }), 800);
+  const least = (pods: number) => minMapHeight(the.pictureWith({ pods: the.webPods(pods, 'node-1') }), 800);
   expect([least(6), least(7)]).toEqual([352, undefined]);
 });

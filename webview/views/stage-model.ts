@@ -4,7 +4,7 @@ import { chooseLevel, type Level, maxNamedPods } from '../layout/level.ts';
 import type { Font } from '../layout/font.ts';
 import type { Form } from '../layout/panel.ts';
 import { placeSlots, type Slot, type SlotWish } from '../layout/slots.ts';
-import { columnsOf, layoutStage, leastStageHeight, type NodeBox, type StageGeometry, type StageInput } from '../layout/stage.ts';
+import { columnsOf, layoutStage, minStageHeight, type NodeBox, type StageGeometry, type StageInput } from '../layout/stage.ts';
 import { actingMember, etcdVerdict } from '../store/etcd.ts';
 import { isComponentDown } from '../store/instances.ts';
 import { keepEqual, memo } from '../store/memo.ts';
@@ -133,10 +133,10 @@ export function createSidewaysModeler(): (input: StageModelInput) => SidewaysMod
 }
 
 /** The least height for this picture. Undefined if pods have no names, because glyphs and tiles adapt to any height. */
-export function leastMapHeight(picture: Picture, width: number): number | undefined {
+export function minMapHeight(picture: Picture, width: number): number | undefined {
   const nodes = picture.nodes.map((row) => ({ name: row.name, pods: podsOn(picture, row.name).length }));
   const isNamed = nodes.every((node) => node.pods <= maxNamedPods);
-  return isNamed ? leastStageHeight({ width, nodes, etcdMembers: picture.etcd.length, controllers: fullColumn }) : undefined;
+  return isNamed ? minStageHeight({ width, nodes, etcdMembers: picture.etcd.length, controllers: fullColumn }) : undefined;
 }
 
 function assemble(

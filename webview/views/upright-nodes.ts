@@ -50,7 +50,7 @@ export interface NodesInput {
   readonly width: number;
 }
 
-const mostColumns = 3;
+const maxColumns = 3;
 /** From this width on, a control plane and three workers all have a column. */
 const widthForFour = 500;
 /** The processes that the picture shows on a node, with their titles. */
@@ -92,7 +92,7 @@ export function nodeColumns(input: NodesInput): NodeColumns {
  */
 function chosenNodes(input: NodesInput): readonly NodeRow[] {
   const { picture, path, followed, selected, touched, width } = input;
-  if (picture.nodes.length <= (width < widthForFour ? mostColumns : 4)) {
+  if (picture.nodes.length <= (width < widthForFour ? maxColumns : 4)) {
     return picture.nodes;
   }
   const takesPart = (node: NodeRow) =>
@@ -112,7 +112,7 @@ function chosenNodes(input: NodesInput): readonly NodeRow[] {
         (node.name.startsWith('control-plane') ? 0 : 0.25),
     ]),
   );
-  const best = [...picture.nodes].sort((a, b) => (rank.get(b) ?? 0) - (rank.get(a) ?? 0)).slice(0, mostColumns - 1);
+  const best = [...picture.nodes].sort((a, b) => (rank.get(b) ?? 0) - (rank.get(a) ?? 0)).slice(0, maxColumns - 1);
   return picture.nodes.filter((node) => best.includes(node));
 }
 

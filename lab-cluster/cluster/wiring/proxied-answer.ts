@@ -11,8 +11,8 @@ import type { Bytes } from '../../unix/program.ts';
 
 type Asked = Pick<OutboundRequest, 'method' | 'target' | 'headers' | 'body' | 'canStream'>;
 
-/** A body is cut after `mostBytes`. */
-export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked, ctx: Context, mostBytes?: number): Task<OutboundAnswer> {
+/** A body is cut after `maxBytes`. */
+export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked, ctx: Context, maxBytes?: number): Task<OutboundAnswer> {
   yield* connection.write(requestHead(request) + request.body);
   const reader = new MessageReader(connection);
   for (;;) {
@@ -30,7 +30,7 @@ export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked,
     if (request.canStream && isStream(answer.code, headers))
       return { ...answer, body: '', rest: streamOf(sim, connection, reader.received, headers, ctx) };
     const hasBody = request.method !== 'HEAD' && !/^(?:1..|204|304)$/.test(code);
-    const { body } = hasBody ? yield* reader.body(headers, { isResponse: true, mostBytes }) : { body: '' };
+    const { body } = hasBody ? yield* reader.body(headers, { isResponse: true, maxBytes }) : { body: '' };
     connection.close();
     return { ...answer, body };
   }

@@ -48,7 +48,7 @@ test('the wait after a failure doubles from 5 ms, and never exceeds 1,000 s', ()
 });
 
 test('a queue with its own delays begins with the first and stops at the longest', () => {
-  const { queue, run, waitsMs } = started((pass) => (pass <= 5 ? retry('broken') : done({})), { firstMs: 100, mostMs: 500 });
+  const { queue, run, waitsMs } = started((pass) => (pass <= 5 ? retry('broken') : done({})), { firstMs: 100, maxMs: 500 });
   queue.add('a', ctx);
   run(10);
   expect(waitsMs()).toEqual([100, 200, 400, 500, 500]);
@@ -69,7 +69,7 @@ test.each([
   [21_000, false],
   [21_001, true],
 ])('while a failed key waits %d ms, the cluster is idle: %s', (firstMs, isIdle) => {
-  const { kernel, queue } = started(undefined, { firstMs, mostMs: 60_000 });
+  const { kernel, queue } = started(undefined, { firstMs, maxMs: 60_000 });
   queue.addRateLimited('a', ctx);
   expect(kernel.idle).toBe(isIdle);
 });

@@ -37,10 +37,10 @@ const foregroundMostMs = 21_000;
 /** The delay after the first failure, which doubles with each further one, and the longest delay. */
 export interface RetryDelays {
   readonly firstMs: number;
-  readonly mostMs: number;
+  readonly maxMs: number;
 }
 
-const usualDelays: RetryDelays = { firstMs: 5, mostMs: 1_000_000 };
+const usualDelays: RetryDelays = { firstMs: 5, maxMs: 1_000_000 };
 
 export function createWorkQueue(sim: Sim, delays: RetryDelays = usualDelays): WorkQueue {
   return new KeyQueue(sim, delays);
@@ -105,7 +105,7 @@ class KeyQueue implements WorkQueue {
   addRateLimited(key: string, ctx: Context): void {
     const count = this.#failures.get(key) ?? 0;
     this.#failures.set(key, count + 1);
-    const delayMs = Math.min(this.#delays.firstMs * 2 ** count, this.#delays.mostMs);
+    const delayMs = Math.min(this.#delays.firstMs * 2 ** count, this.#delays.maxMs);
     this.addAfter(key, delayMs, ctx, delayMs > foregroundMostMs ? 'background' : 'foreground');
   }
 

@@ -27,7 +27,7 @@ export interface CloudControllerManagerOptions {
 }
 
 /** A provider's API is slow and limits its callers. */
-const retryDelays = { firstMs: 5_000, mostMs: 300_000 };
+const retryDelays = { firstMs: 5_000, maxMs: 300_000 };
 
 export function startCloudControllerManager(sim: Sim, options: CloudControllerManagerOptions = {}): void {
   const transport = options.transport ?? createNetTransport(sim);

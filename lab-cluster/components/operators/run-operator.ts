@@ -73,7 +73,7 @@ class Operator {
     this.#options = options;
     this.#client = createClient(sim, options.transport, { name, user: options.user, userAgent: `${name}/simulated` });
     this.#recorder = createEventRecorder(sim, this.#client, { component: name });
-    this.#queue = createWorkQueue(sim, { firstMs: 50, mostMs: MAX_WAIT_MS });
+    this.#queue = createWorkQueue(sim, { firstMs: 50, maxMs: MAX_WAIT_MS });
     this.#objects = new WatchedObjects(sim, this.#client, (kind, key, ctx) => {
       for (const id of [idOf(kind, key), idOf(kind, '*')]) for (const reader of this.#readers.get(id) ?? []) this.#queue.add(reader, ctx);
     });

@@ -23,10 +23,10 @@ export interface QueuedPod {
 /** How long a pod waits after its first failure, and at most. */
 export interface BackOffTimes {
   readonly firstUs: Micros;
-  readonly mostUs: Micros;
+  readonly maxUs: Micros;
 }
 
-export const defaultBackOff: BackOffTimes = { firstUs: 1_000_000, mostUs: 10_000_000 };
+export const defaultBackOff: BackOffTimes = { firstUs: 1_000_000, maxUs: 10_000_000 };
 /** Pods whose back-off ends in the same second are ordered by priority. */
 const BACK_OFF_WINDOW_US = 1_000_000;
 /** The time after which a pod is tried again without a relevant change. */
@@ -243,6 +243,6 @@ function priorityOf(queued: QueuedPod): number {
 }
 
 /** Doubled with each further failure. */
-function backOffUs(attempts: number, { firstUs, mostUs }: BackOffTimes): Micros {
-  return Math.min(firstUs * 2 ** Math.max(0, attempts - 1), mostUs);
+function backOffUs(attempts: number, { firstUs, maxUs }: BackOffTimes): Micros {
+  return Math.min(firstUs * 2 ** Math.max(0, attempts - 1), maxUs);
 }

@@ -4,9 +4,9 @@ import { contentFile } from '../files/open-regular-file.ts';
 import { MessageReader } from './message.ts';
 
 /** `received` arrived with the head, and `later` is still in the connection. A file never makes its reader wait. */
-function read(received: string, later: string, mostBytes?: number): object {
+function read(received: string, later: string, maxBytes?: number): object {
   const reader = new MessageReader(contentFile(later), received);
-  const { value } = reader.body([['Transfer-Encoding', 'chunked']], { isResponse: true, mostBytes }).next();
+  const { value } = reader.body([['Transfer-Encoding', 'chunked']], { isResponse: true, maxBytes }).next();
   return { result: value, left: reader.received };
 }
 

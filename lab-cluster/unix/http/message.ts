@@ -54,22 +54,22 @@ export class MessageReader {
     return this.#received;
   }
 
-  /** `isResponse`: without a length, the body ends with the connection. Reading stops after `mostBytes`. */
+  /** `isResponse`: without a length, the body ends with the connection. Reading stops after `maxBytes`. */
   *body(
     headers: Headers,
-    { isResponse, mostBytes = MAX_BODY_BYTES }: { readonly isResponse: boolean; readonly mostBytes?: number | undefined },
+    { isResponse, maxBytes = MAX_BODY_BYTES }: { readonly isResponse: boolean; readonly maxBytes?: number | undefined },
   ): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
-    if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return yield* this.#chunks(mostBytes);
+    if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return yield* this.#chunks(maxBytes);
     const length = headerOf(headers, 'content-length');
     if (length === undefined && !isResponse) return { body: '', isComplete: true };
-    return yield* this.#take(length === undefined ? undefined : Number(length), mostBytes);
+    return yield* this.#take(length === undefined ? undefined : Number(length), maxBytes);
   }
 
   /** Reads `length` bytes. Undefined: all until the end. */
-  *#take(length: number | undefined, mostBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
+  *#take(length: number | undefined, maxBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
     const parts = [this.#received];
     let size = this.#received.length;
-    while (size < Math.min(length ?? mostBytes, mostBytes)) {
+    while (size < Math.min(length ?? maxBytes, maxBytes)) {
       const part = yield* this.#connection.read();
       if (part === '') break;
       parts.push(part);
@@ -80,13 +80,13 @@ export class MessageReader {
     return { body: all.slice(0, length ?? all.length), isComplete: length === undefined || all.length >= length };
   }
 
-  *#chunks(mostBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
+  *#chunks(maxBytes: number): Task<{ readonly body: Bytes; readonly isComplete: boolean }> {
     const chunks = new ChunkReader();
     let body = '';
     do {
       body += chunks.take(this.#received);
       this.#received = chunks.rest;
-    } while (!chunks.isComplete && body.length <= mostBytes && (yield* this.#receive()));
+    } while (!chunks.isComplete && body.length <= maxBytes && (yield* this.#receive()));
     return { body, isComplete: chunks.isComplete };
   }
 

@@ -135,11 +135,11 @@ function openWatch(
     sink.end(background);
   };
   // A watch that began with the present objects knows their revision.
-  const leastRevision = options.after ?? cache.revision + 1;
+  const minRevision = options.after ?? cache.revision + 1;
   const sendLastBookmark = (): void => {
     if (closed) return;
     timer = sim.clock.after(LAST_BOOKMARK_SECONDS * 1_000_000, true, expire);
-    if (cache.connected && cache.revision >= leastRevision)
+    if (cache.connected && cache.revision >= minRevision)
       sink.send({ type: 'BOOKMARK', object: resources.bookmarkAt(cache.revision) }, background);
   };
   let timer =

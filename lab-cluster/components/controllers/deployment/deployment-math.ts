@@ -84,7 +84,7 @@ function fractionOf(set: ReplicaSet, size: number, deployment: Deployment): numb
   if (wanted === 0) return -size;
   const most = wanted + maxSurge(deployment);
   const annotated = Number(set.metadata.annotations?.[maxReplicasAnnotation]);
-  const mostBefore = annotated > 0 ? annotated : (deployment.status.replicas ?? 0);
-  if (mostBefore === 0) return 0;
-  return Math.round((size * most) / mostBefore) - size;
+  const maxBefore = annotated > 0 ? annotated : (deployment.status.replicas ?? 0);
+  if (maxBefore === 0) return 0;
+  return Math.round((size * most) / maxBefore) - size;
 }

@@ -28,7 +28,7 @@ export interface ServiceMembers {
 const byNamespace = 'namespace';
 /** Services with more pods than this wait for more changes before their pass. */
 const membersAtOnce = 100;
-const longestWaitMs = 1000;
+const maxWaitMs = 1000;
 
 /** Must be called in a controller's `memory`. */
 export function createServiceMembers(tools: Tools): ServiceMembers {
@@ -84,7 +84,7 @@ export function createServiceMembers(tools: Tools): ServiceMembers {
 
 /** Simplified: upstream reconciles at once for any number of pods, at a cost that grows with the square of the number. */
 function delayMs(members: number): number {
-  return members <= membersAtOnce ? 0 : Math.min(members, longestWaitMs);
+  return members <= membersAtOnce ? 0 : Math.min(members, maxWaitMs);
 }
 
 /** Whether a field changed that the pod's endpoint shows. */

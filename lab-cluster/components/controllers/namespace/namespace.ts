@@ -45,7 +45,7 @@ export const namespaceController = defineController({
   workers: 10,
   // The controller sends two requests for each kind in each namespace. Models startNamespaceController, which raises the limits for it.
   clientLimits: { qps: 20 * 20, burst: 100 * 30 },
-  retryDelays: { firstMs: 5, mostMs: 60_000 },
+  retryDelays: { firstMs: 5, maxMs: 60_000 },
   reconcile,
 });
 

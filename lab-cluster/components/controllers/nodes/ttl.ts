@@ -15,12 +15,12 @@ interface Memory {
 const annotation = 'node.alpha.kubernetes.io/ttl';
 
 /** The ranges overlap, so that a single node more or less does not change the time repeatedly. */
-const steps: readonly { readonly leastNodes: number; readonly mostNodes: number; readonly seconds: number }[] = [
-  { leastNodes: 0, mostNodes: 100, seconds: 0 },
-  { leastNodes: 90, mostNodes: 500, seconds: 15 },
-  { leastNodes: 450, mostNodes: 1000, seconds: 30 },
-  { leastNodes: 900, mostNodes: 2000, seconds: 60 },
-  { leastNodes: 1800, mostNodes: Number.POSITIVE_INFINITY, seconds: 300 },
+const steps: readonly { readonly minNodes: number; readonly maxNodes: number; readonly seconds: number }[] = [
+  { minNodes: 0, maxNodes: 100, seconds: 0 },
+  { minNodes: 90, maxNodes: 500, seconds: 15 },
+  { minNodes: 450, maxNodes: 1000, seconds: 30 },
+  { minNodes: 900, maxNodes: 2000, seconds: 60 },
+  { minNodes: 1800, maxNodes: Number.POSITIVE_INFINITY, seconds: 300 },
 ];
 
 export const ttlController = defineController<Memory>({
@@ -68,8 +68,8 @@ function nodeHandlers(tools: Tools<Memory>) {
 
 function sizeChanged({ memory, informer }: Tools<Memory>): void {
   const count = informer(nodes).size;
-  while (count > (steps[memory.step]?.mostNodes ?? count)) memory.step += 1;
-  while (count < (steps[memory.step]?.leastNodes ?? count)) memory.step -= 1;
+  while (count > (steps[memory.step]?.maxNodes ?? count)) memory.step += 1;
+  while (count < (steps[memory.step]?.minNodes ?? count)) memory.step -= 1;
 }
 
 function wantedText({ memory }: Tools<Memory>): string {

@@ -8,7 +8,7 @@ import { isUnavailable, type Members, type Progress, type Slot, type StatefulSet
 import { isAvailable, isRunningAndReady, isTerminating, ordinalOf } from './statefulset-pods.ts';
 import { correctPod, createPod, deletePod, restoreClaims } from './statefulset-writes.ts';
 
-const mostAtOnce = 500;
+const maxAtOnce = 500;
 
 export interface Step {
   readonly progress: Progress;
@@ -40,7 +40,7 @@ function* forEach<T>(pass: StatefulSetPass, items: readonly T[], act: (item: T) 
     }
     return 'next';
   }
-  for (let done = 0, size = 1; done < items.length; done += size, size = Math.min(size * 2, mostAtOnce)) {
+  for (let done = 0, size = 1; done < items.length; done += size, size = Math.min(size * 2, maxAtOnce)) {
     const results = yield* inParallel(pass.tools.sim, items.slice(done, done + size).map(act));
     const failed = results.find((result) => typeof result === 'object');
     if (failed !== undefined) return failed;

@@ -56,7 +56,7 @@ export class GatewayController {
     this.#sim = sim;
     this.#options = options;
     this.#due = sim.startedBy;
-    this.#queue = createWorkQueue(sim, { firstMs: 100, mostMs: 60_000 });
+    this.#queue = createWorkQueue(sim, { firstMs: 100, maxMs: 60_000 });
     this.#informers = createInformerFactory(sim, client);
     const slices = this.#watch(endpointSlices);
     slices.addIndex('service', ({ metadata }) => [`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`]);

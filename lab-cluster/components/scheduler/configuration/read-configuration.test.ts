@@ -31,7 +31,7 @@ test('without profiles, the scheduler has the default one', () => {
   const { profiles, backOff } = settingsOf('percentageOfNodesToScore: 30\npodMaxBackoffSeconds: 60\n');
   expect(profiles).toHaveLength(1);
   expect(profiles[0]).toMatchObject({ schedulerName: 'default-scheduler', percentageOfNodesToScore: 30, preempts: true });
-  expect(backOff).toEqual({ firstUs: 1_000_000, mostUs: 60_000_000 });
+  expect(backOff).toEqual({ firstUs: 1_000_000, maxUs: 60_000_000 });
   expect(weightsOf(profiles[0])).toEqual({
     TaintToleration: 3,
     NodeAffinity: 2,

@@ -37,7 +37,7 @@ export function readConfiguration(text: string): Settings | string {
     if (typeof profile === 'string') return `initializing profiles: creating profile for scheduler name ${schedulerName}: ${profile}`;
     profiles.push(profile);
   }
-  return { profiles, backOff: { firstUs: podInitialBackoffSeconds * 1_000_000, mostUs: podMaxBackoffSeconds * 1_000_000 } };
+  return { profiles, backOff: { firstUs: podInitialBackoffSeconds * 1_000_000, maxUs: podMaxBackoffSeconds * 1_000_000 } };
 }
 
 function decode(text: string): SchedulerConfiguration | string {

@@ -43,14 +43,14 @@ export async function readImportFile(path: string): Promise<string> {
 }
 
 /** It also reads pipes, whose size is unknown. */
-async function readLimited(path: string, mostBytes: number): Promise<Buffer> {
+async function readLimited(path: string, maxBytes: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {
     const file = await open(path);
     try {
-      length = (await file.stat()).size > mostBytes ? Number.POSITIVE_INFINITY : 0;
-      while (length <= mostBytes) {
+      length = (await file.stat()).size > maxBytes ? Number.POSITIVE_INFINITY : 0;
+      while (length <= maxBytes) {
         const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(MIB), 0, MIB, null);
         if (bytesRead === 0) break;
         chunks.push(Buffer.from(buffer.subarray(0, bytesRead)));
@@ -62,7 +62,7 @@ async function readLimited(path: string, mostBytes: number): Promise<Buffer> {
   } catch (error) {
     throw new Error(reasonOf(error));
   }
-  if (length > mostBytes) throw new Error(`it is larger than ${mostBytes / MIB} MiB`);
+  if (length > maxBytes) throw new Error(`it is larger than ${maxBytes / MIB} MiB`);
   return Buffer.concat(chunks);
 }
 
