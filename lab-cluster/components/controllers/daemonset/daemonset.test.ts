@@ -39,6 +39,13 @@ function create(name: string, spec: object = {}, podSpec: object = {}): void {
 }
 
 describe('a DaemonSet', () => {
+  test('ends a rollout with maxSurge whose new pods must be ready for some seconds', () => {
+    create('agent', { minReadySeconds: 10, updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } });
+    setImage('agent', 'nginx:1.28');
+    client.runUntil(() => isRolledOut('agent') && podsOf('agent').length === 3);
+    expect(podsOf('agent').map(({ spec }) => spec.containers[0]?.image)).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
+  });
+
   test('runs one pod on each node, and records its template in a revision', () => {
     create('agent');
     expect(nodesOf('agent')).toEqual(['node-1', 'node-2', 'node-3']);

@@ -6,6 +6,8 @@ import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
+import { isPodAvailable, isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import { isEmptySelector } from '../../../api/shared/selectors/selector.ts';
@@ -73,7 +75,10 @@ function* reconcile(tools: Tools<DaemonSetMemory>, ctx: Context, key: string): T
   if (problem !== undefined) return failed(problem, report);
   if (unwritten !== undefined) return failed(unwritten, report);
   const { minReadySeconds = 0 } = set.spec;
-  const waits = minReadySeconds > 0 && counts?.numberReady !== counts?.numberAvailable;
+  // The status counts only the oldest pod of each node, but a surge waits for the newest.
+  const isWaiting = (pod: Pod): boolean => isPodReady(pod) && !isPodAvailable(pod, minReadySeconds, tools.sim.clock);
+  const surges = (): boolean => [...(pass.found?.values() ?? [])].some((there) => there.length > 1 && there.some(isWaiting));
+  const waits = minReadySeconds > 0 && (counts?.numberReady !== counts?.numberAvailable || surges());
   return waits ? requeueAfter(minReadySeconds * 1000, report) : done(report);
 }
 

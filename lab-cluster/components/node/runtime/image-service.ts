@@ -64,8 +64,8 @@ function registryOutage({ sim, catalogue, product }: Daemon, name: string): Reso
   const found = hasNoDns || isOut(sim, 'registry') ? catalogue.find(name) : undefined;
   if (found === undefined) return undefined;
   const { code, message } = product.pullError(found, 'host');
-  const socket = hasNoDns ? 'lookup $1: i/o timeout' : `${REGISTRY_ADDRESS}: connect: connection refused`;
-  return { ok: false, error: { code, message: message.replace(/lookup (\S+): no such host/g, socket) } };
+  const socket = hasNoDns ? 'tcp: lookup $1: i/o timeout' : `tcp ${REGISTRY_ADDRESS}: connect: connection refused`;
+  return { ok: false, error: { code, message: message.replace(/tcp: lookup (\S+): no such host/g, socket) } };
 }
 
 /** Resolves an image name as a registry would. */
