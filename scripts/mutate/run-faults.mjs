@@ -19,6 +19,8 @@ import { plantFaults } from './faults.mjs';
 /** A test file below this time runs as a whole, which costs about as much as checking that one of its tests passes alone. */
 const MAX_WHOLE_FILE_CPU_MS = 1500;
 
+const IS_NO_ASSERTION = /^crashed with|: timed out$/;
+
 /** @type {Set<() => void>} */
 const cleanUps = new Set();
 process.on('exit', () => [...cleanUps].reverse().forEach((cleanUp) => cleanUp()));
@@ -61,6 +63,8 @@ export async function runFaults(faults, tests, { jobs, reach, wholeFiles }) {
         id,
         parts.slice(parts.indexOf(failed)).map(({ file, baseline }) => ({ file, baseline })),
       );
+    // A busy computer can also kill a process or make it late. So these count only if the same tests end well without the fault.
+    if (outcome.failure && IS_NO_ASSERTION.test(outcome.failure) && (await run(-1, parts)).failure) outcome = {};
     const verdict = outcome.failure ? 'caught' : 'survived';
     console.log(`  ${++done}/${reached.size - joinsText.size} ${verdict} ${fault.file}:${fault.line}`);
     return [{ ...fault, verdict, ...(outcome.failure && { by: outcome.failure }) }];

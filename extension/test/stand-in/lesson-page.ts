@@ -19,7 +19,8 @@ export async function presses(user: User, message: FromPage, seconds = 0): Promi
 
 export function seesPage(user: User): void {
   const page = lessonPage(user);
-  user.sees(`page "${user.window.panels.find('kubelab.lesson')?.title}"`, ...(page === undefined ? [] : linesOf(page)));
+  const title = user.window.panels.find('kubelab.lesson')?.title;
+  user.sees(title === undefined ? 'the closed page' : `page "${title}"`, ...(page === undefined ? [] : linesOf(page)));
 }
 
 /** The strip of the lesson in the cluster view. */

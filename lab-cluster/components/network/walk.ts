@@ -126,7 +126,7 @@ class Walk {
     }
     const onward: Packet = { ...packet, destination: node, destinationPort: entry.nodePort };
     this.#balancer = { balancer, before: packet };
-    const text = `picks ${machine.name}, one of ${nodes.length} nodes, and sends to its port ${entry.nodePort}`;
+    const text = `picks ${machine.name}, ${nodes.length === 1 ? 'the only node' : `one of ${nodes.length} nodes`}, and sends to its port ${entry.nodePort}`;
     notes.hop('load balancer', '', 'Load balancer', text, onward, { assignedBy });
     notes.name(node, `machine ${machine.name}`, 'the machines’ network');
     notes.name(`:${entry.nodePort}`, 'node port of the Service', 'kube-apiserver');

@@ -163,6 +163,7 @@ commands: |
   kubectl events -A --for pod/nope
   kubectl top node a b
   kubectl top node a -l a=b
+  kubectl top pod a -l a=b
   kubectl top nodes
   kubectl wait pod/one --for=jsonpath=
   kubectl wait pod/one --for=jsonpath='{.a}'=

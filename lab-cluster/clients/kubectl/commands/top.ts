@@ -105,7 +105,9 @@ function check(
 ): void {
   if (args.length > 1) throw ctx.usageError(usage);
   if (!['', 'cpu', 'memory'].includes(flags['sort-by'])) fail('--sort-by accepts only cpu or memory');
-  if (args.length > 0 && flags.selector !== '') fail('only one of NAME or --selector can be provided');
+  // The two subcommands of a stock kubectl spell the flag differently.
+  const selector = usage.startsWith('node') ? '--selector' : 'selector';
+  if (args.length > 0 && flags.selector !== '') fail(`only one of NAME or ${selector} can be provided`);
 }
 
 function* read(ctx: Context, type: string, selection: Selection): Task<readonly Fields[]> {

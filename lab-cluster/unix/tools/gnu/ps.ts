@@ -121,7 +121,7 @@ function addUsers(io: ToolIo, request: Request, list: Bytes): void {
   }
 }
 
-/** `pid,comm=NAME`. After `=`, the rest is the header. */
+/** `pid,comm=NAME`. After `=`, the text up to the next comma is the header. */
 function addColumns(request: Request, list: Bytes, columns: PsColumns): void {
   const [, plain = '', header, rest] = /^([^=]*)(?:=([^,]*)(?:,([^]*))?)?$/.exec(list) ?? [];
   const names = plain.split(/[\s,]+/).filter((name) => name !== '');
