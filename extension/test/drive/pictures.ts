@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { clusterPage, goToStepOf, openTrace, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { untilDrawn } from './drawn.ts';
+import { typeInTerminal as typeInPanel, untilTerminal } from './inside-containers.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step, StepContext } from './step.ts';
 import { clickLens, codeLens, hoverText, retry, runCommand } from './workbench-actions.ts';
@@ -78,8 +79,8 @@ export const pictures: readonly Step[] = [
       const { page } = context;
       await returnToLive(await clusterPage(page));
       await runCommand(page, 'Open a Terminal');
-      await typeInTerminal(page, 'kubectl get pods -o wide');
-      await page.locator('.xterm-rows').getByText('NOMINATED').waitFor();
+      await untilTerminal(page, '$');
+      await typeInPanel(page, 'kubectl get pods -o wide\n', 'NOMINATED');
       await takePicture(context, 'terminal');
     },
   },
@@ -87,7 +88,7 @@ export const pictures: readonly Step[] = [
     name: 'fault: the forecast, and the node that is switched off',
     async act(context) {
       const { page } = context;
-      await typeInTerminal(page, 'clear; kubelab fault apply switch-off node-1');
+      await typeInPanel(page, 'clear; kubelab fault apply switch-off node-1\n', 'evicted');
       await (await clusterPage(page))
         .getByRole('button', { name: /^Repair/ })
         .first()

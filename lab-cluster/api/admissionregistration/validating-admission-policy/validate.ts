@@ -109,9 +109,7 @@ function validateValidation(
   }
   if (message !== '' && message.trim() === '') errors.push(invalid(`${at}.message`, message, 'message must be non-empty if specified'));
   else if (message.trim().includes('\n')) errors.push(invalid(`${at}.message`, message, 'message must not contain line breaks'));
-  else if (expression.trim().includes('\n') && message.trim() === '') {
-    errors.push(required(`${at}.message`, 'message must be specified if expression contains line breaks'));
-  }
+  // The field's description demands a message for an expression with line breaks, but the server never checks that.
   if (reason !== undefined && !REASONS.includes(reason)) errors.push(notSupported(`${at}.reason`, reason, REASONS));
 }
 

@@ -184,6 +184,9 @@ cksum none a; echo $?
 for text in '' a ab abc; do printf "$text" | base64; done
 seq 30 | base64; seq 5 | base64 -w 4; seq 5 | base64 -w 0; echo
 echo 'AZaz09+/' | base64 -d | od -An -tx1
+echo YQ==YQ== | base64 -d; echo " $?"
+echo YWJjYQ | base64 -d; echo " $?"
+echo 'YW Jj' | base64 -d; echo " $?"
 seq 5000 | base64 | base64 -d | cksum
 echo Y | base64 -d; echo $?
 echo 'YWJj*' | base64 -d; echo $?

@@ -721,11 +721,16 @@ base64 wraps and decodes:
     Cg==
     MQoyCjMKNAo1Cg==
      01 96 b3 d3 df bf
+    aa 0
+    abca 1
+    a 1
     1163661111 23893
     1
     abc1
     abc1
   err: |
+    base64: invalid input
+    base64: invalid input
     base64: invalid input
     base64: invalid input
     base64: none: No such file or directory

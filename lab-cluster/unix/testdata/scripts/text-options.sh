@@ -153,6 +153,9 @@ sha256sum d; echo $?
 for text in '' a ab abc; do printf "$text" | base64; done
 seq 30 | base64; seq 5 | base64 -w 4; seq 5 | base64 -w 0; echo
 echo 'AZaz09+/' | base64 -d | od -An -tx1
+echo YQ==YQ== | base64 -d; echo " $?"
+echo YWJjYQ | base64 -d; echo " $?"
+echo 'YW Jj' | base64 -d; echo " $?"
 echo Y | base64 -d; echo $?
 base64 none; echo $?
 ### od, hexdump and xxd print each type

@@ -540,9 +540,13 @@ base64 wraps and decodes:
     Cg==
     MQoyCjMKNAo1Cg==
      01 96 b3 d3 df bf
+    aa 0
+    abc 1
+    abc 0
     1
     1
   err: |
+    base64: truncated input
     base64: truncated input
     base64: none: No such file or directory
 od, hexdump and xxd print each type:

@@ -3,7 +3,7 @@ import { base64Letters, base64OfLatin, latinOfBase64 } from '../../../base/text/
 import { errorText } from '../../files/error-text.ts';
 import { parseCount } from '../../text/numbers.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
-import { textTool } from '../../text/tool-io.ts';
+import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
 
 export const base64 = defineTool({
@@ -18,11 +18,7 @@ export const base64 = defineTool({
       const content = yield* io.readAll(file.value);
       yield* io.process.work(content.length >> 8);
       if (options.has('d')) {
-        // Other characters are ignored, as busybox does it.
-        const letters = base64Letters(content);
-        io.print(latinOfBase64(letters));
-        if (letters.length % 4 === 1 || (io.isGnu && /[^A-Za-z0-9+/=\s]/.test(content) && !options.has('i')))
-          throw new ToolFailure('truncated input');
+        decode(io, io.isGnu && !options.has('i') ? /[^A-Za-z0-9+/=\n]/.exec(content)?.index : undefined, content);
         return 0;
       }
       const width = parseCount(options.value('w') ?? '76');
@@ -32,3 +28,12 @@ export const base64 = defineTool({
     },
   }),
 });
+
+/** Busybox ignores other characters, and GNU stops at the first one. Both read on after padding, and fail if the last group is incomplete. */
+function decode(io: ToolIo, end: number | undefined, content: string): void {
+  const parts = content.slice(0, end).split(/=+/).map(base64Letters);
+  const last = parts.pop() ?? '';
+  const spare = last.length % 4;
+  io.print([...parts, io.isGnu ? last : last.slice(0, last.length - spare)].map(latinOfBase64).join(''));
+  if (end !== undefined || spare > 0) throw new ToolFailure(io.isGnu ? 'invalid input' : 'truncated input');
+}
