@@ -6,7 +6,7 @@ import { resultOf, type SchedulingCase } from './scheduling-cases.ts';
 
 const folder = new URL('./testdata/', import.meta.url);
 
-describe.each(readdirSync(folder))('%s', (file) => {
+describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s', (file) => {
   const cases = parse(readFileSync(new URL(file, folder), 'utf8')) as readonly SchedulingCase[];
   test.each(cases.map((one) => [one.it, one] as const))('%s', (_, one) => {
     const result = resultOf(one);
