@@ -16,7 +16,5 @@ export default defineConfig({
     maxWorkers: '100%',
     // Load modules once per worker, not once per file, which would double the time. So tests must not leave state in modules.
     isolate: false,
-    // No test may need an earlier one. `--sequence.seed N` gives another order. The files keep theirs, with the longest first.
-    sequence: { shuffle: { tests: true, files: false }, seed: 1 },
   },
 });

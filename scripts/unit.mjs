@@ -18,26 +18,30 @@ const files = testFiles(paths).filter((file) => !process.argv.includes(file.ends
 if (files.length === 0) throw new Error(`no test file contains ${paths.join(' or ')}`);
 await bundleTests(files, path.join(out, 'unit'));
 
-const file = path.join(out, 'vitest.json');
-rmSync(file, { force: true });
-const result = await run(
-  packageProgram('vitest'),
-  ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags],
-  {
-    show: true,
-    env: { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` },
-  },
-);
-const { testResults = [] } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
-const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
+// The stand-in for VS Code waits until its process has no other work. So its tests share none with tests that run clusters in real time.
+const isExtension = (file) => file.startsWith('extension/');
+const runs = [];
+if (files.some(isExtension)) runs.push(await runVitest('vitest-extension.json', '--exclude={lab-cluster,scripts,walkthroughs,webview}/**'));
+if (!files.every(isExtension)) runs.push(await runVitest('vitest.json', '--exclude=extension/**'));
+const tests = runs.flatMap((each) => each.tests);
 const count = (status) => tests.filter((test) => test.status === status).length;
 const report = createReport();
 report.add({
   passed: count('passed'),
   // A test file that does not load has no failed tests, but counts as a failure.
-  failed: Math.max(count('failed'), result.code === 0 ? 0 : 1),
+  failed: Math.max(count('failed'), runs.every(({ code }) => code === 0) ? 0 : 1),
   skipped: tests
     .filter(({ status }) => status !== 'passed' && status !== 'failed')
     .map(({ meta }) => [meta?.skipReason ?? 'were not chosen, or their set-up failed', 1]),
 });
 report.end();
+
+async function runVitest(name, selection) {
+  const file = path.join(out, name);
+  rmSync(file, { force: true });
+  const words = ['run', selection, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags];
+  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` };
+  const { code } = await run(packageProgram('vitest'), words, { show: true, env });
+  const { testResults = [] } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  return { code, tests: testResults.flatMap(({ assertionResults }) => assertionResults) };
+}

@@ -1,12 +1,12 @@
 // Tests the terminals of the user's computer through the messages of a worker. The test plays the editor.
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { FileChange, FileUpdate, TerminalChange, TerminalQuestion } from '../index.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 
-const lab = new HostedLab();
+let lab: HostedLab;
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';
 /** The editor sends these with its next answer. */
-const updates: FileUpdate[] = [{ path: 'pod.yaml', entry: POD }];
+const updates: FileUpdate[] = [];
 const written: FileChange[] = [];
 const lines: Extract<TerminalChange, { type: 'line' }>[] = [];
 let screen = '';
@@ -39,7 +39,10 @@ async function type(text: string, ms = 1000, isScript = false): Promise<string> 
   return pass(ms);
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
+  lab = new HostedLab();
+  for (const list of [updates, written, lines]) list.length = 0;
+  updates.push({ path: 'pod.yaml', entry: POD });
   await lab.call('start', { seed: 1 }, 1);
   await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: ['echo earlier'], folder: { key: 'a', name: 'shop' } });
   await pass(100);
@@ -79,6 +82,7 @@ test('saves a snapshot of etcd in the workspace, and releases a lock after Ctrl-
 });
 
 test('completes commands, files and the arguments of programs', async () => {
+  await type('touch note\r');
   await type('cat no\t\r');
   await type('kubel\tcomp\tkube-sch\tsta\t\r');
   expect(lines.slice(-2).map(({ line }) => line)).toEqual(['cat note ', 'kubelab component kube-scheduler start ']);
