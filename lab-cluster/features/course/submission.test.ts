@@ -52,7 +52,7 @@ test('the script for the whole lesson pauses after each command only if there ar
 
 test.each([
   [
-    ['__MACOSX/a', 'ann/work/task-2.sh', 'ann/work/a.yaml'],
+    ['__MACOSX/a', 'ann/answers/task-2.sh', 'ann/answers/a.yaml'],
     ['task-2.sh', 'a.yaml'],
   ],
   [['ann/app/web.yaml'], ['app/web.yaml']],
