@@ -84,6 +84,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   // The cluster view and `kubelab draw` share it.
   'lab-cluster/clients/drawing': { ours: lab('base/text'), packages: [] },
+  'lab-cluster/clients/rendering': { ours: lab('base'), packages: [] },
   // For dry runs, kubectl applies patches as the server does. It reads URLs from the simulated internet.
   'lab-cluster/clients/kubectl': component('unix', 'components/apiserver/patch', 'components/network/downloads/load-downloads.ts'),
   // Its sessions are those of `kubectl exec`.
