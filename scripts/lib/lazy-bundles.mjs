@@ -20,7 +20,7 @@ export const lazyBundles = [
     file: 'computer/computers.cjs',
     loaders: [
       { source: 'lab-cluster/features/computer/load-computer.ts', load: 'loadComputer', exported: 'computers' },
-      { source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'computers.kustomizeFiles' },
+      { source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'computers.kustomize' },
       { source: 'lab-cluster/clients/ssh/load-ssh.ts', load: 'loadSsh', exported: 'computers.runSshClient' },
       { source: 'lab-cluster/clients/kubectl/load-in-cluster.ts', load: 'loadKubectlOfPods', exported: 'computers.runKubectlInPod' },
     ],

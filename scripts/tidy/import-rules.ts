@@ -86,7 +86,12 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/clients/drawing': { ours: lab('base/text'), packages: [] },
   'lab-cluster/clients/rendering': { ours: lab('base'), packages: [] },
   // For dry runs, kubectl applies patches as the server does. It reads URLs from the simulated internet.
-  'lab-cluster/clients/kubectl': component('unix', 'components/apiserver/patch', 'components/network/downloads/load-downloads.ts'),
+  'lab-cluster/clients/kubectl': component(
+    'unix',
+    'clients/rendering/rendering.ts',
+    'components/apiserver/patch',
+    'components/network/downloads/load-downloads.ts',
+  ),
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),
   'lab-cluster/clients/manifests': {

@@ -108,7 +108,7 @@ export function staticPodPrograms(programs: ControlPlanePrograms): ContainerProg
 
 function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer): void {
   const { podName: name, namespace } = sandbox.config;
-  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadKustomize()(files, folder);
+  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadKustomize().kustomizeFiles(files, folder);
   const pod = { name, namespace, argv, rng: sim.rng, variable, kustomize };
   const user = accountOf(readFile(TOKEN_FILE) ?? '');
   if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });

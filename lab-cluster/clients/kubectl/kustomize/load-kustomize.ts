@@ -1,6 +1,6 @@
-// Loads kustomize. The build replaces this file for Node, where kubectl stands in a file of its own (`scripts/lib/lazy-bundles.mjs`).
-import { kustomizeFiles } from './from-texts.ts';
+// Loads kustomize. The build replaces this file for Node, where kustomize stands in a file of its own (`scripts/lib/lazy-bundles.mjs`).
+import { kustomize } from './kustomize.ts';
 
-export function loadKustomize(): typeof kustomizeFiles {
-  return kustomizeFiles;
+export function loadKustomize(): typeof kustomize {
+  return kustomize;
 }
