@@ -99,6 +99,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['yaml'],
   },
   'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('clients/manifests'), packages: ['node:*'] },
+  'lab-cluster/clients/sources': { ours: lab('base', 'api', 'clients'), packages: ['yaml'] },
+  'lab-cluster/clients/sources/disk-files.node.ts': { ours: lab('clients'), packages: ['node:*'] },
 
   'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
   // The view is made of pure functions of objects and spans.

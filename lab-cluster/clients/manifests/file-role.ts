@@ -12,9 +12,9 @@ export type FileRole = 'manifest' | 'template' | 'patch' | 'configuration';
 export type ReadFile = (path: string) => string | undefined;
 
 /** The number of parent folders to search for a chart or a kustomization. */
-const MAX_FOLDERS = 8;
+export const MAX_FOLDERS = 8;
 
-const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+export const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 /** Fields of a kustomization that name files, with the role of these files. Items are paths, or maps with a `path`. */
 const FILE_FIELDS: readonly (readonly [field: string, role: FileRole])[] = [
@@ -41,7 +41,7 @@ export function roleOf(path: string, readFile: ReadFile): FileRole {
   return 'manifest';
 }
 
-function roleInChart(inside: readonly string[], read: () => string): FileRole {
+export function roleInChart(inside: readonly string[], read: () => string): FileRole {
   const [first = ''] = inside;
   if (first === 'templates') return 'template';
   if (inside.length > 1 && first !== 'ci') return 'manifest';

@@ -1,0 +1,96 @@
+// What the editor and the commands ask about a chart or an overlay. Parameters and results are plain data.
+import type { Status } from '../../api/shared/errors/status.ts';
+import type { ObjectName } from '../application/model-types.ts';
+import type { Diagram } from '../drawing/diagram-types.ts';
+import type { FieldHelp } from '../manifests/assist/hover.ts';
+import type { Offer } from '../manifests/assist/offers.ts';
+import type { FieldPath, Range } from '../manifests/field-ranges.ts';
+import type { Problem } from '../manifests/manifest-types.ts';
+import type { FilesDiagramOptions } from '../manifests/picture/files-diagram.ts';
+import type { WarningOptions } from '../manifests/warnings/file-warnings.ts';
+import type { Place, Rendering } from '../rendering/rendering.ts';
+
+/** All paths are absolute, with `/` between folders. */
+export type Source = ChartSource | OverlaySource;
+
+export interface ChartSource {
+  readonly type: 'chart';
+  /** The folder with Chart.yaml, or a packed chart. */
+  readonly path: string;
+  /** The files on top of the chart's own values.yaml, as for `--values`. */
+  readonly valueFiles: readonly string[];
+}
+
+export interface OverlaySource {
+  readonly type: 'overlay';
+  /** The folder with the kustomization. */
+  readonly path: string;
+}
+
+export interface RenderOptions {
+  /** Only for a chart. Default: `releaseNameOf(source)`. */
+  readonly release?: string | undefined;
+  /** Default: `default`. */
+  readonly namespace?: string | undefined;
+  /** Only for a chart: the texts of `--set`. */
+  readonly set?: readonly string[] | undefined;
+}
+
+export interface RelatedPlace extends Place {
+  readonly message: string;
+}
+
+/** A problem in the file `path`. Its fixes change that file. */
+export interface SourceProblem extends Problem, Place {
+  readonly related: readonly RelatedPlace[];
+}
+
+/** Where the user changes a rendered field, and the other places that have a part in it. */
+export interface FieldSource extends Place {
+  readonly related: readonly RelatedPlace[];
+}
+
+export interface RenderedFieldHelp extends FieldHelp {
+  /** The first is where the user changes the field. */
+  readonly places: readonly Place[];
+}
+
+export interface Completions {
+  /** The text that an offer replaces. */
+  readonly word: Range;
+  readonly offers: readonly Offer[];
+}
+
+export type ProblemOptions = WarningOptions;
+
+export type PictureOptions = Omit<FilesDiagramOptions, 'files' | 'namespace'>;
+
+export interface SourcePicture {
+  readonly diagram: Diagram;
+  readonly objectCount: number;
+  /** The number of rendered manifests that are invalid, and so are not drawn. */
+  readonly leftOut: number;
+}
+
+/** A chart or an overlay in one state of its files. Each result is computed when it is first needed. */
+export interface RenderedSource {
+  readonly source: Source;
+  readonly rendering: Rendering;
+  /** The files and folders that were read or looked for. A change of any other file changes no result. */
+  readonly paths: readonly string[];
+  /** The problems of all its files. Yields after each document. */
+  problems(options: ProblemOptions): Generator<void, readonly SourceProblem[]>;
+  /** The API server's refusal of one rendered object. */
+  refused(object: ObjectName, status: Status): readonly SourceProblem[];
+  /** Undefined if the rendering has no such object. An empty path leads to the object's template or resource. */
+  sourceOfField(object: ObjectName, path: FieldPath): FieldSource | undefined;
+  /** All documents, each below a comment that names its file. */
+  text(): string;
+  /** `offset` and the range of the result are in `text()`. */
+  helpInText(offset: number): RenderedFieldHelp | null;
+  picture(options: PictureOptions): SourcePicture;
+  /** For a template or a values file of a chart. */
+  helpAt(path: string, offset: number): FieldHelp | null;
+  definitionsAt(path: string, offset: number): readonly Place[];
+  completionsAt(path: string, offset: number): Completions | null;
+}
