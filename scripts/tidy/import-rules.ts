@@ -84,6 +84,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   // The cluster view and `kubelab draw` share it.
   'lab-cluster/clients/drawing': { ours: lab('base/text'), packages: [] },
+  // Go's templates, for kubectl and helm.
+  'lab-cluster/clients/go-template': { ours: lab('base'), packages: [] },
   'lab-cluster/clients/rendering': { ours: lab('base'), packages: [] },
   // For dry runs, kubectl applies patches as the server does. It reads URLs from the simulated internet.
   'lab-cluster/clients/kubectl': component(
