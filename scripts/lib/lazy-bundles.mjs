@@ -30,6 +30,14 @@ export const lazyBundles = [
     ),
   }),
   lazyBundle({
+    what: 'helm',
+    entry: 'lab-cluster/clients/helm/helm.ts',
+    file: 'helm/helm.cjs',
+    loaders: [{ source: 'lab-cluster/clients/helm/load-helm.ts', load: 'loadHelm', exported: 'helm' }],
+    // It shares no module, so that a program that may load it does not grow.
+    ownModules: /./,
+  }),
+  lazyBundle({
     what: 'The editors and yq',
     entry: 'lab-cluster/unix/editors/programs.ts',
     file: 'unix/editors.cjs',

@@ -19,6 +19,7 @@ import { reportingAnswers, reportingConnections } from './answers.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { createEtcdTools } from './programs/etcd.ts';
+import { createHelm } from './programs/helm.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 
@@ -65,6 +66,7 @@ export class Computer {
     this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
     const own = [
       createKubectl(link),
+      createHelm(link),
       createKubelab(link),
       createSsh(link),
       createCrictl(link),

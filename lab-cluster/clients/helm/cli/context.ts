@@ -1,0 +1,91 @@
+// What a running helm command uses: its streams, the files of its computer, and kubectl's way to the API server.
+import type { Task } from '../../../base/sim/sim.ts';
+import { fromByteArray, toByteArray } from '../../../base/text/byte-text.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Bytes, Process } from '../../../unix/program.ts';
+import { Context } from '../../kubectl/cli/context.ts';
+import { fail } from '../../kubectl/cli/errors.ts';
+import { pathProblem } from '../../kubectl/cli/files.ts';
+import { parseFlags } from '../../kubectl/cli/flags.ts';
+import { globalFlags as kubectlFlags } from '../../kubectl/cli/global-flags.ts';
+import type { ClusterLink } from '../../kubectl/cluster-link.ts';
+import type { SourceFiles } from '../../rendering/rendering.ts';
+import type { GlobalFlags } from './flags.ts';
+
+export class HelmContext {
+  readonly process: Process;
+  readonly globals: GlobalFlags;
+  /** Reads the kubeconfig at its first request. */
+  readonly kube: Context;
+  readonly files: SourceFiles;
+
+  constructor(process: Process, link: ClusterLink, globals: GlobalFlags) {
+    this.process = process;
+    this.globals = globals;
+    const connection = {
+      ...parseFlags(kubectlFlags, []).flags,
+      as: globals['kube-as-user'] || this.variable('HELM_KUBEASUSER'),
+      'as-group': globals['kube-as-group'],
+      'certificate-authority': globals['kube-ca-file'] || this.variable('HELM_KUBECAFILE'),
+      context: globals['kube-context'] || this.variable('HELM_KUBECONTEXT'),
+      'insecure-skip-tls-verify': globals['kube-insecure-skip-tls-verify'],
+      kubeconfig: globals.kubeconfig,
+      namespace: globals.namespace || this.variable('HELM_NAMESPACE'),
+      server: globals['kube-apiserver'] || this.variable('HELM_KUBEAPISERVER'),
+      'tls-server-name': globals['kube-tls-server-name'] || this.variable('HELM_KUBETLS_SERVER_NAME'),
+      token: globals['kube-token'] || this.variable('HELM_KUBETOKEN'),
+    };
+    this.kube = new Context(process, link, connection, 'helm');
+    const read = <T>(path: string, convert: (bytes: Bytes) => T): T | undefined => {
+      const content = process.files.readFile(toBytes(path));
+      return content.ok ? convert(content.value) : undefined;
+    };
+    this.files = {
+      text: (path) => read(path, toText),
+      bytes: (path) => read(path, toByteArray),
+      names(folder) {
+        const names = process.files.list(toBytes(folder));
+        return names.ok ? names.value.map(toText) : undefined;
+      },
+    };
+  }
+
+  /** The date in the cluster, in milliseconds since 1970. */
+  get dateMs(): number {
+    return this.kube.dateMs;
+  }
+
+  /** Empty if the environment does not have it. */
+  variable(name: string): string {
+    return toText(this.process.environment.get(name) ?? '');
+  }
+
+  /** The form of a typed path that `files` needs. */
+  absolute(path: string): string {
+    const names: string[] = [];
+    for (const name of (path.startsWith('/') ? path : `${toText(this.process.folder)}/${path}`).split('/')) {
+      if (name === '..') names.pop();
+      else if (name !== '' && name !== '.') names.push(name);
+    }
+    return `/${names.join('/')}`;
+  }
+
+  /** Writes to standard output. Adds no line break. */
+  print(text: string): Task<void> {
+    return this.kube.print(text);
+  }
+
+  /** Writes to standard error. Adds no line break. */
+  complain(text: string): Task<void> {
+    return this.kube.complain(text);
+  }
+
+  /** Also creates the folders above the file. */
+  writeFile(path: string, content: string | Uint8Array): void {
+    const { files } = this.process;
+    const whole = toBytes(path);
+    for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) files.makeFolder(whole.slice(0, at));
+    const written = files.writeFile(whole, typeof content === 'string' ? toBytes(content) : fromByteArray(content));
+    if (!written.ok) fail(pathProblem('open', path, written.error));
+  }
+}

@@ -1,0 +1,4 @@
+// All of helm. The build gives it a file of its own, and `load-helm.ts` loads that file when a chart first needs it.
+import { runHelm } from './cli/run-helm.ts';
+
+export const helm = { runHelm } as const;
