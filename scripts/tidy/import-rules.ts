@@ -94,6 +94,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     'components/apiserver/patch',
     'components/network/downloads/load-downloads.ts',
   ),
+  // It reaches the API server as kubectl does.
+  'lab-cluster/clients/helm': component('unix', 'clients/kubectl', 'clients/go-template', 'clients/rendering'),
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),
   'lab-cluster/clients/manifests': {

@@ -54,7 +54,8 @@ export function checkFlags(known: HelmFlags, { flags, given }: CommandLine): str
     const value = flags[name];
     for (const text of typeof value === 'object' ? value : [String(value)]) {
       const why = problem?.(text);
-      if (why !== undefined) fail(`invalid argument ${goQuote(text)} for "${short === undefined ? '' : `-${short}, `}--${name}" flag: ${why}`);
+      if (why !== undefined)
+        fail(`invalid argument ${goQuote(text)} for "${short === undefined ? '' : `-${short}, `}--${name}" flag: ${why}`);
     }
     if (notSimulated !== undefined && value !== false) fail(`--${name} is not simulated: ${notSimulated}`);
     if (deprecated !== undefined) notes += `Flag --${name} has been deprecated, ${deprecated}\n`;

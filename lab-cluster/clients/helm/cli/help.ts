@@ -13,7 +13,8 @@ export function helmHelp(found: FoundCommand): string {
     `Usage:\n  ${useLine(found)}`,
     command.aliases && `Aliases:\n  ${[command.name, ...command.aliases].join(', ')}`,
     command.example && `Examples:\n${command.example.trim().replace(/^(?=.)/gm, '  ')}`,
-    subcommands.length > 0 && `Available Commands:\n${subcommands.map(({ name, summary }) => `  ${name.padEnd(width)} ${summary}`).join('\n')}`,
+    subcommands.length > 0 &&
+      `Available Commands:\n${subcommands.map(({ name, summary }) => `  ${name.padEnd(width)} ${summary}`).join('\n')}`,
     command.flags && `Flags:\n${flagLines(command.flags)}`,
     `Global Flags:\n${flagLines(globalFlags)}`,
     subcommands.length > 0 && `Use "${path} [command] --help" for more information about a command.`,
@@ -25,7 +26,9 @@ function flagLines(flags: HelmFlags): string {
   const rows = Object.entries(flags)
     .filter(([, flag]) => !flag.isHidden && flag.deprecated === undefined)
     .sort(([left], [right]) => (left < right ? -1 : 1))
-    .map(([name, flag]) => [`  ${flag.short === undefined ? '    ' : `-${flag.short}, `}--${name}${typeText(flag)}`, flagText(flag)] as const);
+    .map(
+      ([name, flag]) => [`  ${flag.short === undefined ? '    ' : `-${flag.short}, `}--${name}${typeText(flag)}`, flagText(flag)] as const,
+    );
   const width = Math.max(...rows.map(([names]) => names.length));
   return rows.map(([names, text]) => `${names.padEnd(width)}   ${text}`).join('\n');
 }

@@ -30,7 +30,9 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];
   if (command === root && typed !== undefined) {
     const meant = suggestions(root, typed).map((name) => `\t${name}\n`);
-    fail(`unknown command "${typed}" for "helm"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}\nRun 'helm --help' for usage.`);
+    fail(
+      `unknown command "${typed}" for "helm"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}\nRun 'helm --help' for usage.`,
+    );
   }
   const known = allFlags(command);
   const line = parseFlags(known, found.words);

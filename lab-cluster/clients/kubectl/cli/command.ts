@@ -81,7 +81,10 @@ export function takesNextWord(flags: Flags, word: string): boolean {
 }
 
 /** The subcommands that the user may have meant. */
-export function suggestions(command: { readonly subcommands?: readonly Pick<Command, 'name' | 'isHidden'>[] }, typed: string): readonly string[] {
+export function suggestions(
+  command: { readonly subcommands?: readonly Pick<Command, 'name' | 'isHidden'>[] },
+  typed: string,
+): readonly string[] {
   const lower = typed.toLowerCase();
   const meant: Readonly<Record<string, readonly string[]>> = { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
   return (command.subcommands ?? [])

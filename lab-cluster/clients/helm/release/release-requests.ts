@@ -1,0 +1,49 @@
+// What the editor and `kubelab run` ask of helm, and what they get back. Parameters and results are plain data.
+import type { Outcome } from '../../kubectl/apply.ts';
+import type { KubeApi } from '../../kubectl/kube-api.ts';
+
+/** A cluster as a caller with promises reaches it. */
+export interface ReleaseApi extends Pick<KubeApi, 'request'> {
+  /** The date in the cluster, in milliseconds since 1970. */
+  dateMs(): number;
+  /** Resolves when this much time has passed in the cluster. Only hooks and new CustomResourceDefinitions need it. */
+  pause(ms: number): Promise<void>;
+}
+
+export interface ReleaseName {
+  readonly name: string;
+  readonly namespace: string;
+}
+
+/** All paths are absolute, with `/` between folders. */
+export interface ChartRequest extends ReleaseName {
+  /** The folder with Chart.yaml, or a packed chart. */
+  readonly chart: string;
+  /** As for `--values`. */
+  readonly valueFiles: readonly string[];
+  /** The texts of `--set`. */
+  readonly set?: readonly string[] | undefined;
+}
+
+export interface ReleaseResult {
+  readonly ok: boolean;
+  /** What helm prints. A failure ends with its `Error: …`. */
+  readonly lines: readonly string[];
+  /** One for each object that helm wrote, deleted or was refused, also for hooks. */
+  readonly outcomes: readonly Outcome[];
+  /** 0 if helm failed before it had a release. */
+  readonly revision: number;
+  readonly notes: string;
+  readonly manifest: string;
+}
+
+/** The newest revision of a release. */
+export interface ReleaseSummary extends ReleaseName {
+  readonly revision: number;
+  readonly status: string;
+  readonly chart: string;
+  readonly version: string;
+  /** The values that the user supplied. */
+  readonly values: Readonly<Record<string, unknown>>;
+  readonly manifest: string;
+}
