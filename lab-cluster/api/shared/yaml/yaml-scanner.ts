@@ -32,6 +32,9 @@ export interface Token {
   readonly line: number;
   /** The text of a scalar, or the name of an alias or anchor. */
   readonly text: string;
+  /** The offsets of a scalar. The end may lie behind the blanks and line breaks that follow it. */
+  readonly start?: number;
+  readonly end?: number;
   readonly tag?: TagToken;
   readonly directive?: Directive;
 }
@@ -105,6 +108,10 @@ export class YamlScanner {
 
   #push(type: TokenType, text = '', line = this.#cursor.line): void {
     this.#tokens.push({ type, line, text });
+  }
+
+  #pushScalar(type: 'plain' | 'quoted', text: string, line: number, start: number): void {
+    this.#tokens.push({ type, line, text, start, end: this.#cursor.at });
   }
 
   #fetch(): void {
@@ -329,23 +336,23 @@ export class YamlScanner {
   #fetchQuoted(): void {
     this.#saveKey();
     this.#keyAllowed = false;
-    const { line } = this.#cursor;
-    this.#push('quoted', scanQuoted(this.#cursor), line);
+    const { line, at } = this.#cursor;
+    this.#pushScalar('quoted', scanQuoted(this.#cursor), line, at);
   }
 
   #fetchBlock(): void {
     this.#dropInnermostKey();
     this.#keyAllowed = true;
-    const { line } = this.#cursor;
-    this.#push('quoted', scanBlock(this.#cursor, this.#indent), line);
+    const { line, at } = this.#cursor;
+    this.#pushScalar('quoted', scanBlock(this.#cursor, this.#indent), line, at);
   }
 
   #fetchPlain(): void {
     this.#saveKey();
     this.#keyAllowed = false;
-    const { line } = this.#cursor;
+    const { line, at } = this.#cursor;
     const { text, endsLine } = scanPlain(this.#cursor, this.#indent + 1, this.#keys.length > 1);
     if (endsLine) this.#keyAllowed = true;
-    this.#push('plain', text, line);
+    this.#pushScalar('plain', text, line, at);
   }
 }
