@@ -96,6 +96,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   ),
   // It reaches the API server as kubectl does.
   'lab-cluster/clients/helm': component('unix', 'clients/kubectl', 'clients/go-template', 'clients/rendering'),
+  // Only templates need SHA-512 and scrypt, so base/text/ does not load them.
+  'lab-cluster/clients/helm/functions': {
+    ours: lab('base', 'api', 'clients/go-template', 'clients/helm/values'),
+    packages: ['re2js', '@noble/hashes'],
+  },
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),
   'lab-cluster/clients/manifests': {

@@ -21,15 +21,15 @@ export function yamlScalar(text: string, place: Place): string {
   return shape.plain ? folded(text, place, false) : `'${folded(text.replaceAll("'", "''"), { ...place, column: place.column + 1 }, true)}'`;
 }
 
-/** Whether a YAML reader would read the text as null, a boolean, a number, a merge or a time. */
+/** Whether a YAML reader would read the text as null, a boolean, a number or a time. */
 function looksLikeAnotherType(text: string): boolean {
   return (
     text === '' ||
-    /^(?:~|null|Null|NULL|<<)$/.test(text) ||
+    /^(?:~|null|Null|NULL)$/.test(text) ||
     /^(?:y|Y|yes|Yes|YES|on|On|ON|true|True|TRUE|n|N|no|No|NO|off|Off|OFF|false|False|FALSE)$/.test(text) ||
     /^[-+]?\.(?:inf|Inf|INF)$|^\.(?:nan|NaN|NAN)$/.test(text) ||
     isNumber(text) ||
-    /^\d{4}-\d{1,2}-\d{1,2}(?:(?:[Tt]|\s+)\d{1,2}:\d{1,2}:\d{1,2}(?:\.\d*)?(?:\s*(?:Z|[-+]\d\d?(?::?\d\d)?))?)?$/.test(text) ||
+    /^\d{4}-\d{1,2}-\d{1,2}(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)| +\d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/.test(text) ||
     /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/.test(text)
   );
 }
@@ -41,7 +41,7 @@ function isNumber(text: string): boolean {
   const octal = /^[-+]?0[oO]?[0-7]+$/;
   const binary = /^[-+]?0[bB][-+]?[01]+$/;
   const float = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
-  return float.test(plain) || hex.test(plain) || octal.test(plain) || binary.test(plain);
+  return (float.test(plain) && Number.isFinite(Number(plain))) || hex.test(plain) || octal.test(plain) || binary.test(plain);
 }
 
 /** Models yaml_emitter_analyze_scalar for one line. */
@@ -62,9 +62,10 @@ function hasUnprintable(text: string): boolean {
   return false;
 }
 
+/** go-yaml escapes characters of four bytes, such as emoji. */
 function isPrintable(code: number): boolean {
   if (code < 0x7f) return code >= 0x20 || code === 0x0a;
-  return (code >= 0xa0 && code <= 0xd7ff) || (code >= 0xe000 && code <= 0xfffd && code !== 0xfeff) || code >= 0x10000;
+  return (code >= 0xa0 && code <= 0xd7ff) || (code >= 0xe000 && code <= 0xfffd && code !== 0xfeff);
 }
 
 function blockAllowed(text: string): boolean {

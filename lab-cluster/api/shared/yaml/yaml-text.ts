@@ -48,7 +48,10 @@ function scalar(value: unknown, indent: number, column: number): string {
 }
 
 /** Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. */
-function compareKeys(left: string, right: string): number {
+export function compareKeys(left: string, right: string): number {
+  let same = 0;
+  while (same < left.length && left[same] === right[same]) same++;
+  if (/^[A-Za-z]{2}$/.test(left.charAt(same) + right.charAt(same))) return left < right ? -1 : 1;
   const [first, second] = [Array.from(left), Array.from(right)];
   for (let at = 0; at < first.length && at < second.length; at++) {
     const [one, other] = [first[at] as string, second[at] as string];

@@ -63,7 +63,9 @@ export function placeInFile(file: ValuesFile, path: ValuePath): Place | undefine
 
 /** A path as `--set` names it, such as `ports[0].name`. */
 export function keyOfPath(path: ValuePath): string {
-  return path.map((step, at) => (typeof step === 'number' ? `[${step}]` : (at > 0 ? '.' : '') + step.replace(/[.,=[\\]/g, '\\$&'))).join('');
+  return path
+    .map((step, at) => (typeof step === 'number' ? `[${step}]` : (at > 0 ? '.' : '') + step.replace(/[.,=[\\]/g, '\\$&')))
+    .join('');
 }
 
 function chartsAlong(chart: ChartValues, path: ValuePath): readonly ChartValues[] {

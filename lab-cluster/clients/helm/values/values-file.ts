@@ -44,7 +44,8 @@ export function readValuesFile({ path, text }: ValuesFile, prefix: string): GoMa
   let values: GoMap = new Map();
   for (const segment of splitDocuments(text)) {
     const read = decodeYaml(segment.text, 'map[string]interface {}');
-    if ('problem' in read) fail(`cannot unmarshal yaml document: ${read.problem}`, segment.start + startOfLine(segment.text, read.line ?? 0));
+    if ('problem' in read)
+      fail(`cannot unmarshal yaml document: ${read.problem}`, segment.start + startOfLine(segment.text, read.line ?? 0));
     else if (isMap(read.value)) values = values.size === 0 ? read.value : mergeMaps(values, read.value);
   }
   return values;
