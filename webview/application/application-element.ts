@@ -68,8 +68,9 @@ export class ApplicationElement extends ViewElement {
   protected override render() {
     const { state, conductor, width } = this;
     const hasLegend = width >= wideFrom && this.height >= legendFrom;
-    const height = this.height - (width >= wideFrom ? 40 : 28) - (hasLegend ? legendHeight : 0);
-    const drawing = drawerOf(conductor).draw(state, { width, height }, drawingMeasure());
+    const foot = hasLegend ? legendHeight : 0;
+    const height = this.height - (width >= wideFrom ? 40 : 28) - foot;
+    const drawing = drawerOf(conductor).draw(state, { width, height }, drawingMeasure(), foot);
     this.#drawing = drawing;
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
     const { scene, hidden, view, scale, isEmpty } = drawing;
@@ -80,7 +81,7 @@ export class ApplicationElement extends ViewElement {
     const isFolded = state.drawing.toggled.some((name) => hidden.namespaces.some((row) => row.name === name && row.isFolded));
     // The diagram of another instant is on its way.
     const isStale = state.preview === undefined && state.application?.isPast !== (state.cursor.at === 'past');
-    const legRoom = height + (hasLegend ? legendHeight : 0) - drawing.requestHeight * scale;
+    const legRoom = height + foot - drawing.requestHeight * scale;
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
       height=${Math.floor(view.height * scale)} viewBox="0 0 ${view.width} ${view.height}" preserveAspectRatio="xMinYMin slice"></svg>`;
     return html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}

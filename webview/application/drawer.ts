@@ -1,6 +1,7 @@
 // Turns the state of the view into the parts of the Application picture. It repeats no step whose inputs are the same.
 import type { Diagram, FollowedRequest, Traffic } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import { boundsOf } from '../../lab-cluster/clients/drawing/layout/boxes.ts';
+import { shortenedLayout } from '../../lab-cluster/clients/drawing/layout/shortened-layout.ts';
 import type { Box, Measure } from '../../lab-cluster/clients/drawing/layout-types.ts';
 import { paint } from '../../lab-cluster/clients/drawing/paint/paint.ts';
 import type { Part, Scene } from '../../lab-cluster/clients/drawing/paint/scene.ts';
@@ -12,6 +13,7 @@ import { currentStep, pictureOf, selectedName } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { type Arrangement, Arranger } from './arranger.ts';
 import { type Hidden, hiddenOf } from './hidden.ts';
+import { legListHeight, usualLegRoom } from './leg-room.ts';
 
 export interface Drawing {
   readonly scene: Scene;
@@ -44,14 +46,15 @@ class Drawer {
   #source = '';
   readonly #keepTroubles = keepEqual<readonly Trouble[]>();
   readonly #hidden = memo(hiddenOf);
+  readonly #aboveList = memo(aboveList);
   readonly #painted = memo(painted);
 
   forget(): void {
     this.#arranger.forget();
   }
 
-  /** Undefined until the diagram has arrived. */
-  draw(state: ViewState, size: Pick<Box, 'width' | 'height'>, measure: Measure): Drawing | undefined {
+  /** Undefined until the diagram has arrived. The list of a request's legs replaces the legend, which stands below `size`. */
+  draw(state: ViewState, size: Pick<Box, 'width' | 'height'>, measure: Measure, legendHeight = 0): Drawing | undefined {
     const { preview, drawing: choices, subject } = state;
     const application = shownApplication(state);
     const diagram = preview?.diagram ?? application?.diagram;
@@ -60,7 +63,8 @@ class Drawer {
     if (source !== this.#source) this.forget();
     this.#source = source;
     const focus = diagram.cards.some(({ key }) => key === choices.focus) ? choices.focus : undefined;
-    const wish = { ...size, level: choices.level, folded: foldedNamespaces(diagram, choices.toggled), focus, measure };
+    const legRoom = preview === undefined ? usualLegRoom - legendHeight : 0;
+    const wish = { ...size, legRoom, level: choices.level, folded: foldedNamespaces(diagram, choices.toggled), focus, measure };
     const arrangement = this.#arranger.arrange(diagram, wish, { isPast: application?.isPast === true });
     const troubles = this.#keepTroubles(troublesOf(state, diagram));
     const current = troubles[currentProblem(state, troubles)];
@@ -68,7 +72,10 @@ class Drawer {
     const followed = pictureOf(state).walk?.followed;
     const outlined = selected || (subject.kind === 'cluster-now' ? state.underCursor : '');
     const marks = [outlined, current?.note, choices.filter.trim(), state.lesson?.hidesCauses === true] as const;
-    const picture = this.#painted(arrangement, application?.traffic, followed, choices.zoom, ...marks);
+    const listed = state.lesson?.hidesCauses === true ? [] : (followed?.legs ?? []);
+    const covered = legListHeight(listed, size.width, measure) - legendHeight;
+    const shown = covered > 0 ? this.#aboveList(arrangement, covered, choices.zoom) : arrangement;
+    const picture = this.#painted(shown, application?.traffic, followed, choices.zoom, ...marks);
     const boxes = subjectBoxes(picture, { selected, current, followed });
     return {
       ...picture,
@@ -87,6 +94,13 @@ class Drawer {
 /** A step of a replay outlines the first object in the picture that it touched. */
 function objectOfStep(state: ViewState, diagram: Diagram): string {
   return currentStep(state)?.objects.find((object) => cardOf(diagram, object) !== undefined) ?? '';
+}
+
+/** Notes and captions then stay out of the room that the list covers. */
+function aboveList(arrangement: Arrangement, covered: number, zoom: number): Arrangement {
+  const { diagram, wish, layout } = arrangement;
+  const height = Math.max(0, wish.height - covered);
+  return { ...arrangement, wish: { ...wish, height }, layout: shortenedLayout(layout, diagram, height / (layout.scale * zoom)) };
 }
 
 type Marks = readonly [selected: string, currentProblem: string | undefined, filter: string, hidesCauses: boolean];

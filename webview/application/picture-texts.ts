@@ -8,22 +8,7 @@ import type { Conductor } from '../store/conductor.ts';
 import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
-
-/** The sizes in the list of legs. `beside` is the width of a number and of the margins. */
-const legSizes = { first: 23, further: 16, beside: 58, around: 10, most: 124 };
-
-/** How many of the last legs fit into the room that the request leaves. The answer and the text view have the rest. */
-export function fittingLegs(legs: FollowedRequest['legs'], room: Pick<Box, 'width' | 'height'>, measure: Measure): number {
-  let free = Math.min(legSizes.most, room.height - legSizes.around);
-  const tooMany = legs.toReversed().findIndex(({ text }) => {
-    const width = text
-      .split('`')
-      .reduce((sum, run, index) => sum + measure(run.replaceAll('**', ''), 12, index % 2 ? 'mono' : 'regular'), 0);
-    free -= legSizes.first + legSizes.further * Math.floor(width / Math.max(1, room.width - legSizes.beside));
-    return free < 0;
-  });
-  return tooMany < 0 ? legs.length : tooMany;
-}
+import { fittingLegs, legSizes } from './leg-room.ts';
 
 export function legList({ legs, hasFailed }: FollowedRequest, room: Pick<Box, 'width' | 'height'>, measure: Measure) {
   const shown = fittingLegs(legs, room, measure);
@@ -60,7 +45,7 @@ export function textView(sections: readonly Description[], followed: FollowedReq
 }
 
 addStyles(`
-.legs{flex:none;max-height:${legSizes.most + 8}px;margin:0;padding:2px 10px 6px;list-style:none;overflow:auto;scrollbar-width:thin;outline-offset:-2px}
+.legs{flex:none;max-height:${legSizes.most + legSizes.padding}px;margin:0;padding:2px 10px 6px;list-style:none;overflow:auto;scrollbar-width:thin;outline-offset:-2px}
 .legs li{display:flex;gap:6px;padding:1.5px 0}
 .legs span{padding-top:2px;overflow-wrap:anywhere}
 .legs b{display:inline-block}

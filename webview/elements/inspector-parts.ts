@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Analogy, DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
 import { roleText } from '../role-text.ts';
 import { begun, sentence } from '../store/format.ts';
+import { splitAtCode } from '../store/short-names.ts';
 import { icon } from '../theme/icons.ts';
 import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
@@ -25,9 +26,7 @@ export function prose(text: string, names: NameForm = 'whole'): unknown {
 /** The same for a part of a sentence. */
 export function withNames(text: string, names: NameForm = 'whole'): unknown {
   // The quoted characters of a rule, such as '-', stay on one line.
-  const pieces = text
-    .replace(/-(?=['"”])/g, '-\u2060')
-    .split(/(`[^`]+`|\b\d+\.\d+\.\d+\.\d+(?::\d+)?\b|\b[a-z0-9]+(?:-[a-z0-9]+)*-[bcdfghjklmnpqrstvwxz2456789]{5}\b)/);
+  const pieces = splitAtCode(text.replace(/-(?=['"”])/g, '-\u2060'));
   const code = (piece: string) => (names === 'short' && !piece.startsWith('`') ? shortNamesIn(piece) : piece.replaceAll('`', ''));
   return pieces.map((piece, index) => (index % 2 === 1 ? html`<span class="monospace">${code(piece)}</span>` : piece));
 }

@@ -17,6 +17,11 @@ export function withShortNames(text: string): string {
   return text.replace(hash, '…');
 }
 
+/** Each second piece is shown in the code font: a text in backticks, an address, or the generated name of a pod. */
+export function splitAtCode(text: string): readonly string[] {
+  return text.split(/(`[^`]+`|\b\d+\.\d+\.\d+\.\d+(?::\d+)?\b|\b[a-z0-9]+(?:-[a-z0-9]+)*-[bcdfghjklmnpqrstvwxz2456789]{5}\b)/);
+}
+
 export function shortName(name: string): ShortName {
   const found = [...name.matchAll(hash)].at(-1);
   return found === undefined ? cut(name, name.length, name.length) : cut(name, found.index, found.index + found[0].length);

@@ -20,6 +20,8 @@ export type Measure = (text: string, size: number, face: 'regular' | 'strong' | 
 export interface LayoutWish {
   readonly width: number;
   readonly height: number;
+  /** The list of a request's legs may cover this much at the bottom. It stays free, or half of it, if that costs no detail. */
+  readonly legRoom?: number | undefined;
   /** `fit` picks the most detailed level that fits. */
   readonly level: Level | 'fit';
   /** Namespaces without cards in the picture. One that a line reaches keeps a small frame, at which the line ends. */

@@ -6,18 +6,9 @@ import { lineKey } from '../line-key.ts';
 import { audit } from './audit.ts';
 import { bottomOf, centreOf, rightOf } from './boxes.ts';
 import { isFreshLayoutDue, layOut } from './lay-out.ts';
-import { diagramFor, keyOf, ROOMS, wishFor } from './testing.ts';
+import { BOUTIQUE, diagramFor, keyOf, ROOMS, wishFor } from './testing.ts';
 
 const [SMALL, , WIDE, LARGE] = ROOMS;
-const calls = (caller: string, targets: string): string[] => targets.split(' ').map((target) => `${caller} > :${target}`);
-const BOUTIQUE = [
-  'outside > services/frontend-external > frontend',
-  'loadgenerator > :frontend',
-  ...calls('frontend', 'adservice recommendationservice checkoutservice productcatalogservice currencyservice shippingservice cartservice'),
-  ...calls('checkoutservice', 'productcatalogservice currencyservice shippingservice cartservice paymentservice emailservice'),
-  'recommendationservice > :productcatalogservice',
-  'cartservice > :redis-cart',
-];
 const SHOP = ['outside > ingresses/shop > :web > :db', 'web > configmaps/web', 'reports > :db'];
 
 function at(layout: Layout, short: string): PlacedCard {
@@ -45,6 +36,16 @@ describe('a fresh layout', () => {
   test('picks the most detailed level that fits', () => {
     const levels = [wishFor(530, 240), wishFor(1000, 540), wishFor(2400, 1400)].map((wish) => layOut(diagramFor(BOUTIQUE), wish).level);
     expect(levels).toEqual(['names', 'pods', 'labels']);
+  });
+
+  test.each([
+    ['all of the room', 510, 360, 124],
+    ['half of the room', 510, 340, 66],
+    ['nothing, rather than a level of detail,', 400, 340, 7],
+  ])('keeps %s free for the legs of a request in %i × %i', (_, width, height, free) => {
+    const diagram = diagramFor([...SHOP, 'db > configmaps/db', 'mailer > configmaps/mailer']);
+    const { content, level } = layOut(diagram, { ...wishFor(width, height), legRoom: 116 });
+    expect([level, content && height - bottomOf(content)]).toEqual(['pods', free]);
   });
 
   test('enlarges a small application to 150 % at most', () => {

@@ -20,6 +20,17 @@ export function wishFor(width: number, height: number): LayoutWish {
   return { width, height, level: 'fit', folded: [], measure: tableMeasure };
 }
 
+const calls = (caller: string, targets: string): string[] => targets.split(' ').map((target) => `${caller} > :${target}`);
+/** The calls of a shop with twelve workloads, which just fits the smallest room. */
+export const BOUTIQUE = [
+  'outside > services/frontend-external > frontend',
+  'loadgenerator > :frontend',
+  ...calls('frontend', 'adservice recommendationservice checkoutservice productcatalogservice currencyservice shippingservice cartservice'),
+  ...calls('checkoutservice', 'productcatalogservice currencyservice shippingservice cartservice paymentservice emailservice'),
+  'recommendationservice > :productcatalogservice',
+  'cartservice > :redis-cart',
+];
+
 /** `web` is a Deployment in the namespace `default`. Other forms: `services/web`, `services/shop/web` and `outside`. */
 export function keyOf(short: string): string {
   const parts = short.split('/');

@@ -63,7 +63,10 @@ function paintFacts(pen: Pen, { facts }: Card, box: PlacedCard): void {
     const y = box.y + 38 + 18 * index;
     const isCounted = index === shown.length - 1 && facts.length > shown.length;
     const used = isCounted ? pen.text(muted(`+${countOf(facts.slice(shown.length))}`), box.x + box.width - 9, y, 'end') + 6 : 0;
-    pen.text(shortened(pen.measure, [{ text, face: 'mono' }], box.width - 15 - used), box.x + 8, y);
+    const room = box.width - 15 - used;
+    // A host means the same without the path `/`.
+    const fitted = pen.measure(text, 12, 'mono') > room ? text.replace(/ \/$/, '') : text;
+    pen.text(shortened(pen.measure, [{ text: fitted, face: 'mono' }], room), box.x + 8, y);
   }
 }
 

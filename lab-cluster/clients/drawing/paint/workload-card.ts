@@ -78,7 +78,9 @@ function countsOf({ count, podCount, status, isFailing }: WorkloadFacts): readon
 function paintTiles(pen: Pen, workload: Workload): void {
   const { card, facts, box } = workload;
   const [y, right] = [box.y + box.height - 18, box.x + box.width - 10];
-  const room = Math.floor((box.width - 13) / TILE_STEP);
+  // Tiles move closer before they become cells.
+  const step = facts.podCount * TILE_STEP > box.width - 13 ? TILE_STEP - 1 : TILE_STEP;
+  const room = Math.floor((box.width - 13) / step);
   let end = box.x + 8;
   const countWidth = widthOf(pen.measure, muted(facts.count)) + 7;
   const isHeadFull = pen.measure(card.name, 12, 'strong') + countWidth > box.width - 41;
@@ -87,8 +89,8 @@ function paintTiles(pen: Pen, workload: Workload): void {
     end = paintCells(pen, workload, facts.pods, boxAt(end, y - 9.5, width, 2 * CELL_STEP), facts.podCount);
   } else {
     if (facts.pods.length === 0) paintTile(pen, { x: end, y: y - TILE / 2 }, { look: card.look, state: 'none' });
-    for (const [index, pod] of facts.pods.entries()) paintPod(pen, workload, pod, { x: end + index * TILE_STEP, y: y - TILE / 2 });
-    end += Math.max(1, facts.pods.length) * TILE_STEP;
+    for (const [index, pod] of facts.pods.entries()) paintPod(pen, workload, pod, { x: end + index * step, y: y - TILE / 2 });
+    end += Math.max(1, facts.pods.length) * step;
   }
   const count: Run = { text: facts.count, ink: 'muted' };
   const kind = card.kind === 'Pod' && card.presence === 'planned' ? muted(card.kind) : before({ text: card.kind, ink: 'muted' }, count);

@@ -10,7 +10,7 @@ import { widthsOf } from './group-shape.ts';
 import { flowsOf, type Group } from './groups.ts';
 import { pack } from './pack.ts';
 import { type Folding, standsOf } from './ranks.ts';
-import { isBeginning, serviceRoomOf } from './reserves.ts';
+import { isBeginning, legRoomsOf, serviceRoomOf } from './reserves.ts';
 import type { Columns } from './slots.ts';
 import { loosened, NAMES, SPACINGS, type Spacing } from './spacings.ts';
 
@@ -29,6 +29,12 @@ interface Trial {
   readonly oddness: number;
 }
 
+interface Fitting {
+  readonly best: Trial;
+  /** Its spacing, and the next tighter ones with the same forms. */
+  readonly alike: readonly Spacing[];
+}
+
 interface Plan {
   readonly folding: Folding;
   readonly oddness: number;
@@ -39,6 +45,7 @@ interface Plan {
 const MAX_CARDS_TO_COMPARE = 120;
 /** The share of its width that the average card may lose. */
 const MAX_CUT = 0.12;
+const MAX_ALIKE = 3;
 
 /** `looseness` widens all gaps by that many steps. */
 export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arrangement {
@@ -47,30 +54,37 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
   const sizingFor = (spacing: Spacing): Sizing => sizingOf(shown, loosened(spacing, looseness), measure);
   const plansFor = ({ level }: Spacing): Plan[] =>
     plans.filter(({ folding }, index) => level !== 'labels' || index === 0 || (folding.hangs === 'none' && !folding.stacksEntry));
-  const trials = (spacing: Spacing, own = plansFor(spacing)): Trial[] => {
+  const trials = (spacing: Spacing, room = wish, own = plansFor(spacing)): Trial[] => {
     const sizing = sizingFor(spacing);
-    return own.flatMap((plan) => trialsOf(plan, sizing, wish));
+    return own.flatMap((plan) => trialsOf(plan, sizing, room));
   };
   const fits = (trial: Trial): boolean => trial.across <= 1 && trial.down <= 1;
+  const firstFitting = (level: readonly Spacing[], room: LayoutWish): Fitting | undefined => {
+    const possible = level.filter((spacing) => mayFit(sizingFor(spacing), room));
+    // A plan that does not fit with the tightest spacing fits with none.
+    const tightest = possible.slice(-1).flatMap((spacing) => trials(spacing, room));
+    const hopeful = [...new Set(tightest.filter(fits).map((trial) => trial.plan))];
+    for (const [index, spacing] of possible.entries()) {
+      const fitting = trials(spacing, room, hopeful).filter(fits);
+      const best = cheapest(fitting, (trial) => Math.max(trial.across, trial.down, 0.6) + trial.oddness + trial.down / 20);
+      if (best) return { best, alike: possible.slice(index, index + MAX_ALIKE).filter(({ service }) => service === spacing.service) };
+    }
+    return undefined;
+  };
+  const withLegRoom = ({ best, alike }: Fitting): Trial => {
+    for (const kept of legRoomsOf(wish)) {
+      const height = wish.height - kept;
+      if (best.block.height + 2 * best.spacing.margin <= height) break;
+      const lower = firstFitting(alike, { ...wish, height })?.best;
+      if (lower && lower.oddness <= best.oddness) return lower;
+    }
+    return best;
+  };
   const spacings = SPACINGS.filter((spacing) => wish.level === 'fit' || spacing.level === wish.level);
   for (const level of listsBy(spacings, (spacing) => spacing.level).values()) {
-    const possible = level.filter((spacing) => mayFit(sizingFor(spacing), wish));
-    const tightest = possible.at(-1);
-    // A plan that does not fit with the tightest spacing fits with none.
-    const hopeful = tightest
-      ? [
-          ...new Set(
-            trials(tightest)
-              .filter(fits)
-              .map((trial) => trial.plan),
-          ),
-        ]
-      : [];
-    for (const spacing of possible) {
-      const fitting = trials(spacing, hopeful).filter(fits);
-      const best = cheapest(fitting, (trial) => Math.max(trial.across, trial.down, 0.6) + trial.oddness + trial.down / 20);
-      if (best) return { spacing: best.spacing, seats: best.block.seatsAt(0, 0) };
-    }
+    const fitting = firstFitting(level, wish);
+    const best = fitting && withLegRoom(fitting);
+    if (best) return { spacing: best.spacing, seats: best.block.seatsAt(0, 0) };
   }
   // Panning down is easier than panning sideways, so a narrower spacing may win.
   const panning = wish.level === 'fit' || wish.level === 'names' ? [NAMES, ...spacings.slice(-5, -2)] : spacings.slice(0, 2);

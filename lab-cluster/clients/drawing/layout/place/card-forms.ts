@@ -119,7 +119,10 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
       name + 40 + (!isPod && room > (spacing.widest > 146 ? 1 : 2) ? 22 : 0),
       24 * card.tags.length + 36,
     );
-    return sized(card, 'row', Math.min(spacing.widest, width), ROW);
+    // A controller in a frame of its own widens no column of the application.
+    const isApart = isController && shown.from(card.key).every(({ to }) => shown.byKey.get(to)?.namespace !== card.namespace);
+    const widest = isApart && shown.framed.includes(card.namespace) ? Math.max(spacing.widest, WIDEST_TO_DIFFER) : spacing.widest;
+    return sized(card, 'row', Math.min(widest, width), ROW);
   }
   if (spacing.level === 'pods') {
     const tags = card.tags.reduce((sum, tag) => sum + measure(tag.text, 12, 'regular') + 32, 16);

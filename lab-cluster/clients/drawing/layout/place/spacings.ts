@@ -46,6 +46,7 @@ export const SPACINGS: readonly Spacing[] = [
   { ...SNUG_PODS, widest: 200, serviceGap: 24, rowGap: 10, columnGap: 16 },
   RING_PODS,
   { ...RING_PODS, widest: 172, rowGap: 10, columnGap: 14, track: 6, margin: 6 },
+  { ...RING_PODS, widest: 134, serviceGap: 5, rowGap: 10, columnGap: 8, track: 6, margin: 4 },
   NAMES,
   { ...NAMES, widest: 200, rowGap: 10, columnGap: 16, track: 7, margin: 6 },
   { ...TIGHT_NAMES, widest: 180 },

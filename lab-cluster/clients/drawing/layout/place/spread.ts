@@ -3,6 +3,7 @@ import type { Box, LayoutWish, Point } from '../../layout-types.ts';
 import { bottomOf, boundsOf, moved, movedCard, rightOf } from '../boxes.ts';
 import type { Seat } from './blocks.ts';
 import { framesOf } from './frames.ts';
+import { legRoomsOf } from './reserves.ts';
 import type { Spacing } from './spacings.ts';
 
 export interface Spread {
@@ -48,11 +49,12 @@ export function spread(
   };
   const scale = Math.max(1, Math.min(MAX_SCALE, Math.floor(20 * Math.min(wish.width / needed.width, wish.height / needed.height)) / 20));
   const room = { width: Math.floor(wish.width / scale), height: Math.floor(wish.height / scale) };
+  const kept = (legRoomsOf(wish).find((height) => tight.height + margin + height / scale <= room.height) ?? 0) / scale;
   const share = (free: number, span: number, limit: number): number =>
     span > 0 ? Math.max(0, Math.min(limit, (0.8 * free - 2) / span)) : 0;
   const stretch = {
     x: Math.max(least.x, share(room.width - margin - tight.width - from.lead, anchors.width, limitOf(from.seats, 'x'))),
-    y: Math.max(least.y, share(room.height - margin - tight.height, anchors.height, limitOf(from.seats, 'y'))),
+    y: Math.max(least.y, share(room.height - kept - margin - tight.height, anchors.height, limitOf(from.seats, 'y'))),
   };
   const seats = stretched(stretch);
   const bounds = boundsAt(seats);
@@ -62,7 +64,8 @@ export function spread(
     Math.floor(free.x / 2),
     Math.min(from.lead + spacing.margin, free.x - spacing.margin),
   );
-  const top = Math.max(free.y < 0 ? 12 : spacing.margin, Math.floor(Math.min(free.y / 2, Math.max(free.y / 4, free.y - NOTE_ROOM))));
+  const above = Math.min(free.y / 2, Math.max(free.y / 4, free.y - NOTE_ROOM), free.y - kept - spacing.margin);
+  const top = Math.max(free.y < 0 ? 12 : spacing.margin, Math.floor(above));
   const placed = { ...bounds, x: left, y: top };
   return {
     seats: seats.map((seat) => shiftedSeat(seat, left - bounds.x, top - bounds.y)),
