@@ -31,7 +31,7 @@ function answer({ view, grid, conductor }: FrameInput): TemplateResult {
   const isSide = grid.shape === 'side';
   if (view.lesson?.hidesCauses === true) return hiddenCauses(isSide);
   const isOpen = isSide || view.isExplained;
-  return html`<kl-inspector class="of-application" .conductor=${conductor} .state=${view} .shape=${grid.shape} .lines=${isOpen ? 0 : 2}
+  return html`<kl-inspector class="of-application" .conductor=${conductor} .state=${view} .shape=${grid.shape} .lines=${isOpen ? 0 : 2} .hasFixedHeight=${!isOpen}
     .width=${grid.answerWidth} .canExplain=${!isSide} .showsFacts=${isOpen && hasFacts(view)} .showsExplanation=${isOpen} .scrollsWhole=${true}
     .style=${isSide ? 'grid-column:2;grid-row:2/-1' : ''}></kl-inspector>`;
 }

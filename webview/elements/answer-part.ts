@@ -13,6 +13,8 @@ export interface AnswerOptions {
   readonly shape: AnswerShape;
   /** Lines for the sentence; 0 if there is no limit. */
   readonly lines: number;
+  /** Three lines in a smaller font take the room of two. */
+  readonly isDense: boolean;
   readonly showsFacts: boolean;
   readonly isExplained: boolean;
   readonly goTo: (move: Move) => void;
@@ -27,7 +29,7 @@ export interface AnswerOptions {
 
 export function answerPart(answer: Answer, options: AnswerOptions): TemplateResult {
   const { shape, lines, showsFacts, why, close } = options;
-  return html`<section class="answer ${shape} ${answer.tone}" aria-label="Answer" .style=${lines === 0 ? '' : `--lines:${lines}`}>
+  return html`<section class="answer ${shape} ${answer.tone} ${options.isDense ? 'dense' : ''}" aria-label="Answer" .style=${lines === 0 ? '' : `--lines:${lines}`}>
     ${icon(answer.icon, answer.icon === 'assumed' ? 'answer-icon assumed' : 'answer-icon')}
     <p title=${answer.text.replaceAll('**', '')}>${marked(answer.text)}</p>
     <div class="answer-buttons">
@@ -105,6 +107,7 @@ export function marked(text: string): unknown {
 addStyles(`
 .answer{display:grid;grid-template-columns:16px minmax(0,1fr) auto;gap:0 12px;padding:8px 8px 0 12px;font-size:13px;line-height:19px;align-content:start;flex:none}
 .answer p{margin:0;display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines,none);overflow:hidden;overflow-wrap:anywhere;min-height:38px;align-self:start;text-wrap:pretty}
+.answer.dense p{font-size:12px;line-height:16px;margin-top:-4px}
 .answer b{font-weight:600}
 .answer p .monospace{font-size:12px}
 /* Names are not broken at their hyphens. */

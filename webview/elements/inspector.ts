@@ -1,9 +1,11 @@
 // The answer and the explanation of the subject. Its definition in subjects/ says what they show.
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
+import { needsThirdLine } from '../layout/answer-room.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { answerOf, canClose, explanationColumns, subjectKey } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
+import { measuredFont } from '../theme/measure.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type AnswerOptions, answerPart } from './answer-part.ts';
 import { ScrollMemory } from './scroll-memory.ts';
@@ -17,6 +19,8 @@ export class InspectorElement extends ViewElement {
   @property({ attribute: false }) shape: AnswerOptions['shape'] | undefined = 'side';
   /** Lines for the sentence of the answer; 0 if there is no limit. */
   @property({ type: Number }) lines = 0;
+  /** The row does not grow for a long sentence. */
+  @property({ type: Boolean }) hasFixedHeight = false;
   @property({ type: Boolean }) showsFacts = false;
   @property({ type: Boolean }) showsExplanation = false;
   /** The user can open and close the explanation in this panel. */
@@ -39,9 +43,13 @@ export class InspectorElement extends ViewElement {
 
   #answer(shape: AnswerOptions['shape']) {
     const { state, conductor, lines, showsFacts } = this;
-    return answerPart(answerOf(state), {
+    const answer = answerOf(state);
+    const buttons = { hasNavigation: !canClose(state) && answer.place !== '', offer: answer.offer?.label };
+    const isDense = this.hasFixedHeight && shape === 'wrapped' && needsThirdLine(answer.text, buttons, this.width, measuredFont());
+    return answerPart(answer, {
       shape,
-      lines,
+      lines: isDense ? 3 : lines,
+      isDense,
       showsFacts,
       isExplained: this.showsExplanation,
       goTo: conductor.goTo,

@@ -1,6 +1,6 @@
 // Tests how many lines an answer needs, with a font whose characters are all 6.5 px wide.
 import { describe, expect, it } from 'vitest';
-import { answerLines } from './answer-room.ts';
+import { answerLines, needsThirdLine } from './answer-room.ts';
 import { createFont } from './font.ts';
 
 const font = createFont('even', () => 50);
@@ -24,5 +24,15 @@ describe('the lines of an answer', () => {
 
   it('are those of the longest sentence', () => {
     expect(answerLines(['short', 'word '.repeat(20)], 'tall', 300, font)).toBe(3);
+  });
+});
+
+describe('an answer in a row of fixed height', () => {
+  it.each([
+    [false, undefined, false],
+    [true, undefined, true],
+    [false, 'Send again', true],
+  ])('with arrows: %s and the button %s needs a third line: %s', (hasNavigation, offer, expected) => {
+    expect(needsThirdLine('word '.repeat(22).trim(), { hasNavigation, offer }, 510, font)).toBe(expected);
   });
 });

@@ -24,6 +24,21 @@ export function answerLines(texts: readonly string[], shape: AnswerShape, width:
   return Math.min(maxAnswerLines, Math.max(1, ...texts.map((text) => wrappedLines(text, room, font))));
 }
 
+/** The widths beside a `wrapped` answer: icon and padding, the arrows with their place, "Details", and the padding of a button. */
+const besideWrapped = { fixed: 60, navigation: 126, why: 70, button: 12 };
+
+/** Whether a `wrapped` answer needs a third line. Its row has a fixed height, so it then gets a smaller font. */
+export function needsThirdLine(
+  text: string,
+  buttons: { hasNavigation: boolean; offer: string | undefined },
+  width: number,
+  font: Font,
+): boolean {
+  const actions = besideWrapped.why + (buttons.offer === undefined ? 0 : font.width(buttons.offer, 13) + besideWrapped.button);
+  const room = width - besideWrapped.fixed - Math.max(actions, buttons.hasNavigation ? besideWrapped.navigation : 0);
+  return wrappedLines(text, Math.max(1, room), font) > 2;
+}
+
 function wrappedLines(text: string, room: number, font: Font): number {
   const space = font.width(' ', 13);
   let lines = 1;
