@@ -131,9 +131,13 @@ export interface Problem {
   /** The wrong value, and the near miss below it: `Selector app=wbe`, `3 pods app=web`. */
   readonly wrong?: NoteRow | undefined;
   readonly near?: NoteRow | undefined;
+  /** The line of a crashed container's log that most probably names the cause, in quotation marks. */
+  readonly log?: string | undefined;
   /** The whole answer, and what to do. */
   readonly sentence: string;
   readonly repair: string;
+  /** The workloads that fail because of it. They have no problem of their own. */
+  readonly effects?: readonly CardKey[] | undefined;
   /** The code that knows the files sets it. */
   readonly place?: Place | undefined;
 }

@@ -1,9 +1,10 @@
 // The small texts beside lines and cards: numbers of legs, rates, the settings that name calls, and why a card is dashed.
 // Each takes free space or is left out.
 import type { Card, LineTraffic } from '../diagram-types.ts';
-import { grown } from '../layout/boxes.ts';
+import { grown, moved } from '../layout/boxes.ts';
 import { callersText } from '../layout/card-sizes.ts';
-import type { Box, Point } from '../layout-types.ts';
+import { most } from '../layout/lists.ts';
+import type { Box, PlacedCard, Point } from '../layout-types.ts';
 import { isCall } from '../line-key.ts';
 import { muted } from './card-pieces.ts';
 import { around, boxAt, centreOf, contains, distance, lengthOf, pair, type Path, pieceOf, segmentsOf, towards } from './geometry.ts';
@@ -76,7 +77,12 @@ export function rateParts(situation: Situation, paper: Paper): readonly Part[] {
   for (const { shown, traffic } of rated.sort((a, b) => b.traffic.failed - a.traffic.failed)) {
     const own = pieceOf(shown.trunk, shown.shared, Infinity);
     const counts = { ...traffic, isDoubtful: doubtful.has(shown.line.to) };
-    const found = ratePart(situation, paper, shown.line.key, counts, (width, height) => spotsBeside(own, width, height, 6));
+    // A ring is so small that a text beside it still belongs to its line.
+    const ring = traffic.failed === 0 ? [situation.placed.get(shown.line.to) ?? []].flat().filter(({ form }) => form === 'ring') : [];
+    const found = ratePart(situation, paper, shown.line.key, counts, (width, height) => [
+      ...spotsBeside(own, width, height, 6),
+      ...ring.flatMap((box) => spotsAround(box, width, height)),
+    ]);
     if (found.length === 0 && traffic.failed > 0) crowded.add(shown.line.to);
     parts.push(...found);
   }
@@ -84,7 +90,10 @@ export function rateParts(situation: Situation, paper: Paper): readonly Part[] {
   for (const key of crowded) {
     const box = situation.placed.get(key);
     const calls = (situation.linesTo.get(key) ?? []).flatMap((line) => situation.traffic?.[line.key] ?? []);
-    if (box) parts.push(...ratePart(situation, paper, key, calls.reduce(summed), (width, height) => spotsAround(box, width, height)));
+    if (box === undefined) continue;
+    const sum = calls.reduce(summed);
+    const found = ratePart(situation, paper, key, sum, (width, height) => spotsAround(box, width, height));
+    parts.push(...(found.length > 0 ? found : narrowRatePart(situation, paper, box, sum)));
   }
   return parts;
 }
@@ -127,7 +136,7 @@ function ratePart(
   spotsFor: (width: number, height: number) => readonly Box[],
 ): readonly Part[] {
   const [rate, share] = rateWords(traffic);
-  const { failed, total, failure } = traffic;
+  const { failed, total } = traffic;
   const isPartly = failed > 0 && failed < total;
   const bad: Run = { text: share, ink: 'badText', face: isPartly ? 'strong' : 'regular' };
   const whole =
@@ -146,13 +155,36 @@ function ratePart(
     const box = firstFree(paper, spotsFor(width, height), hasBar ? 'body' : 'text');
     if (box === undefined) continue;
     const pen = new Pen(situation.measure);
-    const label = `${failed} of ${total} requests in the last 60 seconds failed${failure === '' ? '' : `: ${failure}`}`;
-    pen.group({ hover: label }, () => {
+    pen.group({ hover: rateHover(traffic) }, () => {
       if (hasBar) pen.rect(box, 8, { fill: 'paper', stroke: 'hairline' });
       pen.text(runs, centreOf(box).x, box.y + (hasBar ? 14 : 7), 'middle');
       if (hasBar) paintShare(pen, boxAt(box.x + 9, box.y + 25, width - 18, 6), failed / total);
     });
     return [taken(paper, pen, box, `rate ${key}`, '')];
+  }
+  return [];
+}
+
+function rateHover({ failed, total, failure }: LineTraffic): string {
+  return `${failed} of ${total} requests in the last 60 seconds failed${failure === '' ? '' : `: ${failure}`}`;
+}
+
+/** The rate of failing calls in several short lines, for a gap beside their target. */
+function narrowRatePart({ measure }: Situation, paper: Paper, target: PlacedCard, traffic: LineTraffic): readonly Part[] {
+  const [rate, share] = rateWords({ ...traffic, failure: '' });
+  const words = share.split(/ (?=fail)/);
+  for (const texts of [[rate, share], [rate, ...words], words]) {
+    const rows = texts.map((text): readonly Run[] => [{ text, ink: 'badText' }]);
+    const width = Math.ceil(most(rows, (runs) => widthOf(measure, runs)) / 2) * 2;
+    const spots = spotsAround(target, width, 14 * rows.length);
+    const shifted = [0, 6, -6].flatMap((down) => [0, 3, -3, 8, -8].flatMap((right) => spots.map((spot) => moved(spot, right, down))));
+    const box = firstFree(paper, shifted, 'text');
+    if (box === undefined) continue;
+    const pen = new Pen(measure);
+    pen.group({ hover: rateHover(traffic) }, () => {
+      for (const [index, runs] of rows.entries()) pen.text(runs, centreOf(box).x, box.y + 7 + 14 * index, 'middle');
+    });
+    return [taken(paper, pen, box, `rate ${target.key}`, '')];
   }
   return [];
 }

@@ -125,6 +125,12 @@ function redStart(situation: Situation, line: Line, { points }: RoutedLine, shar
   return isDeadEnd && start > 0 && (total === 0 || failed > 0) ? start : undefined;
 }
 
+/** A note may point at a call before it turns red. The red then begins at the pointer, so that it leads to the cross. */
+export function redBackTo(shown: ShownLine, pointedAt: ReadonlyMap<string, Point>): ShownLine {
+  const at = pointedAt.get(shown.line.key);
+  return at === undefined ? shown : { ...shown, redFrom: Math.max(0, distanceTo(shown.trunk, at) - 10) };
+}
+
 /** A route has no colour of its own, so its lines have that of its controller. */
 function callerHue({ cards, linesTo }: Situation, line: Line) {
   const caller = cards.get(line.from);

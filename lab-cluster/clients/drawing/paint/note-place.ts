@@ -14,6 +14,8 @@ export interface Anchor {
   readonly directions: readonly Point[];
   /** If the anchor is the corner of a leader: where that begins. */
   readonly from?: Point;
+  /** The key of a call that is not red here yet. */
+  readonly call?: string;
 }
 
 export interface NotePlace {
@@ -21,6 +23,8 @@ export interface NotePlace {
   readonly box: Box;
   /** From the anchor to the border of the note. */
   readonly leader?: Path;
+  /** The key of the call at which the leader begins, if that call must turn red from there. */
+  readonly call?: string | undefined;
 }
 
 export const DOWN = { x: 0, y: 1 };
@@ -29,11 +33,11 @@ export const LEFT = { x: -1, y: 0 };
 export const RIGHT = { x: 1, y: 0 };
 
 const MARGIN = 3.5;
-const COSTS = { crossesLine: 45, coversBorder: 25, turns: 40 };
+const COSTS = { crossesLine: 45, coversBorder: 25, turns: 40, atCorner: 30 };
 const TURNING_ANCHORS = 14;
 /** With more, the leader runs along a line. */
 const MAX_CROSSINGS = 3;
-/** The pointer keeps this distance from the corners of the note. */
+/** The pointer keeps this distance from the corners of the note, unless it continues a side. */
 const CORNER = 15;
 
 interface Search {
@@ -43,6 +47,8 @@ interface Search {
   readonly longestLeader: number;
   /** The leader may have one corner. */
   readonly mayTurn: boolean;
+  /** The leader may continue a side of the note, which needs the least room. */
+  readonly mayUseCorner?: boolean;
   /** Without it, the note may lie anywhere. */
   readonly within?: Box | undefined;
   /** Each pixel outside it has a cost. */
@@ -78,14 +84,16 @@ function bestAt(search: Search, anchor: Anchor, known: Found | undefined): Found
       for (const text of search.texts) {
         if (reached + text.cost >= (best?.cost ?? Infinity)) break;
         const core = coreAt(end, direction, text);
-        if ((search.within && !contains(search.within, core)) || search.space.some(core, isSolid)) continue;
-        for (const { box, cost: shifted } of boxesAt(end, direction, text)) {
+        const isTaken = (search.within && !contains(search.within, core)) || search.space.some(core, isSolid);
+        const offsets = [...(isTaken ? [] : offsetsAlong(direction, text)), ...(search.mayUseCorner ? cornerOffsets(direction, text) : [])];
+        for (const { offset, cost: shifted } of offsets) {
+          const box = boxFor(end, direction, text, offset);
           const least = reached + text.cost + shifted + outside(box, search.preferred);
           if (least >= (best?.cost ?? Infinity) || (search.within && !contains(search.within, box))) continue;
           if (search.space.some(grown(box, MARGIN), isSolid)) continue;
           const cost = least + (search.space.some(box) ? COSTS.coversBorder : 0);
           if (cost < (best?.cost ?? Infinity))
-            best = { place: { text, box, leader: [...(anchor.from ? [anchor.from] : []), start, end] }, cost };
+            best = { place: { text, box, leader: [...(anchor.from ? [anchor.from] : []), start, end], call: anchor.call }, cost };
         }
       }
     }
@@ -114,16 +122,30 @@ function coreAt(end: Point, direction: Point, { width, height }: NoteText): Box 
   return boxAt(direction.x > 0 ? end.x : end.x - width, end.y - CORNER, width, 2 * CORNER);
 }
 
-/** The boxes whose border the leader meets, from the middle of that border outwards. */
-function boxesAt(end: Point, direction: Point, { width, height }: NoteText): readonly { box: Box; cost: number }[] {
+interface Offset {
+  /** Where the leader meets the border of the note, from its left or upper end. */
+  readonly offset: number;
+  readonly cost: number;
+}
+
+/** The middle of the border is best. */
+function offsetsAlong(direction: Point, { width, height }: NoteText): readonly Offset[] {
   const span = (direction.x === 0 ? width : height) - 2 * CORNER;
   const steps = Math.max(2, Math.round(span / 12));
-  return Array.from({ length: steps + 1 }, (_, step) => {
-    const offset = Math.round(CORNER + (span * step) / steps);
-    const x = direction.x === 0 ? end.x - offset : direction.x > 0 ? end.x : end.x - width;
-    const y = direction.y === 0 ? end.y - offset : direction.y > 0 ? end.y : end.y - height;
-    return { box: boxAt(x, y, width, height), cost: Math.abs(step / steps - 0.5) * 6 };
-  });
+  return Array.from({ length: steps + 1 }, (_, step) => ({
+    offset: Math.round(CORNER + (span * step) / steps),
+    cost: Math.abs(step / steps - 0.5) * 6,
+  }));
+}
+
+function cornerOffsets(direction: Point, { width, height }: NoteText): readonly Offset[] {
+  return [0.5, (direction.x === 0 ? width : height) - 0.5].map((offset) => ({ offset, cost: COSTS.atCorner }));
+}
+
+function boxFor(end: Point, direction: Point, { width, height }: NoteText, offset: number): Box {
+  const x = direction.x === 0 ? end.x - offset : direction.x > 0 ? end.x : end.x - width;
+  const y = direction.y === 0 ? end.y - offset : direction.y > 0 ? end.y : end.y - height;
+  return boxAt(x, y, width, height);
 }
 
 /** A picture grows more easily in height than in width. */

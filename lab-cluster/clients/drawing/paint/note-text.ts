@@ -39,6 +39,8 @@ interface NoteOptions {
   readonly isSaved: boolean;
   /** A note that points at nothing begins with it. */
   readonly subject?: string;
+  /** Adds forms without the link. */
+  readonly isCramped?: boolean;
 }
 
 export function noteTexts(measure: Measure, problem: Problem, options: NoteOptions): readonly NoteText[] {
@@ -58,7 +60,9 @@ export function noteTexts(measure: Measure, problem: Problem, options: NoteOptio
     const subject =
       options.subject === undefined ? [] : [shortened(measure, [{ text: options.subject, ink: 'badText', face: 'strong' }], room)];
     const sentence = hasSentence ? wrapped(measure, { text: problem.sentence }, room, 12) : [];
-    const title = [...subject, ...wrapped(measure, { text: problem.title, ink: 'strong', face: 'strong' }, room, 4), ...sentence];
+    // The sentence quotes the log too.
+    const log = hasSentence || rowCount === 0 ? [] : logLines(measure, problem, widest, rowCount + 1);
+    const title = [...subject, ...wrapped(measure, { text: problem.title, ink: 'strong', face: 'strong' }, room, 4), ...sentence, ...log];
     const link = !options.isSaved || problem.place ? linkOf(measure, problem, widest - 18) : [];
     const widths = [...title.map((line) => widthOf(measure, line)), Math.min(needed, widest), 18 + widthOf(measure, link)];
     return [ROOMY, TIGHT].map((spacing) => {
@@ -76,18 +80,30 @@ export function noteTexts(measure: Measure, problem: Problem, options: NoteOptio
       };
     });
   });
-  if (options.subject !== undefined && !options.isSaved) {
-    forms.push(...forms.filter(({ rows, spacing }) => rows.length === 2 && spacing === TIGHT).map((form) => valuesOnly(measure, form)));
+  if (options.isCramped && !options.isSaved) {
+    const full = forms.filter(
+      ({ rows, spacing }) => rows.length !== 1 && spacing === TIGHT && (rows.length === 2 || options.subject === undefined),
+    );
+    forms.push(...full.map((form) => withoutLink(measure, form, options.subject === undefined ? form.title : form.title.slice(0, 1))));
   }
   forms.sort((a, b) => a.cost - b.cost);
   return forms.filter((form, index) => !forms.slice(0, index).some(({ width, height }) => width <= form.width && height <= form.height));
 }
 
-/** The subject and the two values. The answer above the picture has the sentence and the link. */
-function valuesOnly(measure: Measure, form: NoteText): NoteText {
-  const title = form.title.slice(0, 1);
+/** A long line loses its start, because errors begin with a time and end with their cause. */
+function logLines(measure: Measure, { log }: Problem, width: number, mostLines: number): NoteText['title'] {
+  const words = log?.split(/\s+/) ?? [];
+  for (const start of words.keys()) {
+    const lines = wrapped(measure, { text: `${start === 0 ? '' : '“… '}${words.slice(start).join(' ')}` }, width, mostLines + 1);
+    if (lines.length <= mostLines) return lines;
+  }
+  return [];
+}
+
+/** The answer above the picture has the sentence and the link. A click on a note shows its answer. */
+function withoutLink(measure: Measure, form: NoteText, title: NoteText['title']): NoteText {
   const widths = [...title.map((line) => widthOf(measure, line)), ...form.rows.map(({ value }) => form.indent + widthOf(measure, value))];
-  const height = 2 * TIGHT.top + TIGHT.title + 2 + 2 * TIGHT.row;
+  const height = 2 * TIGHT.top + title.length * TIGHT.title + 2 + form.rows.length * TIGHT.row;
   return { ...form, title, link: [], width: Math.ceil(Math.max(...widths)) + 2 * TIGHT.side, height, cost: form.cost + 200 };
 }
 

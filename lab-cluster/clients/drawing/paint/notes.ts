@@ -1,8 +1,8 @@
 // The notes of problems: which of them get one, what each may point at, and its balloon.
 import type { Problem } from '../diagram-types.ts';
-import { grown } from '../layout/boxes.ts';
+import { bottomOf, grown, rightOf } from '../layout/boxes.ts';
 import { FENCE, hasFence } from '../layout/card-sizes.ts';
-import type { Point } from '../layout-types.ts';
+import type { Box, Point } from '../layout-types.ts';
 import type { Cross } from './crosses.ts';
 import type { Paper } from './free-space.ts';
 import { boxAt, boxesAlong, distance, distanceTo, pair, type Path, pieceOf, rounded, segmentsOf, towards } from './geometry.ts';
@@ -17,32 +17,43 @@ import type { Situation } from './situation.ts';
 /** More notes would hide the application. The other problems keep their crosses. */
 const MAX_NOTES = 8;
 
-const remembered = createMemory<readonly Part[]>();
+const MAX_FAR_ANCHORS = 40;
+
+interface Notes {
+  readonly parts: readonly Part[];
+  /** By the key of a call: the place at which a note points. The call is red from there. */
+  readonly pointedAt: ReadonlyMap<string, Point>;
+}
+
+const remembered = createMemory<Notes>();
 
 /** They take their room on the paper. */
-export function noteParts(situation: Situation, paper: Paper, crosses: readonly Cross[]): readonly Part[] {
+export function notesOf(situation: Situation, paper: Paper, crosses: readonly Cross[]): Notes {
   const { problems, currentProblem, followed, measure, isSaved } = situation;
   const { space, area, lines } = paper;
   const red = lines.filter(({ redFrom }) => redFrom !== undefined).map(({ line, redFrom }) => `${line.key} ${redFrom}`);
   const inputs = [currentProblem, followed, measure, isSaved, area.x, area.y, area.width, area.height, ...problems, ...red];
-  const parts = remembered(space.fixed, inputs, () => placedNotes(situation, paper, crosses));
-  for (const { solids } of parts) for (const box of solids) space.add(box);
-  return parts;
+  const notes = remembered(space.fixed, inputs, () => placedNotes(situation, paper, crosses));
+  for (const { solids } of notes.parts) for (const box of solids) space.add(box);
+  return notes;
 }
 
-function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross[]): readonly Part[] {
+function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross[]): Notes {
   const { problems, isSaved, currentProblem } = situation;
   const crossOf = new Map(crosses.map((cross) => [cross.problem, cross]));
   const wanted = isSaved
     ? problems
     : problems.filter((problem) => crossOf.has(problem) || problem.key === currentProblem).slice(0, MAX_NOTES);
-  return wanted.flatMap((problem) => {
+  const pointedAt = new Map<string, Point>();
+  const parts = wanted.flatMap((problem) => {
     const place = placeOf(situation, paper, problem, crossOf.get(problem));
     if (place === undefined) return [];
     const part = notePart(situation, problem, place);
     for (const box of part.solids) paper.space.add(box);
+    if (place.call !== undefined && place.leader?.[0]) pointedAt.set(place.call, place.leader[0]);
     return [part];
   });
+  return { parts, pointedAt };
 }
 
 function placeOf(situation: Situation, { space, area, lines }: Paper, problem: Problem, cross: Cross | undefined): NotePlace | undefined {
@@ -52,9 +63,18 @@ function placeOf(situation: Situation, { space, area, lines }: Paper, problem: P
   const isNeeded = isSaved || problem.key === situation.currentProblem;
   const search = { space, texts, anchors, preferred: area, mayTurn: isNeeded };
   const inside = isSaved ? undefined : notePlace({ ...search, longestLeader: isNeeded ? 240 : 200, within: grown(area, -2) });
-  if (!isNeeded || (inside && (inside.text.rows.length > 0 || texts[0]?.rows.length === 0))) return inside;
+  const rowCount = texts[0]?.rows.length ?? 0;
+  if (inside && (!isNeeded || inside.text.rows.length > 0 || rowCount === 0)) return inside;
+  if (cross && !isSaved) {
+    const small = noteTexts(measure, problem, { isSaved, isCramped: true }).filter(({ rows }) => !isNeeded || rows.length === rowCount);
+    const all = [...anchors, ...farAnchorsOf(situation, cross, lines)];
+    const cramped = { texts: small, anchors: all, mayTurn: false, mayUseCorner: true, longestLeader: 120, within: grown(area, -2) };
+    const pointing = notePlace({ ...search, ...cramped });
+    if (pointing) return pointing;
+  }
+  if (!isNeeded) return undefined;
   // The values say more than a leader does, and a note in view says more than one beyond the edge.
-  const named = noteTexts(measure, problem, { isSaved, subject: subjectOf(situation, problem) });
+  const named = noteTexts(measure, problem, { isSaved, isCramped: true, subject: subjectOf(situation, problem) });
   const looseAmong = (forms: readonly NoteText[]): NotePlace | undefined =>
     forms.reduce<NotePlace | undefined>((found, text) => found ?? loosePlace(space, text, cross?.at ?? area, area), undefined);
   const visible = isSaved
@@ -76,7 +96,7 @@ function anchorsOf(situation: Situation, { problem, at, radius, line }: Cross, l
   const anchors: Anchor[] = [{ at, radius: radius + 2, cost: 0, directions: [DOWN, RIGHT, LEFT, UP] }];
   const broken = lines.find((shown) => shown.line.key === problem.line);
   if (line && broken) anchors.push(...anchorsAlong(pieceOf(line, broken.shared, distanceTo(line, at)), 20));
-  const key = [...situation.problemsOf].find(([, problems]) => problems.includes(problem))?.[0] ?? problem.card;
+  const key = blamedKey(situation, problem);
   const [card, placed] = [situation.cards.get(key ?? ''), situation.placed.get(key ?? '')];
   if (card === undefined || placed === undefined) return anchors;
   const box = grown(placed, hasFence(card) ? FENCE : 0);
@@ -94,8 +114,42 @@ function anchorsOf(situation: Situation, { problem, at, radius, line }: Cross, l
       { at: { x: box.x, y }, radius: 0, cost: 35, directions: [LEFT] },
     );
   }
-  const callers = lines.filter((shown) => shown.line.to === key && shown.redFrom !== undefined).slice(0, 3);
+  const callers = redCallsTo(key, lines);
   return [...anchors, ...callers.flatMap(({ trunk, redFrom = 0 }) => anchorsAlong(pieceOf(trunk, redFrom, Infinity), 70).slice(0, 4))];
+}
+
+function blamedKey({ problemsOf }: Situation, problem: Problem): string | undefined {
+  return [...problemsOf].find(([, problems]) => problems.includes(problem))?.[0] ?? problem.card;
+}
+
+function redCallsTo(key: string | undefined, lines: readonly ShownLine[]): readonly ShownLine[] {
+  return lines.filter((shown) => shown.line.to === key && shown.redFrom !== undefined).slice(0, 3);
+}
+
+/** All along the broken line, and along the calls that end at the fault, from where they turn red back to their callers. */
+function farAnchorsOf(situation: Situation, { problem, at }: Cross, lines: readonly ShownLine[]): readonly Anchor[] {
+  const broken = lines.filter(({ line }) => line.key === problem.line);
+  return [
+    ...broken.flatMap(({ trunk, shared }) => closeAnchorsAlong(pieceOf(trunk, shared, distanceTo(trunk, at) - 12), 40)),
+    ...redCallsTo(blamedKey(situation, problem), lines).flatMap(({ line, trunk, redFrom = 0 }) =>
+      closeAnchorsAlong(pieceOf(trunk, 0, redFrom), 100).map((anchor) => ({ ...anchor, call: line.key })),
+    ),
+  ];
+}
+
+/** From the end of the path backwards. Short segments get one too. */
+function closeAnchorsAlong(path: Path, cost: number): readonly Anchor[] {
+  return segmentsOf(path.toReversed())
+    .flatMap(([end, start]) => {
+      const [length, directions] = [distance(start, end), start.y === end.y ? [DOWN, UP] : [LEFT, RIGHT]];
+      const count = length < 10 ? 0 : Math.ceil(length / 18);
+      return Array.from({ length: count }, (_, step) => ({
+        at: towards(end, start, Math.round((length * (step + 0.5)) / count)),
+        directions,
+      }));
+    })
+    .slice(0, MAX_FAR_ANCHORS)
+    .map((anchor, index) => ({ ...anchor, radius: 0, cost: cost + 6 * index }));
 }
 
 /** From the end of the path backwards. */
@@ -117,18 +171,18 @@ function notePart({ measure }: Situation, problem: Problem, { text, box, leader 
   pen.group({ hover: [problem.sentence, ...rows, problem.repair].join('\n').trim(), data: ['problem', problem.key] }, () => {
     pen.shadow(box, 8);
     pen.rect(box, 8, { fill: 'badFace', stroke: 'bad' });
-    if (leader) paintPointer(pen, leader);
+    if (leader) paintPointer(pen, leader, box);
     paintNoteText(pen, problem, text, box);
   });
   return pen.part({
     key: `note ${problem.key}`,
     role: 'note',
-    label: [problem.title, rows.join(', ')].join(' ').trim(),
+    label: [problem.title, problem.log ?? [], rows.join(', ')].flat().join(' ').trim(),
     problem: problem.key,
   });
 }
 
-function paintPointer(pen: Pen, leader: Path): void {
+function paintPointer(pen: Pen, leader: Path, box: Box): void {
   const [start, end] = leader.slice(-2);
   if (start === undefined || end === undefined) return;
   const tip = towards(end, start, 6.5);
@@ -136,7 +190,11 @@ function paintPointer(pen: Pen, leader: Path): void {
     const { x, y } = towards(end, start, -inwards);
     return pair(start.x === end.x ? { x: x + aside, y } : { x, y: y + aside });
   };
-  pen.path(`M${corner(1.5, -7.5)}L${pair(tip)}L${corner(1.5, 7.5)}z`, { fill: 'badFace' });
-  pen.path(`M${corner(0.5, -7)}L${pair(tip)}L${corner(0.5, 7)}${rounded([...leader.slice(0, -1), tip], 6)}`, { stroke: 'bad' });
+  const [before, after] = start.x === end.x ? [end.x - box.x, rightOf(box) - end.x] : [end.y - box.y, bottomOf(box) - end.y];
+  // At a corner of the note, one side of the pointer continues the border, and covers its rounding.
+  const side = (room: number, sign: number, inwards: number): string =>
+    room < 1 ? corner(9, 0) : corner(inwards, sign * (Math.min(before, after) < 1 ? 9 : 6.5 + inwards));
+  pen.path(`M${side(before, -1, 1.5)}L${pair(tip)}L${side(after, 1, 1.5)}z`, { fill: 'badFace' });
+  pen.path(`M${side(before, -1, 0.5)}L${pair(tip)}L${side(after, 1, 0.5)}${rounded([...leader.slice(0, -1), tip], 6)}`, { stroke: 'bad' });
   pen.solids.push(...boxesAlong(leader, 1));
 }

@@ -201,6 +201,18 @@ describe('notes', () => {
     expect(partOf({}, 'note secret')?.targets.map(({ kind, key, label }) => [kind, key, label])).toEqual([['open', 'secret', 'Open YAML']]);
   });
 
+  test.each([
+    ['“no such file”', ['“no such file”']],
+    [
+      `“${'12:00:00 '.repeat(30)}no such file”`,
+      [expect.stringMatching(/^“… 12:00:00 /), expect.any(String), expect.stringMatching(/file”$/)],
+    ],
+  ])('the note of a crash quotes the end of its log line %#', (log, lines) => {
+    const problems = shop.diagram.problems.map((problem) => ({ ...problem, log, near: undefined }));
+    const room = { x: 0, y: 0, width: 1200, height: 900 };
+    expect(textsOf({ diagram: { ...shop.diagram, problems }, room }, 'note selector')?.slice(1, -3)).toEqual(lines);
+  });
+
   test('without room the near miss goes first', () => {
     expect(textsOf(within(232), 'note selector')).toEqual(['The selector matches no pod.', 'Selector', 'app=bd', 'db.yaml, line 7']);
   });

@@ -8,8 +8,8 @@ import { framePart } from './frame.ts';
 import { Space } from './free-space.ts';
 import { boxAt } from './geometry.ts';
 import { HUES } from './inks.ts';
-import { linePart, shownLines } from './lines.ts';
-import { noteParts } from './notes.ts';
+import { linePart, redBackTo, shownLines } from './lines.ts';
+import { notesOf } from './notes.ts';
 import { Pen } from './pen.ts';
 import { tileGradients } from './pod-tile.ts';
 import type { Part, Scene } from './scene.ts';
@@ -21,11 +21,8 @@ export function paint(scene: Scene): readonly Part[] {
   const situation = situationOf(scene);
   const lines = shownLines(situation);
   const crosses = crossesOf(situation, lines);
-  const below = [
-    gradientsPart(scene),
-    ...layout.frames.map((frame) => framePart(situation, frame)),
-    ...lines.map((line) => linePart(situation, line)),
-  ];
+  const ground = [gradientsPart(scene), ...layout.frames.map((frame) => framePart(situation, frame))];
+  const plainLines = lines.map((line) => linePart(situation, line));
   const cards = layout.cards.flatMap((box) => {
     const card = situation.cards.get(box.key);
     return card ? [cardPart(situation, card, box)] : [];
@@ -33,10 +30,11 @@ export function paint(scene: Scene): readonly Part[] {
   const marks = crossParts(situation, crosses);
   const whole = boundsOf([boxAt(0, 0, layout.width, layout.height), ...(scene.room ? [scene.room] : [])]);
   const area = scene.isSaved && layout.content ? grown(layout.content, 24) : whole;
-  const paper = { space: new Space(layout, [...below, ...cards, ...marks]), area, lines };
+  const paper = { space: new Space(layout, [...ground, ...plainLines, ...cards, ...marks]), area, lines };
   // What comes first gets the room. Rates change most often, so they come after the notes.
   const legs = legParts(situation, paper);
-  const notes = noteParts(situation, paper, crosses);
+  const { parts: notes, pointedAt } = notesOf(situation, paper, crosses);
+  const below = [...ground, ...(pointedAt.size === 0 ? plainLines : lines.map((line) => linePart(situation, redBackTo(line, pointedAt))))];
   const captions = [callerParts, rateParts, presenceParts, settingParts].flatMap((partsOf) => partsOf(situation, paper));
   return [...below, ...beadParts(situation, lines), ...cards, ...packetParts(situation, paper), ...captions, ...legs, ...notes, ...marks];
 }
