@@ -48,14 +48,17 @@ export function problemsOf(state: ViewData): readonly Problem[] {
   const linked = new Set(links.map(({ object }) => object));
   // A broken link is the cause of what the pods of its workload show, unless their image is missing too.
   const isOther = ({ manifest, wrote }: Problem): boolean => !linked.has(manifest) || pullFailures.test(wrote.replace('Pod status ', ''));
+  const effects = new Set(shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []));
+  // Several fields may name the same missing object.
+  const firsts = new Set(new Map(links.toReversed().map((link) => [`${link.object} ${linkText(link)}`, link])).values());
   const known = [
     ...refusals(state),
     ...etcdProblems(picture),
     ...nodeProblems(picture),
     ...memberProblems(picture),
     ...processProblems(picture),
-    ...links.map(linkProblem),
-    ...[...workloadProblems(picture), ...podProblems(picture)].filter(isOther),
+    ...links.filter((link) => firsts.has(link)).map(linkProblem),
+    ...[...workloadProblems(picture), ...podProblems(picture)].filter((problem) => isOther(problem) && !effects.has(problem.manifest)),
   ];
   return [...known, ...otherNotes(state, known)];
 }

@@ -76,6 +76,22 @@ test.each([
   expect(problemsOf(the.stateWith({ pods, loops, problems: [ofWorkload] }))).toHaveLength(count);
 });
 
+test('two fields with the same fault count once', () => {
+  const problems = problemsOf(the.stateWith({ problems: [ofWorkload, { ...ofWorkload, path: ['spec', 'other'] }] }));
+  expect(problems.map((problem) => problem.link?.row)).toEqual([ofWorkload]);
+});
+
+test.each([
+  [[the.WEB], 1],
+  [[], 2],
+])('a broken link with the effects %j and a crashing workload count %i times', (effects, count) => {
+  const loops = [the.loop('web', 0, 1, { health: 'broken', healthReason: 'CrashLoopBackOff' })];
+  const note = { ...link, key: 'selector', namespace: 'shop', sentence: '', effects };
+  const diagram = { source: 'cluster', cards: [], lines: [], namespaces: [], problems: [note] } as const;
+  const shown = { tab: 'application', application: { diagram, traffic: {}, isPast: false } } as const;
+  expect(problemsOf(the.stateWith({ loops, problems: [link] }, shown))).toHaveLength(count);
+});
+
 test('the past names the broken links of its time', () => {
   expect(headline({ problems: [link] }, { subject: { kind: 'cluster-past', timeUs: 0 } })).toMatch(
     / It had 1 broken link\. Service web has no endpoints: /,

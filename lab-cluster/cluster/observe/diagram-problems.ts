@@ -13,10 +13,12 @@ import { lineKey } from '../../clients/drawing/line-key.ts';
 import { closedEntrance } from '../view/closed-entrance.ts';
 import type { ProblemRow, Verdicts } from '../view/picture-types.ts';
 import type { RunningWorkload } from '../view/running-workloads.ts';
+import { withCauses } from '../view/shared-causes.ts';
 import { OBSERVED, problemKey } from '../view/verdict-rows.ts';
+import { crashLine } from '../view/why/container-end.ts';
 import type { WhySource } from '../view/why/question.ts';
 import { whyOf } from '../view/why/why.ts';
-import { sentence } from '../view/why/words.ts';
+import { quoted, sentence } from '../view/why/words.ts';
 import { failureOf, type WorkloadFailure } from '../view/workload-failure.ts';
 import { SETTLE_US } from './observe-verdicts.ts';
 import { createWhySource, type WhyParts } from './why-source.ts';
@@ -68,7 +70,7 @@ export function diagramProblems(sources: ProblemSources, timeUs: Micros | undefi
     if (found !== undefined) problems.push(found);
   }
   const closed = closedEntrances(sketch, source, new Set([...explained, ...problems.map(({ object }) => sketch.keyOf(object))]));
-  return { problems: [...new Set(problems), ...closed.problems], dependsOnTime: dependsOnTime || closed.dependsOnTime };
+  return { problems: [...withCauses([...new Set(problems)]), ...closed.problems], dependsOnTime: dependsOnTime || closed.dependsOnTime };
 }
 
 /** A port that an unknown image does not declare is a problem from the first failed call until its repair. */
@@ -126,8 +128,10 @@ function answered(
   const mistakes = application.mistakesOf(object);
   // A mistake about the same value may know what was meant.
   const near = mistakes.find(({ path }) => path.join() === failure.path.join() && path.at(-1) === 'image')?.note?.near;
-  const note = { ...failure.note, ...(near && { near }) };
-  const found = { ...unanswered(object, failure), note, sentence: why.text, repair: { text: why.next } };
+  const { pod, crash } = failure;
+  const said = pod && crash ? crashLine(pod, crash.container, crash.end, source) : '';
+  const note = { ...failure.note, ...(near && { near }), ...(said !== '' && { log: quoted(said) }) };
+  const found = { ...unanswered(object, failure), note, because: why.because, sentence: why.text, repair: { text: why.next } };
   return confirmed(mistakes, why.because, why.next) ?? found;
 }
 

@@ -189,3 +189,26 @@ test('a drill does not say that a workload is paused or suspended', () => {
   onTestFinished(() => void (lab.cluster.faults.hidesCauses = false));
   expect(statuses()).toEqual(['', '']);
 });
+
+test('the note of a crash quotes the error in the log', () => {
+  apply('log', workload('web', 'image: "busybox:1.37", command: [sh, -c, "cat /etc/app.conf; echo bye; exit 2"]'));
+  lab.run(10);
+  expect(diagramIn('log').problems).toMatchObject([
+    { wrong: { label: 'Exit code', value: '2' }, log: "“cat: can't open '/etc/app.conf': No such file or directory”" },
+  ]);
+});
+
+test('a crash counts with the problem that its error names, and by itself otherwise', () => {
+  const crashing = (name: string, error: string) => workload(name, `image: "busybox:1.37", command: [sh, -c, "echo ${error}; exit 1"]`);
+  const callers = [crashing('app', 'db:80 connection refused'), crashing('other', 'invalid licence')];
+  apply('selector', ...callers, workload('db', 'image: nginx'), service('db', '{port: 80}', 'selector: {app: bd}'));
+  apply('target', ...callers, workload('db', 'image: "nginx:nope"'), service('db'));
+  lab.run(15);
+  const counted = (namespace: string) => diagramIn(namespace).problems.map(({ object, effects = [] }) => [object, ...effects].join(' > '));
+  expect([...counted('selector'), ...counted('target')]).toEqual([
+    'services/selector/db > deployments/selector/app',
+    'deployments/selector/other',
+    'deployments/target/db > deployments/target/app',
+    'deployments/target/other',
+  ]);
+});

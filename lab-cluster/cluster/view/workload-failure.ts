@@ -1,5 +1,5 @@
 // Says whether a workload fails, and what its note shows: a short title, the field to look at, and the value that is wrong.
-import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
@@ -14,6 +14,8 @@ export interface WorkloadFailure extends Pick<Failure, 'path' | 'note'> {
   readonly reason: string;
   /** The pod that shows it, if any. */
   readonly pod: Pod | undefined;
+  /** Set if a container of the pod has ended by itself with an error. */
+  readonly crash?: { readonly container: string; readonly end: ContainerStateTerminated };
 }
 
 /** A pod may wait this long for a claim or another object of the same file. Timestamps have whole seconds. */
@@ -115,5 +117,6 @@ function described(object: KubeObject, reason: string, pod: Pod | undefined): Wo
   const ending = !isStopped && end.exitCode !== 0 ? title : ends > 1 ? repeated : 'The container has ended once.';
   if (isStopped && ends === 1 && status?.state?.running !== undefined)
     return { ...plain, note: { title: 'The container has restarted once.' } };
-  return { ...plain, note: { title: ending, wrong: { label: 'Exit code', value: String(end.exitCode) } } };
+  const crash = !isStopped && end.exitCode !== 0 && { crash: { container: status?.name ?? '', end } };
+  return { ...plain, ...crash, note: { title: ending, wrong: { label: 'Exit code', value: String(end.exitCode) } } };
 }

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Card, CardKey, Diagram, Line, Problem, WorkloadFacts } from '../../drawing/diagram-types.ts';
+import { listsBy } from '../../drawing/layout/lists.ts';
 import { lookKey, type Looks, looksIn, newLooks } from '../../drawing/looks.ts';
 import type { Application } from '../application.ts';
 import type { Mistake } from '../model-types.ts';
@@ -63,13 +64,26 @@ function problemsOf(sketch: Sketch, { observed, placeOf }: DiagramOptions): read
   const written = (): readonly KubeObject[] => [...sketch.objects.values()].filter((object) => !isPreview || !isStored(object));
   const found = observed?.problems ?? written().flatMap((object) => application.mistakesOf(object).filter(isProblem));
   const isSure = (each: Mistake | Failure): boolean => each.name === 'observed' || each.outcome === 'fails';
-  const problems = [...found.filter(isSure), ...found.filter((each) => !isSure(each))].map((each): Problem => {
+  const causeOf = (each: Mistake | Failure) => (each.name === 'observed' ? each.cause : undefined);
+  const roots = found.filter((each) => causeOf(each) === undefined);
+  const effectsOf = listsBy(found, causeOf);
+  const problems = [...roots.filter(isSure), ...roots.filter((each) => !isSure(each))].map((each): Problem => {
     const problem = problemOf(sketch, each, isPreview ? 'future' : 'present');
     const field = each.name === 'observed' ? undefined : each.note?.field;
     const place = placeOf?.(field?.object ?? each.object, field?.path ?? each.path);
-    return { ...problem, ...(field && { object: sketch.keyOf(field.object), path: field.path }), ...(place && { place }) };
+    const effects = effectsOf.get(each)?.map(({ object }) => sketch.keyOf(object));
+    return {
+      ...problem,
+      ...(field && { object: sketch.keyOf(field.object), path: field.path }),
+      ...(place && { place }),
+      ...(effects && { effects }),
+    };
   });
-  return [...new Map(problems.map((problem) => [problem.key, problem])).values()];
+  const distinct = [...new Map(problems.map((problem) => [problem.key, problem])).values()];
+  // Several fields may name the same missing object.
+  return [...listsBy(distinct, ({ object, line, sentence }) => `${object} ${line} ${sentence}`).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
 }
 
 /** Adds looks, pods and assumptions. */

@@ -104,3 +104,9 @@ test('the value of a Secret appears nowhere in the diagram', () => {
   expect(diagram.problems.map(({ title }) => title)).toEqual(['No Service has this name.', 'The Service lacks this port.']);
   expect(JSON.stringify(diagram)).not.toMatch(/hunter2|carst|4711/);
 });
+
+test('two variables from one missing Secret are one problem', () => {
+  const env = ['a', 'b'].map((key) => `{name: ${key}, valueFrom: {secretKeyRef: {name: smtp, key: ${key}}}}`);
+  const { problems } = runningDiagramOf(workload('mailer', `image: nginx, env: [${env.join()}]`));
+  expect(problems.map(noteOf)).toEqual(['deployments/mailer>secrets/smtp | No Secret has this name. | Wants smtp']);
+});

@@ -12,9 +12,11 @@ import { futureTitles, titles } from './titles.ts';
 /** What only the running cluster shows, such as a crash. */
 export interface Failure extends Pick<Mistake, 'object' | 'path' | 'state' | 'because' | 'repair' | 'other'> {
   readonly name: 'observed';
-  readonly note: Note & { readonly title: string };
+  readonly note: Note & { readonly title: string; readonly log?: string };
   /** Replaces the sentence that is made of `state` and `because`. */
   readonly sentence?: string;
+  /** Another problem that makes it fail. Only that one gets a cross and a note. */
+  readonly cause?: Mistake | Failure | undefined;
   /** The cross belongs on the line that leads to the object. */
   readonly isAtEntrance?: true;
 }
@@ -56,6 +58,7 @@ export function problemOf(sketch: Sketch, found: Mistake | Failure, tense: 'pres
     title: found.note?.title ?? usual,
     ...(wrong && { wrong }),
     ...(near && { near }),
+    ...(found.name === 'observed' && found.note.log !== undefined && { log: found.note.log }),
     sentence:
       (found.name === 'observed' ? found.sentence : undefined) ??
       ended(`${object.kind} ${object.metadata.name} ${isFuture ? inFuture(found.state, found.outcome) : found.state}: ${because}`),

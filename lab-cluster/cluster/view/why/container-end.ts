@@ -27,7 +27,7 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
     const next = 'Correct the container in spec.containers, then create the pod again';
     return { because: `container ${name}: ${error}`, next, symptom: { kind: 'crash', container: name, lines: [error] } };
   }
-  const lines = end.message?.trim() ? end.message.trim().split('\n') : source.lastWords(pod, name);
+  const lines = lastLines(pod, name, end, source);
   const words = end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines);
   const symptom = { kind: 'crash', container: name, lines } as const;
   const meaning = MEANINGS[end.exitCode];
@@ -46,6 +46,15 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
     next: `Read all that it printed: ${logs}`,
     symptom,
   };
+}
+
+function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
+  return message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
+}
+
+/** The line that most probably says why a container crashed, or empty. */
+export function crashLine(pod: Pod, name: string, end: ContainerStateTerminated, source: WhySource): string {
+  return tellingLine(lastLines(pod, name, end, source));
 }
 
 /** How a container ends that the kubelet stops: normally, or with the number of the signal. */
