@@ -1,0 +1,71 @@
+// What the check of a JSON schema finds, and how Helm prints it. Models santhosh-tekuri/jsonschema 6.
+import { textOf } from '../../../go-template/format.ts';
+import { quoted } from '../../../go-template/strings.ts';
+import { type GoValue, integerOf, isList, isMap } from '../../../go-template/values.ts';
+import type { ValuePath } from '../set-flags.ts';
+
+export interface SchemaError {
+  readonly path: ValuePath;
+  readonly message: string;
+  readonly causes?: readonly SchemaError[];
+  /** The keys below `path` that are wrong, if the message names some. */
+  readonly keys?: readonly string[];
+}
+
+/** Makes the whole schema unusable. */
+export class BrokenSchema extends Error {}
+
+/** The name that Helm gives to the file. */
+export const SCHEMA_URL = 'file:///values.schema.json';
+export const GROUP = 'validation failed';
+/** In the order of messages. */
+export const JSON_TYPES = ['null', 'boolean', 'number', 'integer', 'string', 'array', 'object'];
+
+export function errorLines(errors: readonly SchemaError[], margin = ''): string {
+  return errors
+    .map(
+      ({ path, message, causes = [] }) =>
+        `${margin}- at ${singleQuoted(pointerOf(path))}: ${message}\n${errorLines(causes, `${margin}  `)}`,
+    )
+    .join('');
+}
+
+export function pointerOf(path: ValuePath): string {
+  return path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+}
+
+export function singleQuoted(text: string): string {
+  return `'${quoted(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
+}
+
+export function shown(value: GoValue): string {
+  return typeof value === 'string' ? singleQuoted(value) : typeof value === 'number' ? String(value) : textOf(value);
+}
+
+/** With commas between thousands. */
+export function numberText(value: number): string {
+  return String(value).replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
+}
+
+export function numberOf(value: GoValue | undefined): number | undefined {
+  const integer = integerOf(value);
+  return typeof value === 'number' ? value : integer === undefined ? undefined : Number(integer);
+}
+
+/** Never `integer`. */
+export function jsonTypeOf(value: GoValue): string {
+  if (value === null) return 'null';
+  if (numberOf(value) !== undefined) return 'number';
+  return isList(value) ? 'array' : isMap(value) ? 'object' : typeof value;
+}
+
+/** The same text for values that JSON takes for equal. */
+export function identityOf(value: GoValue | undefined): string {
+  if (isList(value)) return `[${value.map(identityOf).join()}]`;
+  if (isMap(value))
+    return `{${[...value]
+      .map(([key, part]) => `${JSON.stringify(key)}:${identityOf(part)}`)
+      .sort()
+      .join()}}`;
+  return JSON.stringify(numberOf(value) ?? value ?? null);
+}
