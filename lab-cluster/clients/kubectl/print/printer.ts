@@ -7,7 +7,8 @@ import { readText } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
 import { jsonText } from '../../../api/shared/go/go-values.ts';
-import { goTemplatePrinter, jsonPathPrinter } from './template-printers.ts';
+import { goTemplatePrinter } from './go-template-printer.ts';
+import { jsonPathPrinter } from './template-printers.ts';
 
 const FORMATS = [
   'go-template',

@@ -1,9 +1,8 @@
-// The output formats that take a template: JSONPath, Go templates and custom columns.
+// The output formats that take a template: JSONPath and custom columns.
 // Models cli-runtime/pkg/printers and kubectl/pkg/cmd/get/customcolumn.go.
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { valueAt } from '../values.ts';
-import { compileTemplate } from './go-template.ts';
 import { jsonText, plainText, syntaxText } from '../../../api/shared/go/go-values.ts';
 import { findResults, type Missing, resultText } from '../../../api/shared/jsonpath/jsonpath.ts';
 import { parseJsonPath, relaxedJsonPath } from '../../../api/shared/jsonpath/jsonpath-parse.ts';
@@ -23,18 +22,6 @@ export function jsonPathPrinter(template: string, missing: Missing, form: 'text'
       (problem) =>
         `error executing jsonpath ${goQuote(template)}: Error executing template: ${problem}. Printing more information for debugging the template:\n` +
         `\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${syntaxText(object)}\n\n\n`,
-    );
-}
-
-export function goTemplatePrinter(template: string, missing: Missing): Print {
-  const print = reworded(
-    () => compileTemplate(template, missing),
-    (problem) => `error parsing template ${template}, template: output:1: ${problem}\n`,
-  );
-  return (object) =>
-    reworded(
-      () => print(object),
-      (problem) => `error executing template ${goQuote(template)}: template: output:1: ${problem}`,
     );
 }
 

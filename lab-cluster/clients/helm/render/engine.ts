@@ -1,0 +1,138 @@
+// Runs the templates of a chart, with the functions that need the engine itself. Models pkg/engine/engine.go.
+import { ExecError } from '../../go-template/frame.ts';
+import { ParseError } from '../../go-template/parser.ts';
+import { quoted } from '../../go-template/strings.ts';
+import type { ParsedTemplate } from '../../go-template/syntax.ts';
+import { CallError, defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
+import { TemplateSet } from '../../go-template/template-set.ts';
+import { TextCache } from '../../go-template/text-cache.ts';
+import type { Traced } from '../../go-template/trace.ts';
+import { fromJson, type GoMap, type GoValue, isMap, typed } from '../../go-template/values.ts';
+import { createHelmFunctions } from '../functions/registry.ts';
+import { yamlOf } from '../functions/yaml-text.ts';
+import { type ChartTemplate, isPartial } from './chart-templates.ts';
+import { valueAtPath } from './dependencies.ts';
+import { NO_VALUE, type ValueTracer } from './origins/value-tracer.ts';
+import type { ChartOptions } from './render-types.ts';
+import { RefusalError, TplError } from './template-errors.ts';
+
+export interface EngineOptions extends Pick<ChartOptions, 'random' | 'nowMs' | 'lookup' | 'isLint'> {
+  readonly tracer?: ValueTracer;
+  readonly warn: (message: string) => void;
+}
+
+export interface Output extends Traced {
+  readonly value: string;
+  readonly template: ChartTemplate;
+}
+
+export interface EngineResult {
+  readonly outputs: ReadonlyMap<string, Output>;
+  /** In Helm's order. Helm stops at the first. */
+  readonly errors: readonly { readonly template: ChartTemplate; readonly error: ParseError | ExecError }[];
+}
+
+const VALUES_TYPE = 'common.Values';
+/** The name of Helm's root template, which the text of `tpl` gets too. */
+const ROOT_NAME = 'gotpl';
+
+const parsed = new TextCache<ParsedTemplate>(16_000_000);
+
+export function runTemplates(templates: readonly ChartTemplate[], options: EngineOptions): EngineResult {
+  const { tracer } = options;
+  const functions = { ...createHelmFunctions(options), ...checkFunctions(options), ...callFunctions(() => set, tracer) };
+  const set: TemplateSet = new TemplateSet({ functions, missingKey: 'zero', methodOf, tracer, cache: parsed });
+  const outputs = new Map<string, Output>();
+  const errors: EngineResult['errors'][number][] = [];
+  const attempt = (template: ChartTemplate, act: () => void): void => {
+    try {
+      act();
+    } catch (error) {
+      if (!(error instanceof ParseError || error instanceof ExecError)) throw error;
+      errors.push({ template, error });
+    }
+  };
+  for (const template of templates) attempt(template, () => set.add(template));
+  if (errors.length > 0) return { outputs, errors };
+  for (const template of templates) {
+    if (isPartial(template.name)) continue;
+    attempt(template, () => {
+      const text = runFile(set, template);
+      outputs.set(template.name, { ...withoutNoValue({ value: text, trace: tracer?.last }), template });
+    });
+    if (errors.some(({ error }) => error instanceof ExecError && error.isLimit)) break;
+  }
+  return { outputs, errors };
+}
+
+/** A subchart's values have their named type only while its own templates run. Its parent sees a plain map. */
+function runFile(set: TemplateSet, { name, basePath, dot }: ChartTemplate): string {
+  dot.set('Template', typed(VALUES_TYPE, new Map(Object.entries({ Name: name, BasePath: basePath }))));
+  const maps = [dot, dot.get('Values')].filter(isMap).map((map) => typed(VALUES_TYPE, map));
+  try {
+    const template = set.find(name);
+    return template === undefined ? '' : set.execute(template, dot);
+  } finally {
+    for (const map of maps) delete map.goType;
+  }
+}
+
+function withoutNoValue(output: Traced & { readonly value: string }): Traced & { readonly value: string } {
+  if (!output.value.includes(NO_VALUE)) return output;
+  return { value: output.value.replaceAll(NO_VALUE, ''), trace: { is: 'call', name: NO_VALUE, site: undefined, inputs: [output] } };
+}
+
+function callFunctions(getSet: () => TemplateSet, tracer: ValueTracer | undefined): TemplateFunctions {
+  return {
+    include: defineFunction(['string', 'any'], (name, dot) => {
+      const set = getSet();
+      const template = set.find(name) ?? failCall(`template: no template ${quoted(name)} associated with template ${quoted(ROOT_NAME)}`);
+      return set.execute(template, dot, tracer?.inputs[1]?.trace);
+    }),
+    tpl: defineFunction(['string', 'any'], (text, dot) => {
+      const set = getSet();
+      const [computed, given] = tracer?.inputs ?? [];
+      const source = { name: ROOT_NAME, text, computed };
+      try {
+        const value = text.includes('{{') ? set.temporarily(() => set.execute(set.add(source), dot, given?.trace)) : text;
+        const result = withoutNoValue({ value, trace: text.includes('{{') ? tracer?.last : computed?.trace });
+        if (tracer !== undefined) tracer.last = result.trace;
+        return result.value;
+      } catch (error) {
+        if (error instanceof ParseError)
+          throw new TplError(`cannot parse template ${quoted(text)}: ${error.textFor(ROOT_NAME)}`, source, error);
+        if (!(error instanceof ExecError) || error.isLimit) throw error;
+        throw new TplError(`error during tpl function execution for ${quoted(text)}: ${error.message}`, source, error);
+      }
+    }),
+  };
+}
+
+function checkFunctions({ isLint, lookup, warn }: EngineOptions): TemplateFunctions {
+  const refuse = (message: string, log: string): string => {
+    if (isLint !== true) throw new RefusalError(message);
+    warn(`${log} message=${/^[^\s"=]+$/.test(message) ? message : quoted(message)}`);
+    return '';
+  };
+  return {
+    required: defineFunction(['string', 'any'], (message, value) =>
+      value === null || value === '' ? refuse(message, `level=WARN msg="missing required value${value === null ? '' : 's'}"`) : value,
+    ),
+    fail: defineFunction(['string'], (message) => refuse(message, 'level=INFO msg="funcMap fail"')),
+    lookup: defineFunction(['string', 'string', 'string', 'string'], (...names) => fromJson(lookup?.(...names) ?? {}, 'int64')),
+  };
+}
+
+function methodOf(map: GoMap, name: string): TemplateFunction | undefined {
+  if (map.goType !== VALUES_TYPE) return undefined;
+  const at = (path: string, isWanted: (value: GoValue) => boolean, noun: string): GoValue => {
+    const value = valueAtPath(map, path);
+    if (value === undefined || !isWanted(value)) throw new CallError(`${quoted(path.split('.').at(-1) ?? '')} is not a ${noun}`);
+    return value;
+  };
+  // Simplified: AsMap gives a copy of the top level, because a map has only one type here.
+  if (name === 'AsMap') return defineFunction([], () => new Map(map));
+  if (name === 'YAML') return defineFunction([], () => yamlOf(map));
+  if (name === 'Table') return defineFunction(['string'], (path) => at(path, isMap, 'table'));
+  return name === 'PathValue' ? defineFunction(['string'], (path) => at(path, (value) => !isMap(value), 'value')) : undefined;
+}

@@ -1,0 +1,8 @@
+// npm run compare-charts -- FOLDER: renders each chart in FOLDER with our engine and with a real helm. Passes on its flags.
+import { bundleForNode } from './lib/bundle.mjs';
+import { mustRun, run } from './lib/exec.mjs';
+
+await mustRun(process.execPath, ['scripts/generate.mjs']);
+const program = await bundleForNode('lab-cluster/testing/charts/compare-charts.node.ts');
+const result = await run(process.execPath, [program, ...process.argv.slice(2)], { show: true });
+process.exit(result.code);
