@@ -19,7 +19,7 @@ import { roleOfFile } from '../../lab-cluster/clients/manifests/manifest-file.no
 import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
 import { OpenManifests } from './open-manifests.ts';
 import { ReadingSlices } from './reading-slices.ts';
-import { refusedProblems } from './refused-problems.ts';
+import { refusedProblems } from '../../lab-cluster/clients/manifests/refused-problems.ts';
 import { WorkspaceObjects } from './workspace-objects.ts';
 import { WorkspacePreview } from './workspace-preview.ts';
 import { WorkspaceWarnings } from './workspace-warnings.ts';

@@ -38,6 +38,13 @@ export const lazyBundles = [
     ownModules: /./,
   }),
   lazyBundle({
+    what: 'The checks of charts and overlays',
+    entry: 'lab-cluster/clients/sources/sources.ts',
+    file: 'helm/sources.cjs',
+    loaders: [{ source: 'lab-cluster/clients/sources/load-sources.ts', load: 'loadSources', exported: 'sources' }],
+    ownModules: /^lab-cluster\/clients\/(sources|go-template)\//,
+  }),
+  lazyBundle({
     what: 'The editors and yq',
     entry: 'lab-cluster/unix/editors/programs.ts',
     file: 'unix/editors.cjs',

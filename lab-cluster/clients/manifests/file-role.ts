@@ -4,9 +4,10 @@ import { readDocument } from '../kubectl/yaml-documents.ts';
 
 /**
  * `manifest`: complete objects, if it has any. `template`: Helm renders it first. `patch`: contains only changed fields.
- * `configuration`: belongs to a tool, even if it looks like a manifest.
+ * `configuration`: belongs to a tool, even if it looks like a manifest. `rendered`: the output of a chart or an overlay, all of which
+ * goes to the API server.
  */
-export type FileRole = 'manifest' | 'template' | 'patch' | 'configuration';
+export type FileRole = 'manifest' | 'template' | 'patch' | 'configuration' | 'rendered';
 
 /** Reads a text file. Returns undefined if the file does not exist. */
 export type ReadFile = (path: string) => string | undefined;

@@ -34,24 +34,26 @@ export function readManifest(
   catalogFor: CatalogFor = onlyBuiltIn,
   purpose: Purpose = 'editor',
 ): ManifestReading {
-  if (role === 'configuration' || !TYPED.test(text)) return notAManifest;
+  const isOutput = role === 'rendered';
+  if (role === 'configuration' || !(isOutput || TYPED.test(text))) return notAManifest;
   const isDense = isTooDense(text);
   if (isDense && purpose === 'editor') return { outline: undefined, problems: [tooDense(text)] };
   const read = readDocument(text);
   if (!read.ok) {
-    if (!looksLikeManifest(text)) return notAManifest;
+    if (!isOutput && !looksLikeManifest(text)) return notAManifest;
     const outline = outlineOf(text, valuesByLine(text));
-    if (isTemplate(text, read) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
+    if ((!isOutput && isTemplate(text, read)) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
     return {
       outline,
       problems: isDense ? [characterProblem(text, read) ?? syntaxProblem(text, read)] : brokenProblems(text, read, outline.kind),
     };
   }
-  if (!isMap(read.value) || !(isManifest(read.value) || (purpose === 'command' && resemblesManifest(read.value)))) return notAManifest;
+  if (!isMap(read.value)) return isOutput && read.value !== null ? { outline: undefined, problems: [noObject(text)] } : notAManifest;
+  if (!(isOutput || isManifest(read.value) || (purpose === 'command' && resemblesManifest(read.value)))) return notAManifest;
   const outline = { ...outlineOf(text, read.value), isReadable: true };
   if (isRendered(text, role)) return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const document = lazy(() => parseYaml(text));
-  const rules = { check, catalogFor, isDense };
+  const rules = { check, catalogFor, isDense, mayBeTemplate: !isOutput };
   const found = role === 'patch' ? patchProblems(text, document, read.value, rules) : contentProblems(text, document, read.value, rules);
   // The file has a placeholder where the server requires a name or a number, so another tool must process it first.
   if (found === 'template') return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
@@ -59,6 +61,12 @@ export function readManifest(
   const spaces = found.some(({ severity }) => severity === 'error') ? (copiedSpacesProblem(text) ?? []) : [];
   const rest = read.restLine === undefined || purpose === 'editor' ? [] : ignoredRest(text, read.restLine);
   return { outline, problems: sortedByPosition([spaces, duplicates, found, rest].flat()), ...(role !== 'patch' && { value: read.value }) };
+}
+
+function noObject(text: string): Problem {
+  const start = text.search(/(?<=^ *)[^\s#]/m);
+  const message = 'This is not a Kubernetes object. An object is a map with apiVersion, kind and metadata.';
+  return { start, end: start + 1, severity: 'error', code: 'file', message, fixes: [] };
 }
 
 function duplicateKeys(duplicates: readonly string[]): Problem {
@@ -79,6 +87,7 @@ interface Rules {
   readonly catalogFor: CatalogFor;
   /** The syntax tree of a dense document would take too long, so its problems get no position. */
   readonly isDense: boolean;
+  readonly mayBeTemplate: boolean;
 }
 
 /** The syntax tree is built only if there are problems to underline. */
@@ -150,7 +159,7 @@ function contentProblems(
   text: string,
   document: LazyDocument,
   value: JsonMap,
-  { check, catalogFor, isDense }: Rules,
+  { check, catalogFor, isDense, mayBeTemplate }: Rules,
 ): readonly Problem[] | 'template' {
   const kind = stringAt(value, 'kind') ?? '';
   if (!isDense && (stringAt(value, 'kind') === undefined || stringAt(value, 'apiVersion') === undefined))
@@ -158,7 +167,7 @@ function contentProblems(
   const isList = kind.endsWith('List') && Array.isArray(value['items']);
   // `DeploymentList` and similar kinds are checked like `List`: item by item.
   const all = [...check(isList ? { ...value, kind: 'List' } : value, catalogFor), ...(isList ? [] : sizeFindings(text, value))];
-  if (all.some((finding) => finding.severity === 'error' && hasPlaceholder(value, finding.path))) return 'template';
+  if (mayBeTemplate && all.some((finding) => finding.severity === 'error' && hasPlaceholder(value, finding.path))) return 'template';
   if (isDense || all.length === 0) return unplacedProblems(all);
   // There is no advice for unknown kinds.
   if (isList || all.every(({ reason }) => reason === 'NoMatch')) return findingProblems(text, document(), all, catalogFor);

@@ -8,6 +8,7 @@ import type { FieldPath, Range } from '../manifests/field-ranges.ts';
 import type { Problem } from '../manifests/manifest-types.ts';
 import type { FilesDiagramOptions } from '../manifests/picture/files-diagram.ts';
 import type { WarningOptions } from '../manifests/warnings/file-warnings.ts';
+import type { ManifestFile } from '../manifests/warnings/written-document.ts';
 import type { Place, Rendering } from '../rendering/rendering.ts';
 
 /** All paths are absolute, with `/` between folders. */
@@ -34,6 +35,8 @@ export interface RenderOptions {
   readonly namespace?: string | undefined;
   /** Only for a chart: the texts of `--set`. */
   readonly set?: readonly string[] | undefined;
+  /** Only for a chart: values between its defaults and its `valueFiles`, such as those of an installed release. */
+  readonly values?: Readonly<Record<string, unknown>> | undefined;
 }
 
 export interface RelatedPlace extends Place {
@@ -78,6 +81,8 @@ export interface RenderedSource {
   readonly rendering: Rendering;
   /** The files and folders that were read or looked for. A change of any other file changes no result. */
   readonly paths: readonly string[];
+  /** The output as one file, to draw it together with others. */
+  file(): ManifestFile;
   /** The problems of all its files. Yields after each document. */
   problems(options: ProblemOptions): Generator<void, readonly SourceProblem[]>;
   /** The API server's refusal of one rendered object. */

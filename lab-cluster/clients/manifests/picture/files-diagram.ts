@@ -6,13 +6,14 @@ import type { Link, Mistake } from '../../application/model-types.ts';
 import type { ApplicationInput } from '../../application/surroundings.ts';
 import type { Diagram, Place } from '../../drawing/diagram-types.ts';
 import type { Looks } from '../../drawing/looks.ts';
+import { offsetOfLine } from '../../kubectl/yaml-text.ts';
 import type { FieldPath, Range } from '../field-ranges.ts';
 import { pathIn } from '../warnings/kustomized-mistake.ts';
 import { faultyRange } from '../warnings/mistake-problem.ts';
 import { type Switch, switchesIn } from '../warnings/switches.ts';
-import type { ManifestFile } from '../warnings/written-document.ts';
+import type { ManifestFile, WrittenPart } from '../warnings/written-document.ts';
 import { type DrawnObjects, nameKeyOf, type Origin } from './drawn-objects.ts';
-import { lineAt, placeIn } from './excerpt.ts';
+import { lineAt, type ManifestInFile, placeIn } from './excerpt.ts';
 
 export interface FilesDiagramOptions {
   readonly files: ReadonlyMap<string, ManifestFile>;
@@ -39,6 +40,8 @@ export function filesDiagram(drawn: DrawnObjects, options: FilesDiagramOptions):
     if (origin === undefined) return undefined;
     const { text, content } = origin.placed.document;
     const hasSecret = [...content.objects.map((each) => each.object), ...content.unreadable].some(({ kind }) => kind === 'Secret');
+    const part = writtenPart(files, origin, object, path);
+    if (part !== undefined) return placeOfPart(part, { file: nameOf(part.file), hasSecret });
     const firstLine = lineAt(files.get(origin.file)?.text ?? '', origin.placed.start);
     return placeIn({ file: nameOf(origin.file), text, firstLine, hasSecret }, rangeIn(origin, object, path));
   };
@@ -46,6 +49,20 @@ export function filesDiagram(drawn: DrawnObjects, options: FilesDiagramOptions):
   // A reference may use the name that the kustomization gives an object, while the objects here keep their written names.
   const isRenamed = ({ wants, targets }: Link): boolean => targets.length === 0 && drawn.newNames.has(`${wants.kind}/${wants.name}`);
   return diagramOf(withoutMistakes(application, isOff, isRenamed), { namespace, cluster, looks, placeOf });
+}
+
+function writtenPart(files: FilesDiagramOptions['files'], origin: Origin, object: KubeObject, path: FieldPath): WrittenPart | undefined {
+  const writtenAt = files.get(origin.file)?.writtenAt;
+  if (writtenAt === undefined) return undefined;
+  const { start, end } = rangeIn(origin, object, path);
+  return writtenAt({ start: origin.placed.start + start, end: origin.placed.start + end });
+}
+
+/** The excerpt has only the line itself, because values and kustomizations have passwords among their other lines. */
+function placeOfPart({ text, start, end }: WrittenPart, named: Pick<ManifestInFile, 'file' | 'hasSecret'>): Place {
+  const from = start === 0 ? 0 : offsetOfLine(text, start);
+  const [line = ''] = text.slice(from).split('\n', 1);
+  return placeIn({ ...named, text: line, firstLine: lineAt(text, start) }, { start: start - from, end: end - from });
 }
 
 function rangeIn({ placed, written }: Origin, object: KubeObject, path: FieldPath): Range {
@@ -62,6 +79,7 @@ function createSwitchTest(
     const origin = origins.get(object);
     const file = origin && files.get(origin.file);
     if (origin === undefined || file === undefined) return false;
+    if (writtenPart(files, origin, object, path)?.isOff(name) === true) return true;
     const startsOf = (): number[] => file.documents().map(({ start }) => start);
     const switches = known.get(file) ?? switchesIn(file.text, startsOf()).switches;
     known.set(file, switches);

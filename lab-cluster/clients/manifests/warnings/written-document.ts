@@ -4,7 +4,7 @@ import { objectOfValidManifest } from '../../application/manifest-object.ts';
 import type { ObjectName } from '../../application/model-types.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import { isTooDense, parseYaml, type YamlDocument } from '../../kubectl/yaml-documents.ts';
-import type { FieldPath } from '../field-ranges.ts';
+import type { FieldPath, Range } from '../field-ranges.ts';
 import type { ManifestReading } from '../read-manifest.ts';
 
 export interface WrittenObject {
@@ -29,6 +29,16 @@ export interface ManifestFile {
   documents(): readonly PlacedDocument[];
   /** Files with the same text here form one application. Default: the file's folder. */
   readonly group?: string;
+  /** Only for the output of a chart or an overlay: where the user wrote a part of it. */
+  readonly writtenAt?: (range: Range) => WrittenPart | undefined;
+}
+
+export interface WrittenPart extends Range {
+  readonly file: string;
+  /** The text of that file. */
+  readonly text: string;
+  /** Whether a comment there switches this warning off. */
+  isOff(name: string): boolean;
 }
 
 export interface Content {

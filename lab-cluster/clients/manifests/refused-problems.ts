@@ -1,8 +1,9 @@
 // Finds the text to underline for the error of a write: the field of each cause, or without causes the name of the object. Pure.
-import { isAboutOtherErrors, type ManifestProblem, problemOfCause, type Status } from '../../lab-cluster/index.ts';
-import { parseYaml, readDocument } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
-import { findingProblems } from '../../lab-cluster/clients/manifests/finding-problems.ts';
-import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
+import { isAboutOtherErrors, type ManifestProblem, problemOfCause } from '../../api/check-manifest.ts';
+import type { Status } from '../../api/shared/errors/status.ts';
+import { parseYaml, readDocument } from '../kubectl/yaml-documents.ts';
+import { findingProblems } from './finding-problems.ts';
+import type { Problem } from './manifest-types.ts';
 
 /** `text`: the manifest that was sent. Offsets count from its beginning. */
 export function refusedProblems(text: string, status: Status): readonly Problem[] {

@@ -1,6 +1,6 @@
 // Tests which part of the YAML is underlined for an error of the server.
 import { expect, test } from 'vitest';
-import type { Status } from '../../lab-cluster/index.ts';
+import type { Status } from '../../index.ts';
 import { refusedProblems } from './refused-problems.ts';
 
 const text = `apiVersion: v1

@@ -1,0 +1,128 @@
+// Renders a chart without a cluster, for the editor's checks and for `kubelab check`. It gives the values even if a template fails.
+import { fromJson, type GoMap, type GoValue, Int64, isList, isMap } from '../go-template/values.ts';
+import { splitDocuments } from '../kubectl/yaml-text.ts';
+import type { Place, RenderedDocument, Rendering, RenderingFailure, SourceFiles } from '../rendering/rendering.ts';
+import { type Chart, fileOf } from './chart/chart.ts';
+import { loadChart } from './chart/load-chart.ts';
+import type { ChartRequest } from './release/release-requests.ts';
+import { renderChart } from './render/render-chart.ts';
+import type { ChartDocument, ChartRendering } from './render/render-types.ts';
+import { type ChartValues, coalesceValues } from './values/coalesce.ts';
+import type { ValuePath } from './values/set-flags.ts';
+import { readUserValues, type UserValues } from './values/user-values.ts';
+import { placeInFile, placeOfValue } from './values/value-places.ts';
+import { mergeMaps, ValuesError } from './values/values-file.ts';
+
+/** The chart, or a subchart under one of its names. */
+export interface ChartPart {
+  /** The keys that lead to its values. */
+  readonly prefix: readonly string[];
+  readonly chart: Chart;
+}
+
+export interface PreviewedChart {
+  /** Also the subcharts that the values switch off. */
+  readonly parts: readonly ChartPart[];
+  /** False if a dependency is missing in `charts/`. */
+  readonly isComplete: boolean;
+  /** The user's values with all defaults, as JSON. */
+  values(): unknown;
+  placeOfValue(path: ValuePath): Place | undefined;
+  readonly placeInFile: typeof placeInFile;
+}
+
+export interface ChartPreview {
+  /** With the definitions of `crds/` first, and the hooks last. */
+  readonly rendering: Rendering;
+  /** Absent if the chart or a values file cannot be read. */
+  readonly loaded?: PreviewedChart;
+}
+
+/** Each rendering has the same time and the same random values, so that only the user's changes show. */
+const PREVIEW_MS = Date.UTC(2026, 0, 1);
+
+/** `base` are values between the chart's defaults and the files of the request. */
+export function previewChart(files: SourceFiles, request: ChartRequest, base?: object): ChartPreview {
+  const loading = loadChart(files, request.chart);
+  if (!loading.ok) return failed(loading.failure);
+  const { chart } = loading;
+  try {
+    const values = userValuesOf(files, request, base);
+    const rendering = renderChart(chart, { release: request, values, random: fixedRandom(), nowMs: PREVIEW_MS });
+    const documents = [...rendering.crds.flatMap(documentsIn), ...rendering.documents, ...rendering.hooks];
+    return {
+      rendering: { documents, failures: rendering.failures, unknown: rendering.unknown },
+      loaded: previewed(chart, values, rendering),
+    };
+  } catch (error) {
+    if (!(error instanceof ValuesError)) throw error;
+    return failed({ message: error.message, origin: error.place && { place: error.place, through: [], values: [] } });
+  }
+}
+
+function failed(failure: RenderingFailure): ChartPreview {
+  return { rendering: { documents: [], failures: [failure], unknown: [] } };
+}
+
+function userValuesOf(files: SourceFiles, { valueFiles, set = [] }: ChartRequest, base: object | undefined): UserValues {
+  const read = valueFiles.map((path) => {
+    const text = files.text(path);
+    if (text === undefined) throw new ValuesError(`open ${path}: no such file or directory`);
+    return { path, text, name: path.slice(path.lastIndexOf('/') + 1) };
+  });
+  return readUserValues({ files: read, flags: { set }, ...(base && { base: fromJson(base) as GoMap }) });
+}
+
+function fixedRandom(): { below(limit: number): number } {
+  let state = 1;
+  return { below: (limit) => Math.floor(((state = (state * 48_271) % 2_147_483_647) / 2_147_483_647) * limit) };
+}
+
+function documentsIn(file: ChartDocument): readonly RenderedDocument[] {
+  return splitDocuments(file.text).map(({ start: offset, text }) => ({
+    ...file,
+    text,
+    originOf: (start, end) => file.originOf(offset + start, offset + end),
+  }));
+}
+
+function previewed(chart: Chart, user: UserValues, rendering: ChartRendering): PreviewedChart {
+  const parts: ChartPart[] = [];
+  const treeOf = (own: Chart, prefix: readonly string[]): ChartValues => {
+    parts.push({ prefix, chart: own });
+    const subcharts = own.dependencies.flatMap((sub) => keysOf(own, sub).map((key) => treeOf(sub, [...prefix, key])));
+    return { name: prefix.at(-1) ?? own.metadata.name, values: own.values, valuesFile: fileOf(own, 'values.yaml'), subcharts };
+  };
+  const tree = treeOf(chart, []);
+  const hasAll = ({ metadata, dependencies }: Chart): boolean =>
+    (metadata.dependencies ?? []).every(({ name }) => dependencies.some((sub) => sub.metadata.name === name));
+  let values: unknown;
+  return {
+    parts,
+    isComplete: parts.every((part) => hasAll(part.chart)),
+    values: () => (values ??= plainOf(mergeMaps(withDefaults(tree, user.values), rendering.values))),
+    placeOfValue: (path) => placeOfValue(tree, user, path),
+    placeInFile,
+  };
+}
+
+function withDefaults(tree: ChartValues, values: GoMap): GoMap {
+  try {
+    return coalesceValues(tree, values, { nulls: 'keep' });
+  } catch (error) {
+    // The rendering has reported it.
+    if (error instanceof ValuesError) return mergeMaps(tree.values, values);
+    throw error;
+  }
+}
+
+function keysOf(parent: Chart, { metadata: { name } }: Chart): readonly string[] {
+  const entries = (parent.metadata.dependencies ?? []).filter((entry) => entry.name === name);
+  return entries.length === 0 ? [name] : entries.map(({ alias }) => alias ?? name);
+}
+
+function plainOf(value: GoValue): unknown {
+  if (isList(value)) return value.map(plainOf);
+  if (isMap(value)) return Object.fromEntries([...value].map(([key, part]) => [key, plainOf(part)]));
+  return value instanceof Int64 ? Number(value.value) : value;
+}

@@ -1,0 +1,47 @@
+// Renders charts and overlays. It remembers the checks of their documents, so that a keystroke repeats only those that it changes.
+import { loadHelm } from '../helm/load-helm.ts';
+import { loadKustomize } from '../kubectl/kustomize/load-kustomize.ts';
+import { Definitions } from '../manifests/definitions.ts';
+import { ManifestReader } from '../manifests/manifest-reader.ts';
+import type { CheckObject } from '../manifests/manifest-types.ts';
+import type { SourceFiles } from '../rendering/rendering.ts';
+import { ChartModel } from './chart/chart-model.ts';
+import { CheckedSource } from './checked-source.ts';
+import { releaseNameOf } from './source-of.ts';
+import type { RenderedSource, RenderOptions, Source } from './source-types.ts';
+
+export class SourceReader {
+  readonly #check: CheckObject;
+  readonly #reader: ManifestReader;
+
+  /** `definitions` are those outside the source. */
+  constructor(check: CheckObject, definitions = new Definitions()) {
+    this.#check = check;
+    this.#reader = new ManifestReader(check, definitions, 'command');
+  }
+
+  render(source: Source, given: SourceFiles, options: RenderOptions = {}): RenderedSource {
+    const { release = releaseNameOf(source), namespace = 'default', set, values } = options;
+    const paths = new Set<string>();
+    const files = remembering(given, paths);
+    const common = { source, files, paths, namespace, check: this.#check, reader: this.#reader };
+    if (source.type === 'overlay') return new CheckedSource({ ...common, rendering: loadKustomize().renderOverlay(files, source.path) });
+    const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set };
+    const { rendering, loaded } = loadHelm().previewChart(files, request, values);
+    return new CheckedSource({ ...common, rendering, chart: loaded && new ChartModel(loaded, source, files) });
+  }
+}
+
+/** Reads each text once, so that all offsets belong to one state of its file. */
+function remembering(files: SourceFiles, paths: Set<string>): SourceFiles {
+  const texts = new Map<string, string | undefined>();
+  const noted = (path: string): string => (paths.add(path), path);
+  return {
+    text(path) {
+      if (!texts.has(path)) texts.set(path, files.text(noted(path)));
+      return texts.get(path);
+    },
+    bytes: (path) => files.bytes(noted(path)),
+    names: (folder) => files.names(noted(folder)),
+  };
+}
