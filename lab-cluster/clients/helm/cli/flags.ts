@@ -40,7 +40,11 @@ export const globalFlags = {
   namespace: { type: 'string', short: 'n', help: 'The namespace of the release.' },
   qps: { type: 'string', help: 'Has no effect: this helm does not limit its requests.' },
   'registry-config': { type: 'string', help: 'The file with logins to registries.', notSimulated: 'no registry has charts' },
-  'repository-cache': { type: 'string', help: 'The folder with the indexes of the repositories.' },
+  'repository-cache': {
+    type: 'string',
+    help: 'The folder with the indexes of the repositories.',
+    notSimulated: 'this helm keeps no cache of indexes',
+  },
   'repository-config': { type: 'string', help: 'The file that lists the repositories.' },
 } as const satisfies HelmFlags;
 

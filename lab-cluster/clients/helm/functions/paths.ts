@@ -6,8 +6,8 @@ import { type GoMap, kindOf } from '../../go-template/values.ts';
 import { NIL_POINTER } from './convert.ts';
 
 const base = defineFunction(['string'], (path) => (path === '' ? '.' : (path.split('/').findLast((name) => name !== '') ?? '/')));
-const dir = defineFunction(['string'], (path) => cleaned(path.slice(0, path.lastIndexOf('/') + 1)));
-const clean = defineFunction(['string'], cleaned);
+const dir = defineFunction(['string'], (path) => cleanPath(path.slice(0, path.lastIndexOf('/') + 1)));
+const clean = defineFunction(['string'], cleanPath);
 const ext = defineFunction(['string'], (path) => (path.lastIndexOf('.') > path.lastIndexOf('/') ? path.slice(path.lastIndexOf('.')) : ''));
 const isAbs = defineFunction(['string'], (path) => path.startsWith('/'));
 
@@ -29,7 +29,7 @@ export const pathFunctions: TemplateFunctions = {
 };
 
 /** Models path.Clean. */
-function cleaned(path: string): string {
+export function cleanPath(path: string): string {
   const isRooted = path.startsWith('/');
   const names: string[] = [];
   for (const name of path.split('/')) {

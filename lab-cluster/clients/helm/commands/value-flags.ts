@@ -1,0 +1,38 @@
+// The flags that give values to a chart: `--values` and the five kinds of `--set`.
+import type { Task } from '../../../base/sim/sim.ts';
+import { stringOfBytes } from '../../go-template/strings.ts';
+import { fail } from '../../kubectl/cli/errors.ts';
+import { readBytes, readText } from '../../kubectl/cli/files.ts';
+import type { FlagValues } from '../../kubectl/cli/flags.ts';
+import type { HelmContext } from '../cli/context.ts';
+import type { HelmFlags } from '../cli/flags.ts';
+import { exists } from '../repository/local-charts.ts';
+import { readUserValues, type UserValues } from '../values/user-values.ts';
+import { ValuesError, type ValuesFile } from '../values/values-file.ts';
+
+export const valueFlags = {
+  set: { type: 'array', help: 'Values such as image.tag=1.27,replicaCount=2. They win over files.' },
+  'set-file': { type: 'array', help: 'Like --set, but each value is the name of a file whose content counts.' },
+  'set-json': { type: 'array', help: `Like --set, but each value is JSON: 'ports=[80,443]'. A whole JSON object also works.` },
+  'set-literal': { type: 'array', help: 'One value that is a text, in which commas and backslashes mean nothing.' },
+  'set-string': { type: 'array', help: 'Like --set, but numbers, true, false and null stay texts.' },
+  values: { type: 'strings', short: 'f', help: 'A YAML file with values, or - for standard input. Of several files, the last one wins.' },
+} as const satisfies HelmFlags;
+
+export function* valuesOfFlags(ctx: HelmContext, flags: FlagValues<typeof valueFlags>): Task<UserValues> {
+  const files: ValuesFile[] = [];
+  for (const name of flags.values) {
+    if (/^(?:https?|oci):\/\//.test(name))
+      fail(`cannot fetch ${name}: kubelab has no connection to the internet. Download the file in your browser.`);
+    files.push({ name, path: ctx.absolute(name), text: name === '-' ? yield* ctx.kube.readInput() : readText(ctx.process, name) });
+  }
+  const input = flags['set-file'].some((text) => /=-(?:,|$)/.test(text)) ? yield* ctx.kube.readInput() : undefined;
+  const readFile = (name: string): string | undefined =>
+    name === '-' ? input : exists(ctx, name) ? stringOfBytes(readBytes(ctx.process, name)) : undefined;
+  try {
+    return readUserValues({ files, flags, readFile });
+  } catch (error) {
+    if (error instanceof ValuesError) fail(error.message);
+    throw error;
+  }
+}

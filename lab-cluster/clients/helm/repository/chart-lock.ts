@@ -1,0 +1,55 @@
+// Reads and writes Chart.lock, which names the exact version of each dependency. Its digest is Helm's, so the real helm accepts it.
+import { jsonText } from '../../../api/shared/go/go-values.ts';
+import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { hexOf } from '../../../base/text/byte-text.ts';
+import { sha256 } from '../../../base/text/digest.ts';
+import { fail } from '../../kubectl/cli/errors.ts';
+import { type Chart, type Dependency, fileOf } from '../chart/chart.ts';
+import { decodeStruct } from '../chart/decode-struct.ts';
+import { METADATA } from '../chart/metadata.ts';
+import { timeAt } from '../functions/time/functions.ts';
+import { formatTime } from '../functions/time/layout.ts';
+import { RFC_3339_NANO } from '../functions/time/time-object.ts';
+
+export interface ChartLock {
+  readonly digest: string;
+  readonly dependencies: readonly Dependency[];
+}
+
+export function lockNameOf({ metadata }: Chart): string {
+  return metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
+}
+
+export function readLock(chart: Chart): ChartLock | undefined {
+  const file = fileOf(chart, lockNameOf(chart));
+  if (file === undefined) return undefined;
+  const read = decodeStruct(file.text, { type: 'v2.Lock', fields: { digest: 'string', dependencies: METADATA.fields.dependencies } });
+  if (!read.ok) return fail(`cannot load ${file.name}: ${read.problem}`);
+  const { digest = '', dependencies = [] } = read.value as { digest?: string; dependencies?: readonly (Partial<Dependency> | null)[] };
+  return {
+    digest,
+    dependencies: dependencies.map((each) => ({
+      name: each?.name ?? '',
+      version: each?.version ?? '',
+      repository: each?.repository ?? '',
+    })),
+  };
+}
+
+/** The fields of each dependency must be in the order of Helm's type. */
+export function lockOf(wanted: readonly Dependency[], locked: readonly Dependency[]): ChartLock {
+  const one = (dependency: Dependency): string =>
+    `{${Object.entries(dependency)
+      .map(([key, value]) => `"${key}":${jsonText(value, 0)}`)
+      .join()}}`;
+  const json = `[${[wanted, locked].map((list) => `[${list.map(one).join()}]`).join()}]`;
+  return { digest: `sha256:${hexOf(sha256(json))}`, dependencies: locked };
+}
+
+export function lockText(lock: ChartLock, dateMs: number): string {
+  return yamlText({ ...lock, generated: timestampOf(dateMs) });
+}
+
+export function timestampOf(dateMs: number): string {
+  return formatTime(timeAt(dateMs), RFC_3339_NANO);
+}
