@@ -50,6 +50,15 @@ export function* discover(ctx: Context): Task<readonly ApiResource[]> {
 }
 
 export function* discoverAgain(ctx: Context): Task<readonly ApiResource[]> {
+  const resources = yield* servedResources(ctx);
+  cache.set(ctx, resources);
+  if (resources.every(({ group }) => isBuiltInGroup(group) || group === 'metrics.k8s.io')) cache.set(ctx.link, resources);
+  else cache.delete(ctx.link);
+  return resources;
+}
+
+/** Uses no cache. */
+export function* servedResources(ctx: Pick<Context, 'request'>): Task<readonly ApiResource[]> {
   const resources: ApiResource[] = [];
   for (const path of ['/api', '/apis']) {
     const { items } = yield* ctx.request<DiscoveredGroups>({ method: 'GET', path, headers: { accept: AGGREGATED } });
@@ -59,9 +68,6 @@ export function* discoverAgain(ctx: Context): Task<readonly ApiResource[]> {
         if (freshness !== 'Stale') resources.push(...rows.map((row) => resourceOf(metadata.name ?? '', version, row)));
       }
   }
-  cache.set(ctx, resources);
-  if (resources.every(({ group }) => isBuiltInGroup(group) || group === 'metrics.k8s.io')) cache.set(ctx.link, resources);
-  else cache.delete(ctx.link);
   return resources;
 }
 

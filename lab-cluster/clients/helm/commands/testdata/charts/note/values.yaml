@@ -1,0 +1,3 @@
+word: first
+count: 1
+objects: []
