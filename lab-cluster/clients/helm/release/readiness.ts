@@ -25,7 +25,7 @@ export function readinessOf(live: KubeObject | undefined, goal: WaitGoal, dateMs
   if (type === 'batch/Job' && goal !== 'ready') return endOfJob(object) ?? inProgress('Job in progress');
   if (goal === 'hook') return type === '/Pod' ? endOfPod(object) : CURRENT;
   if (object.has('metadata.deletionTimestamp')) return { status: 'Terminating', message: 'Resource scheduled for deletion' };
-  const [generation, observed] = [count(object, 'metadata.generation'), count(object, 'status.observedGeneration')];
+  const [generation, observed] = [object.number('metadata.generation'), object.number('status.observedGeneration')];
   if (object.has('metadata.generation') && object.has('status.observedGeneration') && generation !== observed)
     return inProgress(`${live.kind} generation is ${generation}, but latest observed generation is ${observed}`);
   const [reconciling, stalled] = [condition(object, 'Reconciling', 'True'), condition(object, 'Stalled', 'True')];
@@ -49,35 +49,31 @@ const RULES = new Map<string, (object: Fields, dateMs: number) => Readiness | un
   ['apiextensions.k8s.io/CustomResourceDefinition', definition],
 ]);
 
-function count(object: Fields, path: string): number {
-  return Number(object.text(path)) || 0;
-}
-
 function condition(object: Fields, type: string, status: string): Fields | undefined {
   return object.list('status.conditions').find((one) => one.text('type') === type && one.text('status') === status);
 }
 
 /** `Ready: 1/3`, unless the field of the status has reached the number. */
 function below(object: Fields, label: string, field: string, wanted: number): Readiness | undefined {
-  const present = count(object, `status.${field}`);
+  const present = object.number(`status.${field}`);
   return present < wanted ? inProgress(`${label}: ${present}/${wanted}`) : undefined;
 }
 
 function surplus(object: Fields): Readiness | undefined {
-  const more = count(object, 'status.replicas') - count(object, 'spec.replicas');
+  const more = object.number('status.replicas') - object.number('spec.replicas');
   return more > 0 ? inProgress(`Pending termination: ${more}`) : undefined;
 }
 
 function deployment(object: Fields): Readiness | undefined {
   if (condition(object, 'Progressing', 'False')?.text('reason') === 'ProgressDeadlineExceeded') return failed('Progress deadline exceeded');
-  const wanted = count(object, 'spec.replicas');
-  const hasNoDeadline = count(object, 'spec.progressDeadlineSeconds') === 2 ** 31 - 1;
+  const wanted = object.number('spec.replicas');
+  const hasNoDeadline = object.number('spec.progressDeadlineSeconds') === 2 ** 31 - 1;
   const isRolledOut = hasNoDeadline || condition(object, 'Progressing', 'True')?.text('reason') === 'NewReplicaSetAvailable';
   return (
     below(object, 'Replicas', 'replicas', wanted) ??
     below(object, 'Updated', 'updatedReplicas', wanted) ??
     surplus(object) ??
-    below(object, 'Available', 'availableReplicas', count(object, 'status.updatedReplicas')) ??
+    below(object, 'Available', 'availableReplicas', object.number('status.updatedReplicas')) ??
     below(object, 'Ready', 'readyReplicas', wanted) ??
     (isRolledOut ? undefined : inProgress('ReplicaSet not Available')) ??
     (condition(object, 'Available', 'True') ? undefined : inProgress('Deployment not Available'))
@@ -86,17 +82,17 @@ function deployment(object: Fields): Readiness | undefined {
 
 function statefulSet(object: Fields): Readiness | undefined {
   if (object.text('spec.updateStrategy.type') === 'OnDelete') return undefined;
-  const wanted = count(object, 'spec.replicas');
+  const wanted = object.number('spec.replicas');
   const missing = below(object, 'Replicas', 'replicas', wanted) ?? below(object, 'Ready', 'readyReplicas', wanted) ?? surplus(object);
   const partition = 'spec.updateStrategy.rollingUpdate.partition';
-  if (missing !== undefined || object.has(partition)) return missing ?? below(object, 'updated', 'updatedReplicas', wanted - count(object, partition));
+  if (missing !== undefined || object.has(partition)) return missing ?? below(object, 'updated', 'updatedReplicas', wanted - object.number(partition));
   const isUpdated = object.text('status.currentRevision') === object.text('status.updateRevision');
   return below(object, 'current', 'currentReplicas', wanted) ?? (isUpdated ? undefined : inProgress('Waiting for updated revision to match current'));
 }
 
 function daemonSet(object: Fields): Readiness | undefined {
   if (!object.has('status.observedGeneration')) return inProgress('DaemonSet status.observedGeneration not found');
-  const wanted = count(object, 'status.desiredNumberScheduled');
+  const wanted = object.number('status.desiredNumberScheduled');
   return (
     below(object, 'Current', 'currentNumberScheduled', wanted) ??
     below(object, 'Updated', 'updatedNumberScheduled', wanted) ??
@@ -107,7 +103,7 @@ function daemonSet(object: Fields): Readiness | undefined {
 
 function replicaSet(object: Fields): Readiness | undefined {
   if (condition(object, 'ReplicaFailure', 'True')) return inProgress('Replica Failure condition. Check Replicaset status');
-  const wanted = count(object, 'spec.replicas');
+  const wanted = object.number('spec.replicas');
   return (
     below(object, 'Labelled', 'fullyLabeledReplicas', wanted) ??
     below(object, 'Available', 'availableReplicas', wanted) ??
@@ -142,8 +138,8 @@ function definition(object: Fields): Readiness | undefined {
 
 function endOfJob(job: Fields): Readiness | undefined {
   if (condition(job, 'Complete', 'True')) return CURRENT;
-  const completions = count(job, job.has('spec.completions') ? 'spec.completions' : 'spec.parallelism');
-  return condition(job, 'Failed', 'True') && failed(`Job Failed. failed: ${count(job, 'status.failed')}/${completions}`);
+  const completions = job.number(job.has('spec.completions') ? 'spec.completions' : 'spec.parallelism');
+  return condition(job, 'Failed', 'True') && failed(`Job Failed. failed: ${job.number('status.failed')}/${completions}`);
 }
 
 function endOfPod(object: Fields): Readiness {

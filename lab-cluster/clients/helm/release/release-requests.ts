@@ -31,7 +31,7 @@ export interface ReleaseResult {
   readonly lines: readonly string[];
   /** One for each object that helm wrote, deleted or was refused, also for hooks. */
   readonly outcomes: readonly Outcome[];
-  /** 0 if helm failed before it had a release. */
+  /** 0 after a failure, and after an uninstallation. */
   readonly revision: number;
   readonly notes: string;
   readonly manifest: string;

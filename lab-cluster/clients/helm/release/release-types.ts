@@ -103,3 +103,4 @@ export interface ActionOptions {
 }
 
 export const DEFAULT_TIMEOUT_MS = 300_000;
+export const DEFAULT_MAX_HISTORY = 10;
