@@ -12,6 +12,15 @@ import type { ClusterLink } from '../../kubectl/cluster-link.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
 import type { GlobalFlags } from './flags.ts';
 
+/** helm leaves the warnings of the API server to the log of client-go. */
+class KubeContext extends Context {
+  override warn(text: string): Task<void> {
+    const [, month, day, time] = /-(..)-(..)T(.*)Z/.exec(new Date(this.dateMs).toISOString()) ?? [];
+    const pid = String(this.process.pid).padStart(7);
+    return this.complain(`I${month}${day} ${time}000 ${pid} warnings.go:107] ${JSON.stringify(`Warning: ${text}`)}\n`);
+  }
+}
+
 export class HelmContext {
   readonly process: Process;
   readonly globals: GlobalFlags;
@@ -35,7 +44,7 @@ export class HelmContext {
       'tls-server-name': globals['kube-tls-server-name'] || this.variable('HELM_KUBETLS_SERVER_NAME'),
       token: globals['kube-token'] || this.variable('HELM_KUBETOKEN'),
     };
-    this.kube = new Context(process, link, connection, 'helm');
+    this.kube = new KubeContext(process, link, connection, 'helm');
     const read = <T>(path: string, convert: (bytes: Bytes) => T): T | undefined => {
       const content = process.files.readFile(toBytes(path));
       return content.ok ? convert(content.value) : undefined;

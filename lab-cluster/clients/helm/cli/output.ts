@@ -23,7 +23,13 @@ export function formatted(format: string, data: unknown, table: () => string): s
 /** Pads each cell to the width of its column, and separates the cells by tabs. Longer cells are cut. Models gosuri/uitable. */
 export function tableText(rows: readonly (readonly string[])[], maxWidth = Infinity): string {
   const widths: number[] = [];
-  for (const row of rows) for (const [at, cell] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, cell.length));
+  const cells = rows.map((row) => row.map((cell) => cell.split('\n')));
+  const widthOf = (lines: readonly string[]): number => lines.reduce((most, { length }) => Math.max(most, length), 0);
+  for (const row of cells) for (const [at, lines] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, widthOf(lines)));
   const fitted = (cell: string, width: number): string => (cell.length > width ? `${cell.slice(0, width - 3)}...` : cell.padEnd(width));
-  return `${rows.map((row) => row.map((cell, at) => fitted(cell, widths[at] ?? 0)).join('\t')).join('\n')}\n`;
+  const linesOf = (row: readonly (readonly string[])[]): readonly string[] =>
+    Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
+      row.map((lines, at) => fitted(lines[line] ?? '', widths[at] ?? 0)).join('\t'),
+    );
+  return `${cells.flatMap(linesOf).join('\n')}\n`;
 }

@@ -8,6 +8,7 @@ import { parseFlags } from '../../kubectl/cli/flags.ts';
 import type { ClusterLink } from '../../kubectl/cluster-link.ts';
 import { helmCommands } from '../commands/registry.ts';
 import { allFlags, checkArgumentCount, findHelmCommand, type HelmCommand } from './command.ts';
+import { complete } from './completion.ts';
 import { HelmContext } from './context.ts';
 import { checkFlags, globalFlags, type GlobalFlags } from './flags.ts';
 import { helmHelp } from './help.ts';
@@ -25,6 +26,7 @@ export function* runHelm(process: Process, link: ClusterLink): Task<number> {
 }
 
 function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[]): Task<number> {
+  if (words[0] === '__complete') return yield* complete(process, link, root, words.slice(1));
   const found = findHelmCommand(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words);
   const { command } = found;
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];

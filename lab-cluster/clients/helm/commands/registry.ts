@@ -10,6 +10,15 @@ import { search } from './charts/search.ts';
 import { show } from './charts/show.ts';
 import { version } from './charts/version.ts';
 import { lint } from './lint/lint.ts';
+import { get } from './releases/get.ts';
+import { install } from './releases/install.ts';
+import { history, list } from './releases/list.ts';
+import { rollback } from './releases/rollback.ts';
+import { test } from './releases/run-tests.ts';
+import { status } from './releases/status.ts';
+import { template } from './releases/template.ts';
+import { uninstall } from './releases/uninstall.ts';
+import { upgrade } from './releases/upgrade.ts';
 
 export const helmCommands: readonly HelmCommand[] = [
   // Commands that need no cluster.
@@ -24,4 +33,14 @@ export const helmCommands: readonly HelmCommand[] = [
   show,
   version,
   // Commands for releases.
+  get,
+  history,
+  install,
+  list,
+  rollback,
+  status,
+  template,
+  test,
+  uninstall,
+  upgrade,
 ];

@@ -14,7 +14,7 @@ import { releaseText } from './release-text.ts';
 import { DEFAULT_MAX_HISTORY, DEFAULT_TIMEOUT_MS, type Release } from './release-types.ts';
 import type { ChartInput } from './render-release.ts';
 import { writeOptionsOf } from './rollback.ts';
-import { historyOf, newestOf, releasesIn, secretsPath } from './storage.ts';
+import { isInstalled, newestOf, releasesIn, secretsPath } from './storage.ts';
 import { uninstall } from './uninstall.ts';
 import { planUpgrade, upgrade, type UpgradeOptions } from './upgrade.ts';
 import { outcomeOf, updateObjects } from './write-objects.ts';
@@ -79,16 +79,12 @@ export function listReleases(read: (request: ApiRequest) => ApiResponse): readon
   });
 }
 
-function* isInstalled(client: ReleaseClient, name: string): Task<boolean> {
-  return ((yield* historyOf(client, name)).at(-1)?.info.status ?? 'uninstalled') !== 'uninstalled';
-}
-
 function inputOf(api: ReleaseApi, files: SourceFiles, { chart, valueFiles, set = [] }: ChartRequest): ChartInput {
   const loaded = loadChart(files, chart);
   if (!loaded.ok) return fail(loaded.failure.message);
   const texts = valueFiles.map((path) => ({ path, text: files.text(path) ?? fail(`open ${path}: no such file or directory`) }));
   try {
-    return { chart: loaded.chart, values: readUserValues({ files: texts, flags: { set } }), random: createRng(Math.floor(api.dateMs()) % 2 ** 31) };
+    return { chart: loaded.chart, values: readUserValues({ files: texts, flags: { set } }), random: createRng(Math.floor(api.dateMs()) % 2 ** 31, 'helm') };
   } catch (error) {
     if (error instanceof ValuesError) fail(error.message);
     throw error;
@@ -108,7 +104,10 @@ async function perform(api: ReleaseApi, { namespace }: ReleaseName, action: Acti
         return response;
       },
       dateMs: () => api.dateMs(),
-      awaitChange: (_address, _seen, limitMs) => awaited(api.pause(Math.min(limitMs, POLL_MS))),
+      *awaitChange() {
+        yield* awaited(api.pause(POLL_MS));
+        return POLL_MS;
+      },
       *log(line) {
         print(line);
       },

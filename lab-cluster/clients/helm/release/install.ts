@@ -95,7 +95,7 @@ interface ObjectsToInstall {
   readonly existing: readonly ReleaseObject[];
 }
 
-export function* objectsToInstall(client: ReleaseClient, release: Release, options: ChartActionOptions): Task<ObjectsToInstall> {
+export function* objectsToInstall(client: ReleaseClient, release: Pick<Release, 'name' | 'namespace' | 'manifest'>, options: ChartActionOptions): Task<ObjectsToInstall> {
   const built = yield* prefixed('unable to build kubernetes objects from release manifest', buildObjects(client, release.manifest, options));
   const objects = built.map((object) => withOwner(object, release));
   return { objects, existing: yield* prefixed('unable to continue with install', adoptable(client, objects, release, options)) };

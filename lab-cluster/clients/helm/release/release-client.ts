@@ -22,8 +22,8 @@ export interface ClusterAccess {
   /** Fails only if no response arrives. */
   send(request: ApiRequest): Task<ApiResponse>;
   dateMs(): number;
-  /** Returns when the object may differ from `seen`, at the latest after `limitMs`. Fails if the user interrupts helm. */
-  awaitChange(address: ObjectAddress, seen: KubeObject | undefined, limitMs: number): Task<void>;
+  /** Waits until the object may differ from `seen`, for about `limitMs` at most. Returns how long. Fails if the user interrupts helm. */
+  awaitChange(address: ObjectAddress, seen: KubeObject | undefined, limitMs: number): Task<number>;
   /** Prints a line to standard error. */
   log(line: string): Task<void>;
 }

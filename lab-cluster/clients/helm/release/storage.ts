@@ -47,6 +47,11 @@ export function* historyOf(client: ReleaseClient, name: string): Task<readonly R
   return releasesIn(yield* prefixed('query: failed to query with labels', request));
 }
 
+/** False for a release that has only a history. */
+export function* isInstalled(client: ReleaseClient, name: string): Task<boolean> {
+  return ((yield* historyOf(client, name)).at(-1)?.info.status ?? 'uninstalled') !== 'uninstalled';
+}
+
 /** Revision 0 is the newest. */
 export function* readRelease(client: ReleaseClient, name: string, revision = 0): Task<Release> {
   if (nameProblem(name) !== undefined) fail(`releaseContent: Release name is invalid: ${name}`);

@@ -20,7 +20,8 @@ export function* waitIfAsked(client: ReleaseClient, objects: readonly ReleaseObj
 /** Ends when each object has reached the goal or failed, or at the timeout. Fails unless all have reached the goal. */
 export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[], goal: WaitGoal | 'gone', timeoutMs: number): Task<void> {
   const { access } = client;
-  const endMs = access.dateMs() + (timeoutMs || FALLBACK_TIMEOUT_MS);
+  // The date does not count, because it stands still in an idle cluster at full speed.
+  let leftMs = timeoutMs || FALLBACK_TIMEOUT_MS;
   const wanted = goal === 'gone' ? 'NotFound' : 'Current';
   const isOpen = ({ status }: Readiness): boolean => status !== wanted && (status !== 'Failed' || goal === 'gone');
   function* look(object: ReleaseObject): Task<Readiness & { readonly object: ReleaseObject; readonly live: KubeObject | undefined }> {
@@ -33,7 +34,7 @@ export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[
     const states = [];
     for (const object of watched) states.push(yield* look(object));
     const open = states.filter(isOpen);
-    if (open.length === 0 || access.dateMs() >= endMs) {
+    if (open.length === 0 || leftMs <= 0) {
       const problems = states.filter(({ status }) => status !== wanted).map(({ object: { resource, namespace = '', name }, status, message }) => {
         return `resource ${resource.kind}/${namespace}/${name} ${goal === 'gone' ? 'still exists' : 'not ready'}. status: ${status}, message: ${message}`;
       });
@@ -42,7 +43,7 @@ export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[
     }
     let [state] = open;
     // The others are looked at again when this one is decided.
-    for (; state !== undefined && isOpen(state) && access.dateMs() < endMs; state = yield* look(state.object))
-      yield* access.awaitChange(state.object, state.live, Math.min(Math.ceil(endMs - access.dateMs()), SCHEDULING_MS));
+    for (; state !== undefined && isOpen(state) && leftMs > 0; state = yield* look(state.object))
+      leftMs -= yield* access.awaitChange(state.object, state.live, Math.min(Math.ceil(leftMs), SCHEDULING_MS));
   }
 }

@@ -34,12 +34,14 @@ export function clientOf(ctx: HelmContext, cancelled?: string): ReleaseClient {
     dateMs: () => ctx.dateMs,
     log: (line) => ctx.complain(`${line}\n`),
     *awaitChange(address, seen, limitMs) {
+      const { clock } = ctx.process.system;
+      const startUs = clock.nowUs;
       changed = new Promised();
       if (!isInterrupted) yield* watchUntil(ctx, changed, address, seen, limitMs);
-      if (!isInterrupted) return;
+      if (!isInterrupted) return (clock.nowUs - startUs) / 1000;
       isInterrupted = false;
       yield* ctx.print(`Release ${cancelled} has been cancelled.\n`);
-      fail('context canceled');
+      return fail('context canceled');
     },
   };
   return new ReleaseClient(access, namespaceOf(ctx));

@@ -1,0 +1,63 @@
+// The methods with which the editor installs, compares, lists and uninstalls the releases of charts. Each write is an input of its own.
+import { loadHelm } from '../../clients/helm/load-helm.ts';
+import type { ReleaseApi } from '../../clients/helm/release/release-requests.ts';
+import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
+import type { Lab } from '../lab.ts';
+import { api } from './api.ts';
+import { check, flag, isMap, isText, isTexts, optional, text } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+/** How often a wait looks at the clock of the cluster, in real time. */
+const CHECK_MS = 20;
+
+const textList = check<readonly string[]>('a list of texts', isTexts);
+const fileContents = check<Readonly<Record<string, string | Uint8Array>>>(
+  'texts or bytes by path',
+  (value) => isMap(value) && Object.values(value).every((content) => isText(content) || content instanceof Uint8Array),
+);
+
+export const installRelease = defineMethod({
+  name: 'installRelease',
+  params: { name: text, namespace: text, chart: text, valueFiles: textList, set: optional(textList), files: fileContents, dryRun: optional(flag) },
+  run: (lab, { files, dryRun, ...request }) => loadHelm()[dryRun ? 'diffRelease' : 'installOrUpgrade'](apiOf(lab), filesInMemory(files), request),
+});
+
+export const uninstallRelease = defineMethod({
+  name: 'uninstallRelease',
+  params: { name: text, namespace: text },
+  run: (lab, request) => loadHelm().uninstallRelease(apiOf(lab), request),
+});
+
+export const releases = defineMethod({
+  name: 'releases',
+  params: {},
+  run({ cluster }) {
+    const { body } = cluster.read({ method: 'GET', path: '/api/v1/secrets', query: { labelSelector: 'owner=helm' } });
+    // A cluster without releases does not load helm.
+    return isMap(body) && Array.isArray(body['items']) && body['items'].length > 0 ? loadHelm().listReleases(body) : [];
+  },
+});
+
+function apiOf(lab: Lab): ReleaseApi {
+  const { cluster } = lab;
+  const checkCluster = (): void => {
+    if (lab.cluster !== cluster) throw new Error('the cluster was rewound or replaced before helm had finished');
+  };
+  return {
+    dateMs: () => cluster.dateMs,
+    async request(request) {
+      checkCluster();
+      return api.run(lab, request);
+    },
+    async pause(ms) {
+      const endUs = cluster.nowUs + ms * 1000;
+      for (let realMs = 0; cluster.nowUs < endUs; realMs += CHECK_MS) {
+        // At full speed, the clock of an idle cluster stands still.
+        if (realMs >= ms && lab.pace.speed === 'max' && !lab.pace.paused) return;
+        await new Promise<void>((resolve) => lab.platform.after(CHECK_MS, resolve));
+        checkCluster();
+        lab.pace.catchUp();
+      }
+    },
+  };
+}
