@@ -13,9 +13,9 @@ export interface SentFile extends FileMark {
 /** This many times the limit of steps is searched for the most telling writes. */
 const SEARCH_FACTOR = 20;
 
-/** For example "apply shop.yaml". */
+/** For example "apply shop.yaml". helm names its command in the place of a file. */
 export function fileTitle({ verb }: SpanRow, { name }: FileMark): string {
-  return `${verb} ${name}`;
+  return /^helm [a-z]+ \S+$/.test(name) ? name : `${verb} ${name}`;
 }
 
 /**

@@ -56,6 +56,7 @@ import { packet } from './packet.ts';
 import { pause } from './pause.ts';
 import { picture } from './picture.ts';
 import { reachServices } from './reach-services.ts';
+import { installRelease, releases, uninstallRelease } from './releases.ts';
 import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
 import { restart } from './restart.ts';
@@ -101,6 +102,9 @@ export const methods = [
   api,
   watch,
   unwatch,
+  installRelease,
+  uninstallRelease,
+  releases,
   openSession,
   openLog,
   sendToSession,

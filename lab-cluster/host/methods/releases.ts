@@ -18,8 +18,17 @@ const fileContents = check<Readonly<Record<string, string | Uint8Array>>>(
 
 export const installRelease = defineMethod({
   name: 'installRelease',
-  params: { name: text, namespace: text, chart: text, valueFiles: textList, set: optional(textList), files: fileContents, dryRun: optional(flag) },
-  run: (lab, { files, dryRun, ...request }) => loadHelm()[dryRun ? 'diffRelease' : 'installOrUpgrade'](apiOf(lab), filesInMemory(files), request),
+  params: {
+    name: text,
+    namespace: text,
+    chart: text,
+    valueFiles: textList,
+    set: optional(textList),
+    files: fileContents,
+    dryRun: optional(flag),
+  },
+  run: (lab, { files, dryRun, ...request }) =>
+    loadHelm()[dryRun ? 'diffRelease' : 'installOrUpgrade'](apiOf(lab), filesInMemory(files), request),
 });
 
 export const uninstallRelease = defineMethod({

@@ -53,7 +53,8 @@ function* offersFor(process: Process, link: ClusterLink, root: HelmCommand, befo
     if (name === 'kube-context') return [...loadKubeconfig(process, globals.kubeconfig).contexts.keys()];
     return flagNamed(known, name)?.values ?? 'files';
   }
-  if (command.subcommands !== undefined) return args.length > 0 ? [] : command.subcommands.map(({ name, summary }) => `${name}\t${summary}`);
+  if (command.subcommands !== undefined)
+    return args.length > 0 ? [] : command.subcommands.map(({ name, summary }) => `${name}\t${summary}`);
   const wanted = args.length >= (command.argumentCount?.[1] ?? Infinity) ? 'nothing' : (command.completes?.[args.length] ?? 'files');
   if (wanted !== 'releases') return wanted === 'files' ? wanted : [];
   const secrets = yield* listed(kube, `/api/v1/namespaces/${kube.namespace}/secrets`, { labelSelector: 'owner=helm' });

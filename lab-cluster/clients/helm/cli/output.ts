@@ -25,7 +25,8 @@ export function tableText(rows: readonly (readonly string[])[], maxWidth = Infin
   const widths: number[] = [];
   const cells = rows.map((row) => row.map((cell) => cell.split('\n')));
   const widthOf = (lines: readonly string[]): number => lines.reduce((most, { length }) => Math.max(most, length), 0);
-  for (const row of cells) for (const [at, lines] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, widthOf(lines)));
+  for (const row of cells)
+    for (const [at, lines] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, widthOf(lines)));
   const fitted = (cell: string, width: number): string => (cell.length > width ? `${cell.slice(0, width - 3)}...` : cell.padEnd(width));
   const linesOf = (row: readonly (readonly string[])[]): readonly string[] =>
     Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>

@@ -11,7 +11,9 @@ export function handedOverFields(live: KubeObject, manager: string): readonly ob
   const kept = own.find((entry) => entry['operation'] === 'Apply') ?? own[0];
   const sameVersion = own.filter((entry) => entry['apiVersion'] === kept?.['apiVersion']);
   const fieldsV1 = sameVersion.reduce<unknown>((all, entry) => union(all, entry['fieldsV1']), {});
-  const value = entries.flatMap((entry) => (entry === kept ? [{ ...entry, operation: 'Apply', fieldsV1 }] : own.includes(entry) ? [] : [entry]));
+  const value = entries.flatMap((entry) =>
+    entry === kept ? [{ ...entry, operation: 'Apply', fieldsV1 }] : own.includes(entry) ? [] : [entry],
+  );
   return [
     { op: 'replace', path: '/metadata/managedFields', value },
     { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },

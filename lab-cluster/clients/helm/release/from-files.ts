@@ -1,5 +1,4 @@
 // Installs, compares and uninstalls releases for the editor and `kubelab run`, which have promises and no process.
-import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { createRng } from '../../../base/sim/rng.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { caught, fail } from '../../kubectl/cli/errors.ts';
@@ -14,14 +13,20 @@ import { releaseText } from './release-text.ts';
 import { DEFAULT_MAX_HISTORY, DEFAULT_TIMEOUT_MS, type Release } from './release-types.ts';
 import type { ChartInput } from './render-release.ts';
 import { writeOptionsOf } from './rollback.ts';
-import { isInstalled, newestOf, releasesIn, secretsPath } from './storage.ts';
+import { isInstalled, newestOf, releasesIn } from './storage.ts';
 import { uninstall } from './uninstall.ts';
 import { planUpgrade, upgrade, type UpgradeOptions } from './upgrade.ts';
 import { outcomeOf, updateObjects } from './write-objects.ts';
 
 const POLL_MS = 100;
 
-const options: InstallOptions & UpgradeOptions = { dryRun: 'none', hasHooks: true, waits: false, timeoutMs: DEFAULT_TIMEOUT_MS, oldValues: 'reset' };
+const options: InstallOptions & UpgradeOptions = {
+  dryRun: 'none',
+  hasHooks: true,
+  waits: false,
+  timeoutMs: DEFAULT_TIMEOUT_MS,
+  oldValues: 'reset',
+};
 
 /** `helm upgrade --install --reset-values --create-namespace`. */
 export function installOrUpgrade(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
@@ -71,11 +76,19 @@ export function uninstallRelease(api: ReleaseApi, request: ReleaseName): Promise
   });
 }
 
-/** The releases of all namespaces. */
-export function listReleases(read: (request: ApiRequest) => ApiResponse): readonly ReleaseSummary[] {
-  const { body } = read({ method: 'GET', path: secretsPath(undefined), query: { labelSelector: 'owner=helm' } });
-  return newestOf(releasesIn(body ?? {})).map(({ name, namespace, version: revision, info, chart: { metadata }, config, manifest = '' }) => {
-    return { name, namespace, revision, status: info.status, chart: metadata.name, version: metadata.version, values: config ?? {}, manifest };
+/** `secrets` is a list of the API server. */
+export function listReleases(secrets: unknown): readonly ReleaseSummary[] {
+  return newestOf(releasesIn(secrets)).map(({ name, namespace, version: revision, info, chart: { metadata }, config, manifest = '' }) => {
+    return {
+      name,
+      namespace,
+      revision,
+      status: info.status,
+      chart: metadata.name,
+      version: metadata.version,
+      values: config ?? {},
+      manifest,
+    };
   });
 }
 
@@ -84,7 +97,11 @@ function inputOf(api: ReleaseApi, files: SourceFiles, { chart, valueFiles, set =
   if (!loaded.ok) return fail(loaded.failure.message);
   const texts = valueFiles.map((path) => ({ path, text: files.text(path) ?? fail(`open ${path}: no such file or directory`) }));
   try {
-    return { chart: loaded.chart, values: readUserValues({ files: texts, flags: { set } }), random: createRng(Math.floor(api.dateMs()) % 2 ** 31, 'helm') };
+    return {
+      chart: loaded.chart,
+      values: readUserValues({ files: texts, flags: { set } }),
+      random: createRng(Math.floor(api.dateMs()) % 2 ** 31, 'helm'),
+    };
   } catch (error) {
     if (error instanceof ValuesError) fail(error.message);
     throw error;

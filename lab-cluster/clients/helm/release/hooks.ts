@@ -33,7 +33,13 @@ export function hooksOf({ hooks = [] }: Release, event: string): readonly Hook[]
 }
 
 /** Stops at the first hook that fails. */
-export function* startHooks(client: ReleaseClient, release: Release, hooks: readonly Hook[], event: string, timeoutMs: number): Task<HookResult> {
+export function* startHooks(
+  client: ReleaseClient,
+  release: Release,
+  hooks: readonly Hook[],
+  event: string,
+  timeoutMs: number,
+): Task<HookResult> {
   const ended: Hook[] = [];
   function* cleanUp(): Task<void> {
     for (const hook of ended.toReversed()) {
@@ -45,7 +51,10 @@ export function* startHooks(client: ReleaseClient, release: Release, hooks: read
   function* run(hook: Hook): Task<void> {
     if (!hook.delete_policies?.length) hook.delete_policies = ['before-hook-creation'];
     yield* deleteByPolicy(client, hook, 'before-hook-creation', timeoutMs);
-    const objects = yield* prefixed(`unable to build kubernetes object for ${event} hook ${hook.path}`, buildObjects(client, hook.manifest));
+    const objects = yield* prefixed(
+      `unable to build kubernetes object for ${event} hook ${hook.path}`,
+      buildObjects(client, hook.manifest),
+    );
     const started_at = client.now;
     hook.last_run = { started_at, phase: 'Running' };
     yield* recordRelease(client, release);

@@ -9,7 +9,16 @@ import { adoptable, buildObjects, liveObject, type ReleaseObject, withOwner } fr
 import { prefixed, problemOf, type ReleaseClient } from './release-client.ts';
 import { SYSTEM_LABELS } from './release-secret.ts';
 import type { ActionOptions, Release } from './release-types.ts';
-import { capabilitiesOf, type ChartInput, checkRendering, connect, contentOf, notesOf, renderAlone, renderWithCluster } from './render-release.ts';
+import {
+  capabilitiesOf,
+  type ChartInput,
+  checkRendering,
+  connect,
+  contentOf,
+  notesOf,
+  renderAlone,
+  renderWithCluster,
+} from './render-release.ts';
 import { markFailed } from './rollback.ts';
 import { createRelease, historyOf, nameProblem, recordRelease } from './storage.ts';
 import { uninstall } from './uninstall.ts';
@@ -43,7 +52,8 @@ export function* install(client: ReleaseClient, name: string, input: ChartInput,
   yield* checkName(client, name, isFree ? undefined : 'cannot reuse a name that is still in use');
   const facts = { name, namespace };
   const writing: WriteOptions = { isServerSide: options.serverSide !== 'false', forcesConflicts: options.forcesConflicts };
-  if (dryRun !== 'client' && !options.skipsCrds && hasCrds(input.chart)) yield* installCrds(client, input, facts, dryRun === 'none' ? writing : undefined);
+  if (dryRun !== 'client' && !options.skipsCrds && hasCrds(input.chart))
+    yield* installCrds(client, input, facts, dryRun === 'none' ? writing : undefined);
   const rendering = dryRun === 'client' ? renderAlone(client, input, { release: facts }) : yield* renderWithCluster(client, input, facts);
   yield* checkRendering(client, rendering);
   checkLabels(options.labels);
@@ -95,8 +105,15 @@ interface ObjectsToInstall {
   readonly existing: readonly ReleaseObject[];
 }
 
-export function* objectsToInstall(client: ReleaseClient, release: Pick<Release, 'name' | 'namespace' | 'manifest'>, options: ChartActionOptions): Task<ObjectsToInstall> {
-  const built = yield* prefixed('unable to build kubernetes objects from release manifest', buildObjects(client, release.manifest, options));
+export function* objectsToInstall(
+  client: ReleaseClient,
+  release: Pick<Release, 'name' | 'namespace' | 'manifest'>,
+  options: ChartActionOptions,
+): Task<ObjectsToInstall> {
+  const built = yield* prefixed(
+    'unable to build kubernetes objects from release manifest',
+    buildObjects(client, release.manifest, options),
+  );
   const objects = built.map((object) => withOwner(object, release));
   return { objects, existing: yield* prefixed('unable to continue with install', adoptable(client, objects, release, options)) };
 }
@@ -111,7 +128,7 @@ function* readableHistory(client: ReleaseClient, name: string): Task<readonly Re
   }
 }
 
-export function hasCrds({ files, dependencies }: Chart): boolean {
+function hasCrds({ files, dependencies }: Chart): boolean {
   return files.some(({ name }) => name.startsWith('crds/')) || dependencies.some(hasCrds);
 }
 
@@ -129,7 +146,8 @@ function* installCrds(client: ReleaseClient, input: ChartInput, release: Release
     yield* createMissing(client, objects, options);
     all.push(...objects);
   };
-  for (const file of crds) yield* prefixed(`failed to install CRD ${file.template.replace(/^.*\/(?=crds\/)/, '')}`, installFile(file, writing));
+  for (const file of crds)
+    yield* prefixed(`failed to install CRD ${file.template.replace(/^.*\/(?=crds\/)/, '')}`, installFile(file, writing));
   yield* waitFor(client, all, 'ready', CRD_TIMEOUT_MS);
   client.forgetResources();
 }
@@ -145,7 +163,12 @@ function namespaceManifest(name: string): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { name } } });
 }
 
-function* deploy(client: ReleaseClient, release: Release, { objects, existing }: ObjectsToInstall, options: InstallOptions & WriteOptions): Task<void> {
+function* deploy(
+  client: ReleaseClient,
+  release: Release,
+  { objects, existing }: ObjectsToInstall,
+  options: InstallOptions & WriteOptions,
+): Task<void> {
   yield* prefixed('failed pre-install', runHooks(client, release, 'pre-install', options));
   const adopting = { ...options, movesToServerSide: true, mergesCustomKinds: options.takesOwnership };
   if (existing.length === 0) yield* createObjects(client, objects, { isServerSide: options.isServerSide });

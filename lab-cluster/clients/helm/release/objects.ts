@@ -40,7 +40,8 @@ function buildObject(
   const unset = [...(apiVersion === '' ? ['apiVersion not set'] : []), ...(kind === '' ? ['kind not set'] : [])];
   if (validates && unset.length > 0)
     return `error validating "": error validating data: ${unset.length === 1 ? unset.join() : `[${unset.join(', ')}]`}`;
-  if (kind === '') return `unable to decode "": Object 'Kind' is missing in '${sortedJson({ ...object, data: undefined, stringData: undefined })}'`;
+  if (kind === '')
+    return `unable to decode "": Object 'Kind' is missing in '${sortedJson({ ...object, data: undefined, stringData: undefined })}'`;
   const { namespace: written, ...metadata } = isMap(object['metadata']) ? object['metadata'] : {};
   const wrong = metadataProblem({ ...metadata, namespace: written });
   if (wrong !== undefined) return `unable to decode "": json: cannot unmarshal ${wrong}`;
@@ -85,12 +86,17 @@ export function* liveObject(client: ReleaseClient, address: ObjectAddress): Task
 
 /** The object has the annotation that keeps it when the release drops it. */
 export function isKept(object: unknown): boolean {
-  return stringAt(valueAt(object, ['metadata', 'annotations']), 'helm.sh/resource-policy')?.trim().toLowerCase() === 'keep';
+  return (
+    stringAt(valueAt(object, ['metadata', 'annotations']), 'helm.sh/resource-policy')
+      ?.trim()
+      .toLowerCase() === 'keep'
+  );
 }
 
 export function withOwner(object: ReleaseObject, owner: Owner): ReleaseObject {
   const metadata = object.manifest['metadata'] as Readonly<Record<string, JsonMap | undefined>>;
-  const texts = (map: JsonMap | undefined): JsonMap => Object.fromEntries(Object.entries(map ?? {}).map(([key, text]) => [key, text ?? '']));
+  const texts = (map: JsonMap | undefined): JsonMap =>
+    Object.fromEntries(Object.entries(map ?? {}).map(([key, text]) => [key, text ?? '']));
   const labels = { ...texts(metadata['labels']), [MANAGED_BY]: 'Helm' };
   const annotations = { ...texts(metadata['annotations']), ...annotationsOf(owner) };
   return { ...object, manifest: { ...object.manifest, metadata: { ...metadata, labels, annotations } } };
@@ -124,7 +130,10 @@ function annotationsOf({ name, namespace }: Owner): Readonly<Record<string, stri
 function ownershipProblems({ metadata }: KubeObject, owner: Owner): readonly string[] {
   const check = (what: string, key: string, wanted: string, found: string | undefined): readonly string[] => {
     if (found === wanted) return [];
-    const rule = found === undefined ? `missing key "${key}": must be set to "${wanted}"` : `key "${key}" must equal "${wanted}": current value is "${found}"`;
+    const rule =
+      found === undefined
+        ? `missing key "${key}": must be set to "${wanted}"`
+        : `key "${key}" must equal "${wanted}": current value is "${found}"`;
     return [`${what} validation error: ${rule}`];
   };
   return [

@@ -85,9 +85,13 @@ function statefulSet(object: Fields): Readiness | undefined {
   const wanted = object.number('spec.replicas');
   const missing = below(object, 'Replicas', 'replicas', wanted) ?? below(object, 'Ready', 'readyReplicas', wanted) ?? surplus(object);
   const partition = 'spec.updateStrategy.rollingUpdate.partition';
-  if (missing !== undefined || object.has(partition)) return missing ?? below(object, 'updated', 'updatedReplicas', wanted - object.number(partition));
+  if (missing !== undefined || object.has(partition))
+    return missing ?? below(object, 'updated', 'updatedReplicas', wanted - object.number(partition));
   const isUpdated = object.text('status.currentRevision') === object.text('status.updateRevision');
-  return below(object, 'current', 'currentReplicas', wanted) ?? (isUpdated ? undefined : inProgress('Waiting for updated revision to match current'));
+  return (
+    below(object, 'current', 'currentReplicas', wanted) ??
+    (isUpdated ? undefined : inProgress('Waiting for updated revision to match current'))
+  );
 }
 
 function daemonSet(object: Fields): Readiness | undefined {

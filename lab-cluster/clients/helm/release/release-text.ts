@@ -53,6 +53,11 @@ function testLines({ hooks = [] }: Release): readonly string[] {
   return tests.flatMap(({ name, last_run: run }) =>
     run?.started_at === undefined
       ? []
-      : [`TEST SUITE:     ${name}`, `Last Started:   ${timeText(run.started_at)}`, `Last Completed: ${timeText(run.completed_at)}`, `Phase:          ${run.phase}`],
+      : [
+          `TEST SUITE:     ${name}`,
+          `Last Started:   ${timeText(run.started_at)}`,
+          `Last Completed: ${timeText(run.completed_at)}`,
+          `Phase:          ${run.phase}`,
+        ],
   );
 }

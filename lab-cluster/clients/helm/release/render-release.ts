@@ -83,7 +83,9 @@ function* lookUp(client: ReleaseClient, ...[apiVersion, kind, namespace, name]: 
   const resource = served.find((one) => one.kind === kind);
   if (resource === undefined) {
     const type = `${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
-    return served.length === 0 ? `unable to get apiresource from unstructured: ${type}: the server could not find the requested resource` : undefined;
+    return served.length === 0
+      ? `unable to get apiresource from unstructured: ${type}: the server could not find the requested resource`
+      : undefined;
   }
   const path = collectionPath(resource, namespace || undefined) + (name === '' ? '' : `/${encodeURIComponent(name)}`);
   const response = yield* client.send({ method: 'GET', path });
@@ -94,7 +96,8 @@ function* lookUp(client: ReleaseClient, ...[apiVersion, kind, namespace, name]: 
 
 /** Prints what the rendering logs, and fails if helm would refuse it. */
 export function* checkRendering(client: ReleaseClient, { warnings, unknown, failures }: ChartRendering): Task<void> {
-  for (const warning of warnings) yield* client.log('INFO', warning);
+  // Helm writes some warnings with Go's older logger, whose lines become messages.
+  for (const line of warnings) yield* line.startsWith('level=') ? client.access.log(line) : client.log('INFO', line);
   for (const { message } of unknown) yield* client.log('WARN', message);
   const [failure] = failures;
   if (failure !== undefined) fail(failure.message);

@@ -6,12 +6,26 @@ import { runHooks } from './hooks.ts';
 import { buildObjects, type ReleaseObject, withOwner } from './objects.ts';
 import { prefixed, problemOf, type ReleaseClient } from './release-client.ts';
 import type { ActionOptions, Release } from './release-types.ts';
-import { createRelease, historyOf, nameProblem, NOT_FOUND, pruneHistory, recordRelease, supersedeDeployed, updateRelease } from './storage.ts';
+import {
+  createRelease,
+  historyOf,
+  nameProblem,
+  NOT_FOUND,
+  pruneHistory,
+  recordRelease,
+  supersedeDeployed,
+  updateRelease,
+} from './storage.ts';
 import { waitIfAsked } from './wait.ts';
 import { deleteObject, updateObjects, type WriteOptions } from './write-objects.ts';
 
 /** Revision 0 is the one before the newest. */
-export function* rollBack(client: ReleaseClient, name: string, revision: number, options: ActionOptions & { readonly isDryRun?: boolean }): Task<void> {
+export function* rollBack(
+  client: ReleaseClient,
+  name: string,
+  revision: number,
+  options: ActionOptions & { readonly isDryRun?: boolean },
+): Task<void> {
   if (nameProblem(name) !== undefined) fail(`prepareRollback: Release name is invalid: ${name}`);
   if (revision < 0) fail('invalid release revision');
   const history = yield* historyOf(client, name);
@@ -21,7 +35,13 @@ export function* rollBack(client: ReleaseClient, name: string, revision: number,
   const { first_deployed } = current.info;
   const release: Release = {
     ...earlier,
-    info: { first_deployed, last_deployed: client.now, description: `Rollback to ${wanted}`, status: 'pending-rollback', notes: earlier.info.notes },
+    info: {
+      first_deployed,
+      last_deployed: client.now,
+      description: `Rollback to ${wanted}`,
+      status: 'pending-rollback',
+      notes: earlier.info.notes,
+    },
     hooks: earlier.hooks?.map((hook) => ({ ...hook })),
     version: current.version + 1,
     apply_method: applyMethodOf(options, earlier),

@@ -20,7 +20,7 @@ export function nameProblem(name: string): string | undefined {
 }
 
 /** Without a namespace, the Secrets of the whole cluster. */
-export function secretsPath(namespace: string | undefined): string {
+function secretsPath(namespace: string | undefined): string {
   return `/api/v1/${namespace === undefined ? '' : `namespaces/${namespace}/`}secrets`;
 }
 

@@ -10,7 +10,16 @@ import { type ChartActionOptions, checkLabels } from './install.ts';
 import { adoptable, buildObjects, keyOf, type ReleaseObject, withOwner } from './objects.ts';
 import { prefixed, problemOf, type ReleaseClient } from './release-client.ts';
 import type { Release } from './release-types.ts';
-import { capabilitiesOf, type ChartInput, checkRendering, connect, contentOf, notesOf, renderAlone, renderWithCluster } from './render-release.ts';
+import {
+  capabilitiesOf,
+  type ChartInput,
+  checkRendering,
+  connect,
+  contentOf,
+  notesOf,
+  renderAlone,
+  renderWithCluster,
+} from './render-release.ts';
 import { applyMethodOf, markFailed, rollBack, writeOptionsOf } from './rollback.ts';
 import { createRelease, historyOf, nameProblem, pruneHistory, recordRelease, updateRelease } from './storage.ts';
 import { waitIfAsked } from './wait.ts';
@@ -72,7 +81,13 @@ export function* planUpgrade(client: ReleaseClient, name: string, given: ChartIn
   const { first_deployed } = current.info;
   const release: Release = {
     name,
-    info: { first_deployed, last_deployed: client.now, description: 'Preparing upgrade', status: 'pending-upgrade', notes: notesOf(rendering, input) },
+    info: {
+      first_deployed,
+      last_deployed: client.now,
+      description: 'Preparing upgrade',
+      status: 'pending-upgrade',
+      notes: notesOf(rendering, input),
+    },
     ...contentOf(rendering, input),
     version: facts.revision,
     namespace: facts.namespace,
@@ -80,7 +95,10 @@ export function* planUpgrade(client: ReleaseClient, name: string, given: ChartIn
     labels: Object.fromEntries(Object.entries({ ...last.labels, ...options.labels }).filter(([, value]) => value !== 'null')),
   };
   const to = (yield* buildObjects(client, release.manifest, options)).map((object) => withOwner(object, release));
-  const old = yield* prefixed('unable to build kubernetes objects from current release manifest', buildObjects(client, current.manifest, { validates: false }));
+  const old = yield* prefixed(
+    'unable to build kubernetes objects from current release manifest',
+    buildObjects(client, current.manifest, { validates: false }),
+  );
   const known = new Set(old.map(keyOf));
   const added = to.filter((object) => !known.has(keyOf(object)));
   const adopted = yield* prefixed('unable to continue with update', adoptable(client, added, release, options));
@@ -103,7 +121,12 @@ function withOldValues(input: ChartInput, current: Release, { oldValues }: Upgra
   return { ...input, chart, values: { ...input.values, values } };
 }
 
-function* deploy(client: ReleaseClient, { current, release, from, to }: UpgradePlan, created: ReleaseObject[], options: UpgradeOptions): Task<void> {
+function* deploy(
+  client: ReleaseClient,
+  { current, release, from, to }: UpgradePlan,
+  created: ReleaseObject[],
+  options: UpgradeOptions,
+): Task<void> {
   yield* prefixed('pre-upgrade hooks failed', runHooks(client, release, 'pre-upgrade', options));
   yield* updateObjects(client, { from, to, created }, writeOptionsOf(options, current, release));
   yield* waitIfAsked(client, to, options);

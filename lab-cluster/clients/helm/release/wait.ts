@@ -28,16 +28,19 @@ export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[
     const live = yield* liveObject(client, object);
     return { ...readinessOf(live, goal === 'gone' ? 'ready' : goal, access.dateMs()), object, live };
   }
-  const isPaused = ({ resource, manifest }: ReleaseObject): boolean => resource.kind === 'Deployment' && valueAt(manifest, ['spec', 'paused']) === true;
+  const isPaused = ({ resource, manifest }: ReleaseObject): boolean =>
+    resource.kind === 'Deployment' && valueAt(manifest, ['spec', 'paused']) === true;
   const watched = goal === 'gone' ? objects : objects.filter((object) => !isPaused(object));
   for (;;) {
     const states = [];
     for (const object of watched) states.push(yield* look(object));
     const open = states.filter(isOpen);
     if (open.length === 0 || leftMs <= 0) {
-      const problems = states.filter(({ status }) => status !== wanted).map(({ object: { resource, namespace = '', name }, status, message }) => {
-        return `resource ${resource.kind}/${namespace}/${name} ${goal === 'gone' ? 'still exists' : 'not ready'}. status: ${status}, message: ${message}`;
-      });
+      const problems = states
+        .filter(({ status }) => status !== wanted)
+        .map(({ object: { resource, namespace = '', name }, status, message }) => {
+          return `resource ${resource.kind}/${namespace}/${name} ${goal === 'gone' ? 'still exists' : 'not ready'}. status: ${status}, message: ${message}`;
+        });
       if (problems.length > 0) fail([...problems, ...(open.length > 0 ? ['context deadline exceeded'] : [])].join('\n'));
       return;
     }

@@ -43,7 +43,11 @@ export function* createObjects(client: ReleaseClient, objects: readonly ReleaseO
 /** Leads from the objects of one revision to those of the next. `created` gets the new objects, also if this fails. */
 export function* updateObjects(
   client: ReleaseClient,
-  { from, to, created = [] }: { readonly from: readonly ReleaseObject[]; readonly to: readonly ReleaseObject[]; readonly created?: ReleaseObject[] },
+  {
+    from,
+    to,
+    created = [],
+  }: { readonly from: readonly ReleaseObject[]; readonly to: readonly ReleaseObject[]; readonly created?: ReleaseObject[] },
   options: WriteOptions,
 ): Task<void> {
   if (options.forcesConflicts && !options.isServerSide)
@@ -56,7 +60,9 @@ export function* updateObjects(
     dropped.delete(keyOf(object));
     const live = yield* prefixed('could not get information about the resource', liveObject(client, object));
     if (live === undefined) created.push(object);
-    const write = live ? updateObject(client, object, earlier.get(keyOf(object)) ?? object, live, options) : createObject(client, object, options);
+    const write = live
+      ? updateObject(client, object, earlier.get(keyOf(object)) ?? object, live, options)
+      : createObject(client, object, options);
     const problem = yield* problemOf(write);
     // A dry run goes on, so that a diff shows every object.
     if (problem !== undefined && live === undefined && !options.isDryRun) fail(`failed to create resource: ${problem}`);
@@ -109,7 +115,8 @@ function* updateObject(
   }
   const states = [earlier.manifest, manifest, live as unknown as JsonMap] as const;
   const isStrategic = hasGoType({ apiVersion: apiVersionOf(resource), kind: resource.kind });
-  const mergePatch = (): JsonMap => (options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier.manifest, manifest));
+  const mergePatch = (): JsonMap =>
+    options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier.manifest, manifest);
   const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : mergePatch();
   if (Object.keys(patch).length === 0) return void client.outcomes.push({ ...outcomeOf(object, 'unchanged'), before: live, after: live });
   const request = { method: 'PATCH', path, ...bodyOf(patch, `${isStrategic ? 'strategic-' : ''}merge-patch+json`, options) } as const;
@@ -120,7 +127,11 @@ function* applyOnServer(client: ReleaseClient, object: ReleaseObject, live: Kube
   const { resource, namespace = '', name } = object;
   const query = { fieldValidation: 'Strict', force: String(options.forcesConflicts ?? false) };
   function* apply(): Task<void> {
-    yield* write(client, object, live, { method: 'PATCH', path: pathOf(object), ...bodyOf(object.manifest, 'apply-patch+yaml', options, query) });
+    yield* write(client, object, live, {
+      method: 'PATCH',
+      path: pathOf(object),
+      ...bodyOf(object.manifest, 'apply-patch+yaml', options, query),
+    });
   }
   const problem = yield* problemOf(apply());
   if (problem === undefined) return;

@@ -99,7 +99,8 @@ function* dryRunOf(ctx: HelmContext, value: string): Task<ChartActionOptions['dr
     yield* warn(ctx, "--dry-run is deprecated and should be replaced with '--dry-run=client'");
     return 'client';
   }
-  if (!TRUE.test(value) && !FALSE.test(value)) fail(`invalid dry-run value (${JSON.stringify(value)}). Must be "none", "server", or "client"`);
+  if (!TRUE.test(value) && !FALSE.test(value))
+    fail(`invalid dry-run value (${JSON.stringify(value)}). Must be "none", "server", or "client"`);
   const meant = TRUE.test(value) ? 'client' : 'none';
   yield* warn(ctx, `boolean '--dry-run=${value}' flag is deprecated and must be replaced with '--dry-run=${meant}'`);
   return meant;

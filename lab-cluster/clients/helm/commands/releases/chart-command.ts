@@ -72,7 +72,11 @@ export function* chartOptions(ctx: HelmContext, line: CommandLine<typeof renderF
   };
 }
 
-export function* chartInput(ctx: HelmContext, typed: string, flags: FlagValues<typeof renderFlags> & Partial<FlagValues<typeof reportFlags>>): Task<ChartInput> {
+export function* chartInput(
+  ctx: HelmContext,
+  typed: string,
+  flags: FlagValues<typeof renderFlags> & Partial<FlagValues<typeof reportFlags>>,
+): Task<ChartInput> {
   const chart = yield* locateChart(ctx, typed, flags, { updatesDependencies: flags['dependency-update'] });
   const values = yield* valuesOfFlags(ctx, flags);
   if (chart.metadata.deprecated) yield* warn(ctx, 'this chart is deprecated');
@@ -81,7 +85,12 @@ export function* chartInput(ctx: HelmContext, typed: string, flags: FlagValues<t
 }
 
 /** Returns the name of the release, and the chart as it was typed. `usual` is the name if the user gives none. */
-export function nameAndChart(ctx: HelmContext, args: readonly string[], flags: FlagValues<typeof nameFlags>, usual = ''): readonly [string, string] {
+export function nameAndChart(
+  ctx: HelmContext,
+  args: readonly string[],
+  flags: FlagValues<typeof nameFlags>,
+  usual = '',
+): readonly [string, string] {
   const [first = '', second] = args;
   if (args.length > 2) fail(`expected at most two arguments, unexpected arguments: ${args.slice(2).join(', ')}`);
   if (second !== undefined) {
@@ -111,5 +120,8 @@ function withoutSecrets(manifest: string): string {
     const isSecret = read.ok && stringAt(read.value, 'kind') === 'Secret' && stringAt(read.value, 'apiVersion') === 'v1';
     return isSecret ? `${part.split('\n', 2).join('\n')}\n# HIDDEN: The Secret output has been suppressed\n` : part;
   };
-  return manifest.split(/^(?=---\n# Source: )/m).map(hidden).join('');
+  return manifest
+    .split(/^(?=---\n# Source: )/m)
+    .map(hidden)
+    .join('');
 }

@@ -57,7 +57,11 @@ function namespaceOf({ kube }: HelmContext): string {
   }
 }
 
-function* watchUntil(ctx: HelmContext, changed: Promised<void>, ...[address, seen, limitMs]: Parameters<ClusterAccess['awaitChange']>): Task<void> {
+function* watchUntil(
+  ctx: HelmContext,
+  changed: Promised<void>,
+  ...[address, seen, limitMs]: Parameters<ClusterAccess['awaitChange']>
+): Task<void> {
   const watch = yield* watchQuery(ctx.kube, address as Parameters<typeof watchQuery>[1]);
   const timers = [ctx.process.system.after(limitMs, () => changed.settle())];
   function* follow(): Task<void> {

@@ -23,9 +23,12 @@ export const test = defineHelmCommand({
     const client = yield* connectedClient(ctx);
     if (nameProblem(name) !== undefined) fail(`releaseTest: Release name is invalid: ${name}`);
     const release = yield* readRelease(client, name);
-    const named = (start: string): readonly string[] => flags.filter.flatMap((text) => (text.startsWith(start) ? text.slice(start.length) : []));
+    const named = (start: string): readonly string[] =>
+      flags.filter.flatMap((text) => (text.startsWith(start) ? text.slice(start.length) : []));
     const [wanted, unwanted] = [named('name='), named('!name=')];
-    const hooks = hooksOf(release, 'test').filter((hook) => !unwanted.includes(hook.name) && (wanted.length === 0 || wanted.includes(hook.name)));
+    const hooks = hooksOf(release, 'test').filter(
+      (hook) => !unwanted.includes(hook.name) && (wanted.length === 0 || wanted.includes(hook.name)),
+    );
     client.beginEpisode(`helm test ${name}`, hooks.length);
     const { problem, cleanUp } = yield* startHooks(client, release, hooks, 'test', flags.timeout);
     yield* updateRelease(client, release);

@@ -38,7 +38,11 @@ export const status = defineHelmCommand({
 });
 
 /** The responses for the objects that exist and for their pods, by a heading such as `v1/Service`. */
-function* readGroups(client: ReleaseClient, objects: readonly ReleaseObject[], headers: Record<string, string>): Task<ReadonlyMap<string, object[]>> {
+function* readGroups(
+  client: ReleaseClient,
+  objects: readonly ReleaseObject[],
+  headers: Record<string, string>,
+): Task<ReadonlyMap<string, object[]>> {
   const groups = new Map<string, object[]>();
   const selectors = new Set<string>();
   function* read(heading: string, path: string, query = {}): Task<boolean> {

@@ -2,6 +2,7 @@
 import type { Task } from '../../../../base/sim/sim.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import type { FlagValues } from '../../../kubectl/cli/flags.ts';
+import { compileGlob } from '../../chart/glob.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import type { HelmContext } from '../../cli/context.ts';
 import type { HelmFlags } from '../../cli/flags.ts';
@@ -9,7 +10,7 @@ import { checkLabels, checkName, objectsToInstall } from '../../release/install.
 import { problemOf } from '../../release/release-client.ts';
 import { checkRendering, renderAlone, renderWithCluster } from '../../release/render-release.ts';
 import { DEFAULT_CAPABILITIES } from '../../render/capabilities.ts';
-import { manifestText } from '../../render/documents.ts';
+import { manifestText, splitManifests } from '../../render/documents.ts';
 import type { Capabilities, ChartDocument, ChartRendering } from '../../render/render-types.ts';
 import { checkExclusive } from './action-flags.ts';
 import { chartInput, chartOptions, nameAndChart, nameFlags, renderFlags } from './chart-command.ts';
@@ -17,7 +18,12 @@ import { clientOf } from './connection.ts';
 
 const templateFlags = {
   'api-versions': { type: 'strings', short: 'a', help: 'More entries for .Capabilities.APIVersions.' },
-  'dry-run': { ...renderFlags['dry-run'], default: 'client', values: ['client', 'server'], help: 'With server, the templates can read the cluster.' },
+  'dry-run': {
+    ...renderFlags['dry-run'],
+    default: 'client',
+    values: ['client', 'server'],
+    help: 'With server, the templates can read the cluster.',
+  },
   'include-crds': { type: 'boolean', help: 'Also print the files of crds/.' },
   'is-upgrade': { type: 'boolean', help: 'Render as for an upgrade.' },
   'kube-version': { type: 'string', help: 'The version for .Capabilities.KubeVersion.' },
@@ -54,7 +60,9 @@ helm template shop ./web --show-only templates/service.yaml`,
     yield* checkName(client, name);
     const release = { name, namespace: client.namespace, isUpgrade: flags['is-upgrade'] };
     const usesCluster = options.dryRun === 'server' || flags.validate;
-    const rendering = usesCluster ? yield* renderWithCluster(client, input, release) : renderAlone(client, input, { release, capabilities });
+    const rendering = usesCluster
+      ? yield* renderWithCluster(client, input, release)
+      : renderAlone(client, input, { release, capabilities });
     const problem = yield* problemOf(checkRendering(client, rendering));
     if (problem !== undefined) {
       if (!ctx.globals.debug) fail(`${problem}\n\nUse --debug flag to render out invalid YAML`);
@@ -63,7 +71,8 @@ helm template shop ./web --show-only templates/service.yaml`,
     }
     checkLabels(options.labels);
     const takesOwnership = options.takesOwnership === true || flags['is-upgrade'];
-    if (usesCluster) yield* objectsToInstall(client, { ...release, manifest: manifestText(rendering.documents) }, { ...options, takesOwnership });
+    if (usesCluster)
+      yield* objectsToInstall(client, { ...release, manifest: manifestText(rendering.documents) }, { ...options, takesOwnership });
     yield* flags['output-dir'] === '' ? ctx.print(outputOf(rendering, flags)) : writeFiles(ctx, name, rendering, flags);
   },
 });
@@ -92,13 +101,13 @@ function outputOf(rendering: ChartRendering, flags: Flags): string {
   const { objects, hooks } = partsOf(rendering, flags);
   const parts = `${manifestText(objects).trim()}\n${manifestText(hooks)}`;
   if (flags['show-only'].length === 0) return parts;
-  const texts = parts.split(/^---\n(?=# Source: )/m).slice(1);
+  const texts = splitManifests(parts);
   const shown = flags['show-only'].flatMap((pattern) => {
-    const matches = matcherOf(pattern);
-    const found = texts.filter((text) => matches(/^# Source: [^/]+\/(.+)/.exec(text)?.[1] ?? ''));
+    const matches = compileGlob(pattern, 'filepath');
+    const found = texts.filter((text) => matches?.(/^# Source: [^/]+\/(.+)/.exec(text)?.[1] ?? ''));
     return found.length > 0 ? found : fail(`could not find template ${pattern} in chart`);
   });
-  return shown.map((text) => `---\n${text === texts.at(-1) ? text : `${text.trimEnd()}\n`}${text === texts.at(-1) ? '\n' : ''}`).join('');
+  return shown.map((text) => `---\n${text}\n`).join('');
 }
 
 function* writeFiles(ctx: HelmContext, name: string, rendering: ChartRendering, flags: Flags): Task<void> {

@@ -19,7 +19,12 @@ export const uninstall = defineHelmCommand({
   usage: 'RELEASE_NAME [...] [flags]',
   flags: {
     ...waitFlags,
-    cascade: { type: 'string', default: 'background', values: [...POLICIES.keys()], help: 'What happens to dependents: background, foreground or orphan.' },
+    cascade: {
+      type: 'string',
+      default: 'background',
+      values: [...POLICIES.keys()],
+      help: 'What happens to dependents: background, foreground or orphan.',
+    },
     description: { type: 'string', help: 'A text for the history.' },
     'dry-run': { type: 'boolean', help: 'Change nothing.' },
     'ignore-not-found': { type: 'boolean', help: 'Succeed if there is no such release.' },
@@ -30,7 +35,8 @@ export const uninstall = defineHelmCommand({
   *run(ctx, { args, flags }) {
     const options = {
       ...(yield* waitOptions(ctx, flags)),
-      propagationPolicy: POLICIES.get(flags.cascade) ?? fail(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`),
+      propagationPolicy:
+        POLICIES.get(flags.cascade) ?? fail(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`),
       description: flags.description,
       keepsHistory: flags['keep-history'],
       ignoresNotFound: flags['ignore-not-found'],

@@ -24,7 +24,10 @@ helm upgrade --install shop ./web -f production.yaml --rollback-on-failure`,
     ...revisionFlags,
     ...reportFlags,
     install: { type: 'boolean', short: 'i', help: 'Install the chart if there is no such release.' },
-    'reset-then-reuse-values': { type: 'boolean', help: 'Use the defaults of the new chart, then the earlier values, then the given ones.' },
+    'reset-then-reuse-values': {
+      type: 'boolean',
+      help: 'Use the defaults of the new chart, then the earlier values, then the given ones.',
+    },
     'reset-values': { type: 'boolean', help: 'Forget the earlier values, also if the command gives none.' },
     'reuse-values': { type: 'boolean', help: 'Use the defaults of the old chart, then the earlier values, then the given ones.' },
   },
@@ -34,7 +37,8 @@ helm upgrade --install shop ./web -f production.yaml --rollback-on-failure`,
     const { flags } = line;
     const [name = '', chart = ''] = line.args;
     const options = { ...(yield* chartOptions(ctx, line)), ...revisionOptions(ctx, line) };
-    const announce = (text: string): ReturnType<typeof ctx.print> => ctx.print(flags.output === 'table' ? `Release "${name}" ${text}\n` : '');
+    const announce = (text: string): ReturnType<typeof ctx.print> =>
+      ctx.print(flags.output === 'table' ? `Release "${name}" ${text}\n` : '');
     const client = clientOf(ctx, name);
     checkHiding(flags, options);
     if (flags.install) yield* connect(client);
