@@ -91,8 +91,8 @@ export interface ActionOptions {
   /** Waits for all objects, and not only for hooks. */
   readonly waits: boolean;
   readonly waitsForJobs?: boolean;
-  readonly forcesConflicts?: boolean;
-  readonly replaces?: boolean;
+  readonly forcesConflicts?: boolean | undefined;
+  readonly replaces?: boolean | undefined;
   /** After a failure, deletes the objects that the action created. */
   readonly cleansUp?: boolean;
   /** `true`, `false`, or `auto` for the method of the earlier revision. */
