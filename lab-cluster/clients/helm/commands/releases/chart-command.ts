@@ -11,8 +11,8 @@ import type { InstallOptions } from '../../release/install.ts';
 import { releaseText } from '../../release/release-text.ts';
 import type { Release } from '../../release/release-types.ts';
 import type { ChartInput } from '../../release/render-release.ts';
-import { chartFlags, locateChart } from './local-chart.ts';
-import { valueFlags, valuesOfFlags } from './local-chart.ts';
+import { chartFlags, locateChart } from '../chart-flags.ts';
+import { valueFlags, valuesOfFlags } from '../value-flags.ts';
 import { warn, writeFlags, writeOptions } from './action-flags.ts';
 import { executeText } from './execute-text.ts';
 
