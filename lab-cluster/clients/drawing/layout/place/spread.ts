@@ -49,7 +49,8 @@ export function spread(
   };
   const scale = Math.max(1, Math.min(MAX_SCALE, Math.floor(20 * Math.min(wish.width / needed.width, wish.height / needed.height)) / 20));
   const room = { width: Math.floor(wish.width / scale), height: Math.floor(wish.height / scale) };
-  const kept = (legRoomsOf(wish).find((height) => tight.height + margin + height / scale <= room.height) ?? 0) / scale;
+  // An enlarged picture has room to spare already.
+  const kept = scale > 1 ? 0 : (legRoomsOf(wish).find((height) => tight.height + margin + height <= room.height) ?? 0);
   const share = (free: number, span: number, limit: number): number =>
     span > 0 ? Math.max(0, Math.min(limit, (0.8 * free - 2) / span)) : 0;
   const stretch = {
