@@ -5,6 +5,8 @@ import type { ClientMessage, ServerMessage } from '../api/shared/requests/sessio
 import type { AuditEvent } from '../components/apiserver/audit/audit-record.ts';
 import type { CallEvent } from '../components/etcd-api/call-types.ts';
 import type { EtcdInput } from './inputs/etcd-calls.ts';
+import type { RegistryChange } from '../components/node/images/built/image-registry.ts';
+import type { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../components/node/images/image-definition.ts';
 import type { RuntimeName } from '../components/node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../components/node/runtime/container-processes.ts';
@@ -111,6 +113,8 @@ export type Input =
   | FaultInput
   | ControlPlaneChange
   | WorkerChange
+  /** docker or podman on the user's computer has built or pushed an image, or has logged in. */
+  | RegistryChange
   /** Sets the cluster's calendar forward. No virtual time passes. */
   | { readonly type: 'clock'; readonly forwardSeconds: number }
   | EtcdInput
@@ -138,6 +142,8 @@ export interface ClusterParts extends NetworkSources {
   readonly store: StoreObserver;
   /** The model of these objects: their links, mistakes and assumptions. */
   readonly application: ApplicationObserver;
+  /** The images that exist, with the simulated registry. */
+  readonly images: ImageCatalogue;
   /** The kubectl process on the user's laptop. */
   readonly kubectl: KubectlProcess;
   /** A lesson listens here. That changes no history. */
@@ -195,7 +201,7 @@ export interface Cluster {
   readonly idle: boolean;
   /** Newest etcd revision. */
   readonly revision: number;
-  /** How often a process, a fault or steady traffic began or ended. A picture depends only on this number and on `revision`. */
+  /** How often a process, a fault or steady traffic began or ended, or the registry changed. A picture depends only on this number and on `revision`. */
   readonly lifeCount: number;
   /** Rolling hash over the whole history: 16 hex digits. */
   readonly traceHash: string;

@@ -40,6 +40,7 @@ import { createSharedFiles } from './presets/shared-files.ts';
 import { withCurrentCertificates } from './saved/saved-certificates.ts';
 import { savedMemberCount } from './saved/saved-etcd.ts';
 import { loadState, seedOfStart } from './saved/saved-state.ts';
+import { resumeRegistry } from './saved/saved-registry.ts';
 import { resumeTraffic } from './saved/saved-traffic.ts';
 import { schedulerConfiguration } from './wiring/scheduler-configuration.ts';
 import { startScheduler } from '../components/scheduler/scheduler.ts';
@@ -96,6 +97,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   startControlPlane(kernel, machines, programs, preset);
   if (options.standby === true && !hasPeers) startStandby(kernel, signing);
   const catalogue = new ImageCatalogue(options.images);
+  resumeRegistry(catalogue.registry, options.resume);
   const { processes, nodeCpus, runtime = DEFAULT_RUNTIME } = options;
   const switches: Software['switches'] = () => cluster.faults.world.switches;
   const software: Software = { catalogue, addons, processes, nodeCpus, runtime, preset, programs, signing, switches };

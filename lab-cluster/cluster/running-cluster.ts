@@ -29,6 +29,7 @@ import type { SessionHandlers } from './inputs/session-handlers.ts';
 import { Sessions } from './inputs/sessions.ts';
 import { describeVisit, objectOfVisit, withService } from './inputs/visits.ts';
 import { withAllowedPorts } from './saved/saved-ports.ts';
+import { withRegistry } from './saved/saved-registry.ts';
 import { withTraffic } from './saved/saved-traffic.ts';
 import { outsideSenders } from './traffic/outside-sender.ts';
 import { runningTraffic } from './traffic/traffic-action.ts';
@@ -120,7 +121,7 @@ export class RunningCluster implements Cluster {
     this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
     this.#store = new StoreObserver(store, this.#archive);
     const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue);
-    this.parts = { kernel, machines, kubectl, store: this.#store, application, packets, answers: {} };
+    this.parts = { kernel, machines, kubectl, store: this.#store, application, images: assembly.catalogue, packets, answers: {} };
     this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers, hidesCauses: () => this.faults.hidesCauses });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.push(span));
@@ -143,7 +144,7 @@ export class RunningCluster implements Cluster {
     return this.#store.revision;
   }
   get lifeCount(): number {
-    return this.faults.world.switches.lifeCount + outsideSenders(this.#machines).changes;
+    return this.faults.world.switches.lifeCount + outsideSenders(this.#machines).changes + this.parts.images.registry.version;
   }
   get signerCertificate(): string {
     return (this.#signerCertificate ??= createAuthority(this.#keys.keySecret ?? this.#signerSeed).certificate);
@@ -233,6 +234,8 @@ export class RunningCluster implements Cluster {
           this.#roots.push(ctx.span);
           answer({ type: 'process', changed: this.#changeMachines(input, ctx), span: ctx.span });
         });
+      case 'registry':
+        return answer({ type: 'process', changed: this.parts.images.registry.apply(input), span: 0 });
       case 'clock':
         return this.#kernel.calendar.setForward(this.nowUs, input.forwardSeconds);
     }
@@ -284,7 +287,8 @@ export class RunningCluster implements Cluster {
 
   save(since?: number, extent: Extent = 'newest'): SavedState | undefined {
     const state = saveState(this.#kernel, this.#machines, this.#starts, since, extent);
-    return state && withAllowedPorts(withKeys(withTraffic(state, this.#machines), this.#keys), this.computerCalls.allowedPorts);
+    const whole = state && withRegistry(withTraffic(state, this.#machines), this.parts.images.registry);
+    return whole && withAllowedPorts(withKeys(whole, this.#keys), this.computerCalls.allowedPorts);
   }
 
   changesSince(revision: number): readonly StoredChange[] {

@@ -202,7 +202,10 @@ export class Lab {
 
   /** Changes a process or machine. Returns false if it does not exist, or is already in the wanted state. */
   applyFault(
-    fault: Extract<Input, { readonly type: 'fault' | 'repair' | 'backup' | 'kill' | 'restart' | 'machine' | 'controlPlane' | 'worker' }>,
+    fault: Extract<
+      Input,
+      { readonly type: 'fault' | 'repair' | 'backup' | 'kill' | 'restart' | 'machine' | 'controlPlane' | 'worker' | 'registry' }
+    >,
   ): boolean {
     let changed = false;
     this.#input().apply(fault, (output) => {

@@ -45,6 +45,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/clients\/(sources|go-template)\//,
   }),
   lazyBundle({
+    what: 'docker and podman',
+    entry: 'lab-cluster/clients/docker/docker.ts',
+    file: 'computer/docker.cjs',
+    loaders: [{ source: 'lab-cluster/clients/docker/load-docker.ts', load: 'loadDocker', exported: 'createEngine' }],
+    ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast$|^vscode-languageserver-`),
+  }),
+  lazyBundle({
     what: 'The editors and yq',
     entry: 'lab-cluster/unix/editors/programs.ts',
     file: 'unix/editors.cjs',

@@ -101,6 +101,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab('base', 'api', 'clients/go-template', 'clients/helm/values'),
     packages: ['re2js', '@noble/hashes'],
   },
+  // A container on the computer has the same files and programs as one on a node.
+  'lab-cluster/clients/docker': {
+    ours: lab('base', 'unix', 'api', 'components/node', 'clients/go-template'),
+    packages: ['dockerfile-ast'],
+  },
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),
   'lab-cluster/clients/manifests': {

@@ -30,16 +30,16 @@ export class ApplicationObserver {
     this.#images = images;
   }
 
-  /** Grows when a pod calls another Service, or gets another result. */
+  /** Grows when a pod calls another Service, or gets another result, and when the registry changes. */
   get callsVersion(): number {
-    return this.#calls.version;
+    return this.#calls.version + this.#images.registry.version;
   }
 
   /** The model at an instant (undefined: now). It stays the same value until a relevant object or a call changes. */
   at(timeUs?: Micros): Application {
     const { generation } = this.#store;
     const revision = this.#store.revisionAt(timeUs);
-    const callsVersion = this.#calls.version;
+    const { callsVersion } = this;
     if (timeUs !== undefined) {
       const isKept = this.#past?.generation === generation && this.#past.revision === revision;
       if (this.#past === undefined || !isKept) this.#past = { application: this.#build(timeUs), generation, revision, callsVersion };

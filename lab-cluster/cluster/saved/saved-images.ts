@@ -8,9 +8,11 @@ export const IMAGES = 'pulled images';
 
 type SavedImages = Readonly<Record<string, readonly CriImage[]>>;
 
-export function saveImages({ nodes }: Machines): Readonly<Record<string, string>> {
-  const saved: SavedImages = Object.fromEntries(nodes.map((node) => [node.name, [...imageStore(node).values()]]));
-  return { [IMAGES]: JSON.stringify(saved) };
+/** `built`: only the images of users, which a node may have loaded, or whose tag may have moved on. */
+export function saveImages({ nodes }: Machines, which: 'all' | 'built'): Readonly<Record<string, string>> {
+  const isKept = ({ builtId }: CriImage): boolean => which === 'all' || builtId !== undefined;
+  const saved: SavedImages = Object.fromEntries(nodes.map((node) => [node.name, [...imageStore(node).values()].filter(isKept)]));
+  return which === 'built' && Object.values(saved).flat().length === 0 ? {} : { [IMAGES]: JSON.stringify(saved) };
 }
 
 /** Call this before any process starts. */

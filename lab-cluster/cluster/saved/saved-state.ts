@@ -13,6 +13,8 @@ import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
 export const TRAFFIC = 'steady traffic';
+/** The same for `saved-registry.ts`. */
+export const PUSHED_IMAGES = 'pushed images';
 
 export interface SavedState {
   readonly timeUs: Micros;
@@ -52,7 +54,7 @@ export function saveState(
       ...saveMembers(machines),
       ...saveVolumes(machines),
       ...saveBackups(kernel),
-      ...(extent === 'all' && saveImages(machines)),
+      ...saveImages(machines, extent === 'all' ? 'all' : 'built'),
     },
   };
 }
@@ -66,7 +68,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   const { controlPlane } = machines;
   for (const [name, content] of Object.entries(saved.files)) {
     if (
-      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, TRAFFIC].includes(name) &&
+      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC].includes(name) &&
       !loadVolume(machines, name, content)
     )
       controlPlane.disk.set(name, content);

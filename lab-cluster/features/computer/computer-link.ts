@@ -5,6 +5,7 @@ import type { Machine } from '../../base/sim/machine.ts';
 import { handshake } from '../../components/client/credentials/handshake.ts';
 import type { Credentials } from '../../components/client/credentials/kubeconfig.ts';
 import type { OpenCall } from '../../components/etcd-api/call-types.ts';
+import type { RegistryChange } from '../../components/node/images/built/image-registry.ts';
 import type { Action, Cluster } from '../../cluster/cluster-types.ts';
 import type { FaultInput } from '../../cluster/faults/board.ts';
 import type { ControlPlaneChange } from '../../cluster/wiring/control-plane-changes.ts';
@@ -22,7 +23,7 @@ export interface ComputerLink extends ClusterLink {
   /** `done` gets an error if the cluster is replaced before the action has its result. */
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */
-  applyFault(fault: FaultInput | ControlPlaneChange | WorkerChange): boolean;
+  applyFault(fault: FaultInput | ControlPlaneChange | WorkerChange | RegistryChange): boolean;
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
 }

@@ -18,6 +18,7 @@ import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
 import { reportingAnswers, reportingConnections } from './answers.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
+import { announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
 import { createHelm } from './programs/helm.ts';
 import { createKubelab } from './programs/kubelab.ts';
@@ -64,9 +65,12 @@ export class Computer {
     this.#link = link;
     // A later computer must not generate the same names in the same cluster again.
     this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
+    const sim = startProcess(this.kernel);
+    const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
     const own = [
-      createKubectl(link),
-      createHelm(link),
+      announcingImages(createKubectl(link), link),
+      announcingImages(createHelm(link), link),
+      ...createEngines(link, { sim, cpuClock }, () => this.files),
       createKubelab(link),
       createSsh(link),
       createCrictl(link),
@@ -82,7 +86,6 @@ export class Computer {
       names: tool.names.filter((name) => !ownNames.has(name)),
     }));
     const volume = new Volume({ base: createBaseImage([...others, ...own], 'gnu') });
-    const sim = startProcess(this.kernel);
     this.system = new ContainerSystem(sim, {
       hostname: HOSTNAME,
       network: new ComputerNetwork(
@@ -93,7 +96,7 @@ export class Computer {
       volume,
       programs: programsOf([...usual, ...own].map((tool) => reportingAnswers(tool, link))),
       background: false,
-      ...(options.afterCpu && { cpuClock: clockWith(sim.clock, options.afterCpu) }),
+      ...(cpuClock && { cpuClock }),
     });
     this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
     this.files.writeFile('/etc/hosts', `127.0.0.1\tlocalhost ${HOSTNAME}\n`);

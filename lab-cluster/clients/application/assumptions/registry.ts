@@ -2,6 +2,7 @@
 import type { Assumption } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { assumedBackends } from './assumed-backends.ts';
+import { builtImage } from './built-image.ts';
 import { ignoredAnnotations } from './ignored-annotations.ts';
 import { ignoredSettings } from './ignored-settings.ts';
 import { ingressAnnotations } from './ingress-annotations.ts';
@@ -13,6 +14,7 @@ import { unsimulatedOperator } from './unsimulated-operator.ts';
 
 export const assumptionRules: readonly Rule<Assumption>[] = [
   unknownImage,
+  builtImage,
   unknownProgram,
   ignoredSettings,
   unsimulatedData,

@@ -30,7 +30,8 @@ const DATA_PURPOSE = /data|db|sql|postgres|pg|mongo|redis|stor|persist|^\/(?:var
 export const imageConditions = defineRule<Mistake>(
   forContainers(function* (placed, workload, around) {
     const found = around.images.find(placed.container.image ?? '');
-    if (found === undefined || 'missing' in found) return;
+    // The Dockerfile of a built image may start another program than its base does.
+    if (found === undefined || 'missing' in found || found.image !== undefined) return;
     const image = found.definition;
     yield* lackingCommands(image, placed);
     const facts = image.conditions?.length || image.data ? startFactsOf(image, workload, placed, around) : undefined;

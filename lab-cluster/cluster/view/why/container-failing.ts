@@ -1,6 +1,7 @@
 // Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { pullCause } from '../../../clients/application/unpulled-image.ts';
 import { containerFailure } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
 import { newestEvent } from './object-events.ts';
@@ -35,6 +36,8 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
     return { state, ...containerEnd(pod, status, end, source) };
   }
   const error = startErrorOf(waiting?.message ?? waiting?.reason ?? '');
+  const ofOwnImage = /^(?:ErrImage|ImagePull)/.test(waiting?.reason ?? '') ? ownImageFinding(pod, status, source) : undefined;
+  if (ofOwnImage !== undefined) return ofOwnImage;
   switch (waiting?.reason) {
     case 'ErrImagePull':
     case 'ImagePullBackOff':
@@ -56,6 +59,22 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
         next: 'Correct the container in spec.containers, then create the pod again',
       };
   }
+}
+
+/** For an image that the user has built. */
+function ownImageFinding(pod: Pod, { name, state }: ContainerStatus, source: WhySource): Finding | undefined {
+  const { image = '' } = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name) ?? {};
+  const message = state?.waiting?.message ?? '';
+  const cause = pullCause(pod, image, message, source.application().around);
+  if (cause === undefined) return undefined;
+  const steps = [`The kubelet reports: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`];
+  return {
+    state: 'cannot start',
+    because: `the image ${image} of container ${name} ${cause.because}`,
+    steps,
+    hasCause: true,
+    next: cause.next,
+  };
 }
 
 function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: WhySource): Finding {

@@ -5,9 +5,9 @@ import type { Process } from '../../../unix/program.ts';
 import { type ContainerRecord, containerTable, imageStore } from '../runtime/container-table.ts';
 import { localContainers, localImages } from '../runtime/local-containers.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
-import { askRuntime, findLocal, followOutput } from './local-runtime.ts';
+import { loadImages } from './load-image.ts';
+import { askRuntime, findLocal, followOutput, KUBERNETES_NAMESPACE, takeNamespace } from './local-runtime.ts';
 
-const KUBERNETES = 'k8s.io';
 const GROUPS: Readonly<Record<string, string>> = {
   c: 'containers',
   container: 'containers',
@@ -20,17 +20,21 @@ const GROUPS: Readonly<Record<string, string>> = {
 export const ctr: NodeCommand = (host) =>
   function* run(process) {
     const words = process.argv.slice(1).map(toText);
-    const at = words.findIndex((word) => word === '-n' || word === '--namespace');
-    const namespace = at < 0 ? 'default' : words.splice(at, 2)[1];
+    const namespace = takeNamespace(words);
     const flags = words.filter((word) => word.startsWith('-'));
     const [group = '', ...operands] = words.filter((word) => !word.startsWith('-'));
     const [action = '', ...rest] = operands;
-    const isKubernetes = namespace === KUBERNETES;
+    const isKubernetes = namespace === KUBERNETES_NAMESPACE;
     switch (`${GROUPS[group] ?? group} ${group === 'run' ? '' : action}`.trim()) {
       case 'run':
         return yield* runContainer(host, process, { image: action, name: rest[0] ?? '', command: rest.slice(1), flags });
       case 'images pull':
         return yield* finish(process, yield* askRuntime(host, { op: 'pull', image: rest[0] ?? '' }), 'done\n');
+      case 'images import': {
+        const names = yield* loadImages(host, process, { path: rest[0], isForKubernetes: isKubernetes });
+        if (typeof names === 'string') return yield* finish(process, { ok: false, problem: names });
+        return yield* finish(process, { ok: true }, names.map((name) => `unpacking ${name}...done\n`).join(''));
+      }
       case 'images ls':
       case 'images list':
         return yield* printRows(
@@ -63,7 +67,7 @@ export const ctr: NodeCommand = (host) =>
       case 'containers delete':
         return yield* end(host, process, rest.at(-1) ?? '', action === 'kill');
       default:
-        yield* process.complain('ctr: kubelab simulates only run, images (pull, ls), containers (ls, rm) and tasks (ls, kill)\n');
+        yield* process.complain('ctr: kubelab simulates only run, images (pull, import, ls), containers (ls, rm) and tasks (ls, kill)\n');
         return 1;
     }
   };

@@ -6,7 +6,8 @@ import type { Process } from '../../../unix/program.ts';
 import { type ContainerRecord, containerTable } from '../runtime/container-table.ts';
 import { localContainers, localImages } from '../runtime/local-containers.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
-import { askRuntime, findLocal, followOutput, printLog } from './local-runtime.ts';
+import { loadImages } from './load-image.ts';
+import { askRuntime, findLocal, followOutput, KUBERNETES_NAMESPACE, printLog, takeNamespace } from './local-runtime.ts';
 import { humanAge } from './table.ts';
 
 const GAP = 3;
@@ -19,13 +20,22 @@ export const dockerLike =
   (host) =>
     function* run(process) {
       const tool = toText(process.argv[0] ?? '').replace(/^.*\//, '');
-      const [command = '', ...words] = process.argv.slice(1).map(toText);
+      const all = process.argv.slice(1).map(toText);
+      const isLoad = all.slice(0, 3).find((word) => !word.startsWith('-') && word !== KUBERNETES_NAMESPACE) === 'load';
+      const isForKubernetes = isLoad && tool === 'nerdctl' && takeNamespace(all) === KUBERNETES_NAMESPACE;
+      const [command = '', ...words] = all;
       const { flags, name, operands } = parse(words);
       const fail = function* (problem: string): Task<number> {
         const prefix = tool === 'docker' ? 'Error response from daemon: ' : 'Error: ';
         yield* process.complain(toBytes(`${problem.startsWith(prefix) ? '' : prefix}${problem}\n`));
         return 1;
       };
+      if (command === 'load') {
+        const names = yield* loadImages(host, process, { path: /^(?:-i|--input)[ =](.*)$/.exec(words.join(' '))?.[1], isForKubernetes });
+        if (typeof names === 'string') return yield* fail(names);
+        yield* process.print(toBytes(names.map((each) => `Loaded image: ${each}\n`).join('')));
+        return 0;
+      }
       if (command === 'ps') return yield* list(host, process, seesPods, flags.has('-a') || flags.has('--all'));
       if (command === 'run') return yield* start(host, process, { flags, name, operands, fail });
       const [word = ''] = operands;
@@ -35,7 +45,7 @@ export const dockerLike =
       }
       const found = findLocal(host, word);
       if (!['stop', 'rm', 'logs'].includes(command)) {
-        yield* process.complain(toBytes(`${tool}: kubelab simulates only run, ps, logs, stop, rm and pull\n`));
+        yield* process.complain(toBytes(`${tool}: kubelab simulates only run, ps, logs, stop, rm, pull and load\n`));
         return 1;
       }
       if (found === undefined) return yield* fail(`No such container: ${word}`);

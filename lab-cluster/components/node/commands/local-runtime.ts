@@ -11,6 +11,19 @@ import type { CommandHost } from './command.ts';
 
 const POLL_MS = 100;
 
+/** Where containerd keeps the images and containers of the kubelet. */
+export const KUBERNETES_NAMESPACE = 'k8s.io';
+
+/** Removes `-n NAME` of ctr and nerdctl from a command line. */
+export function takeNamespace(words: string[]): string {
+  const at = words.findIndex((word) => /^(?:-n|--namespace)(?:=|$)/.test(word));
+  if (at < 0) return 'default';
+  return words
+    .splice(at, words[at]?.includes('=') === true ? 1 : 2)
+    .join('=')
+    .replace(/^[^=]*=/, '');
+}
+
 export type LocalAnswer = { readonly ok: true; readonly container?: ContainerRecord } | { readonly ok: false; readonly problem: string };
 
 export function* askRuntime({ sim, client }: CommandHost, request: LocalRequest): Task<LocalAnswer> {

@@ -9,13 +9,13 @@ interface Given {
 /** A Service called `nginx` sets NGINX_PORT to such a value. */
 const SERVICE_LINK = /^(?:tcp|udp|sctp):\/\//;
 
-/** Whether the pod passes options to the program, or has one of the files or variables that configure it. */
-export function isConfigured({ configuredBy }: ImageDefinition, { mounts, env }: Given, options: readonly string[]): boolean {
+/** Whether the pod passes options to the program, or has one of the files or variables that configure it. A Dockerfile may, too. */
+export function isConfigured({ configuredBy, built }: ImageDefinition, { mounts, env }: Given, options: readonly string[]): boolean {
   const configures = (by: string): boolean =>
     by.startsWith('/')
       ? mounts.some(({ path }) => isWithin(path, by) || isWithin(by, path))
       : env.some(({ name, value }) => name === by && !SERVICE_LINK.test(value));
-  return options.length > 0 || configuredBy.some(configures);
+  return options.length > 0 || Boolean(built?.layers.length) || configuredBy.some(configures);
 }
 
 export function isWithin(path: string, folder: string): boolean {

@@ -1,6 +1,9 @@
 // Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { imageFiles } from '../generated/images.ts';
+import { asBase, builtDefinition, SCRATCH_IMAGE } from './built/built-definition.ts';
+import { type BuiltImage, type ImageRecipe, layerBytes, SCRATCH } from './built/built-image.ts';
+import { ImageRegistry, isOnRegistry } from './built/image-registry.ts';
 import type { ImageDefinition } from './image-definition.ts';
 import { readImage } from './image-file.ts';
 import { type ImageReference, parseImageReference } from './image-reference.ts';
@@ -12,11 +15,17 @@ import { unlistedImage, sizeFromName } from './unlisted-image.ts';
 import { imageOfVersion } from './versions.ts';
 
 /** `missing`: why the pull fails. */
-export type FoundImage = ImageReference &
-  ({ readonly definition: ImageDefinition; readonly sizeBytes: number } | { readonly missing: MissingImage });
+export type FoundImage = ImageReference & (PresentImage | { readonly missing: MissingImage });
 
-/** `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry. */
-export type MissingImage = 'repository' | 'tag' | 'host';
+export interface PresentImage {
+  readonly definition: ImageDefinition;
+  readonly sizeBytes: number;
+  /** Present if a user has built it. */
+  readonly image?: BuiltImage;
+}
+
+/** `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry. `refused`: it is `localhost`. */
+export type MissingImage = 'repository' | 'tag' | 'host' | 'refused';
 
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
 /** Registries that mirror Docker Hub's official images under another path. */
@@ -26,6 +35,9 @@ const RESERVED_HOST = /(?:^|\.)(?:invalid|example|test|example\.(?:com|net|org))
 const MAX_CACHED_NAMES = 1_000;
 
 export class ImageCatalogue {
+  readonly registry = new ImageRegistry();
+  readonly #built = new WeakMap<BuiltImage, PresentImage>();
+  #cachedVersion = 0;
   readonly #userImages = new Map<string, ImageDefinition>();
   readonly #cache = new Map<string, FoundImage | undefined>();
 
@@ -34,13 +46,55 @@ export class ImageCatalogue {
     for (const image of userImages) for (const name of [image.repository, ...image.aliases]) this.#userImages.set(name, image);
   }
 
-  /** Undefined when the name is not a valid image reference. */
+  /** What containers with this image run: that of a registry, or else one that a user has loaded on a node. Undefined for an invalid name. */
   find(name: string): FoundImage | undefined {
+    const found = this.findInRegistry(name);
+    const loaded = found !== undefined && 'missing' in found ? this.registry.findLoaded(found) : undefined;
+    const reference = loaded && parseImageReference(name);
+    return loaded === undefined || reference === undefined ? found : { ...reference, ...this.describe(loaded) };
+  }
+
+  /** What a pull gets. Undefined when the name is not a valid image reference. */
+  findInRegistry(name: string): FoundImage | undefined {
+    if (this.#cachedVersion !== this.registry.version) this.#cache.clear();
+    this.#cachedVersion = this.registry.version;
     if (this.#cache.has(name)) return this.#cache.get(name);
     const reference = parseImageReference(name);
-    const found = reference === undefined ? undefined : this.#lookUp(reference);
+    const found = reference === undefined ? undefined : this.#lookUpAnywhere(reference);
     if (this.#cache.size < MAX_CACHED_NAMES) this.#cache.set(name, found);
     return found;
+  }
+
+  describe(image: BuiltImage): PresentImage {
+    const known = this.#built.get(image) ?? { ...this.describeRecipe(image), image };
+    this.#built.set(image, known);
+    return known;
+  }
+
+  describeRecipe(recipe: ImageRecipe): PresentImage {
+    const { definition, sizeBytes } = this.baseNamed(recipe.base);
+    return { definition: builtDefinition(recipe, definition), sizeBytes: sizeBytes + layerBytes(recipe) };
+  }
+
+  /** The base of a built image, by its full name. */
+  baseNamed(name: string): PresentImage {
+    const reference = name === SCRATCH ? undefined : parseImageReference(name);
+    if (reference === undefined) return { definition: SCRATCH_IMAGE, sizeBytes: 0 };
+    const found = this.#lookUp(reference);
+    if ('missing' in found) return { definition: unlistedImage(reference.repository), sizeBytes: 0 };
+    return { definition: asBase(found.definition, name), sizeBytes: found.sizeBytes };
+  }
+
+  #lookUpAnywhere(reference: ImageReference): FoundImage {
+    const { repository, full } = reference;
+    const pushed = this.registry.find(reference);
+    if (pushed !== undefined) return { ...reference, ...this.describe(pushed) };
+    if (isOnRegistry(reference) && !this.#userImages.has(repository)) return { ...reference, missing: 'tag' };
+    const found = this.#lookUp(reference);
+    // Nothing suggests that a registry has an unknown image whose name the user has given to one on the computer.
+    const isGuess = 'definition' in found && found.definition.isUnlisted === true && !repository.startsWith('docker.io/library/');
+    if (!isGuess || !this.registry.isLocalName(full)) return found;
+    return { ...reference, missing: /^localhost[:/]/.test(repository) ? 'refused' : 'repository' };
   }
 
   #lookUp(reference: ImageReference): FoundImage {

@@ -1,6 +1,7 @@
 // Describes one container image as plain data: its tags, its size and how its program behaves.
 import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 import type { WebhookRules } from '../../operators/webhook-rules.ts';
+import type { ImageRecipe } from './built/built-image.ts';
 import type { ImageData, StartCondition, VersionRange } from './conditions/condition-types.ts';
 
 /** The parts of a cluster that can run in containers. */
@@ -30,6 +31,8 @@ export interface ImageDefinition {
   readonly aliases: readonly string[];
   /** The image has no image file, or only a placeholder's, so all of this is assumed. */
   readonly isUnlisted?: true;
+  /** A user has built the image from a Dockerfile. The other fields then begin as those of `baseImage`. */
+  readonly built?: ImageRecipe & { readonly baseImage: ImageDefinition };
   /** The program is a server although its `ports` are unknown, so it does not end in a Job. */
   readonly keepsRunning?: KeepsRunning;
   /** The image gives its user as this name, so the kubelet cannot verify `runAsNonRoot`. */

@@ -3,14 +3,16 @@ import type { VersionRange } from './conditions/condition-types.ts';
 import type { ImageDefinition } from './image-definition.ts';
 
 /** `2` for the tag `v2`, or the last release of this line if the image file has it. Without a number in the tag, the newest one. */
-export function versionOf({ tags }: ImageDefinition, name: string): string {
+export function versionOf({ tags, built }: ImageDefinition, given: string): string {
+  const name = built?.base ?? given;
   const inTag = /:v?(\d[\d.]*)[^/:]*$/.exec(name.replace(/@.*/, ''))?.[1];
   const releases = [...(tags?.newest ?? []), ...(tags?.lines ?? [])].map((release) => release.replace(/^v/, ''));
   return inTag === undefined ? (releases[0] ?? 'latest') : (releases.find((release) => release.startsWith(`${inTag}.`)) ?? inTag);
 }
 
 /** Undefined for a name with a digest and without a version in its tag, because that can be any release. */
-export function knownVersion(image: ImageDefinition, name: string): string | undefined {
+export function knownVersion(image: ImageDefinition, given: string): string | undefined {
+  const name = image.built?.base ?? given;
   return name.includes('@') && !/:v?\d[^/:]*@/.test(name) ? undefined : versionOf(image, name);
 }
 

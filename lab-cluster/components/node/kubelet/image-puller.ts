@@ -6,7 +6,7 @@ import { imageNameProblem, readImageTag } from '../../../api/core/pod/image-refe
 import { goDuration } from '../../../base/text/duration.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
-import type { CriImage } from '../runtime/cri.ts';
+import type { CriImage, PullRequest } from '../runtime/cri.ts';
 import { BackOff } from '../../client/back-off.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { RuntimeClient } from './runtime-client.ts';
@@ -23,7 +23,7 @@ export interface ImageRequest {
   readonly container: Container;
   /** `spec.containers{web}`: the part of the pod that events refer to. */
   readonly fieldPath: string;
-  readonly lacksCredentials: boolean;
+  readonly credentials: Omit<PullRequest, 'image'>;
 }
 
 export class ImagePuller {
@@ -78,10 +78,7 @@ export class ImagePuller {
     const requestedUs = this.#sim.clock.nowUs;
     yield* this.#takeTurn();
     const beganUs = this.#sim.clock.nowUs;
-    const pulled = yield* this.#runtime.call(ctx, 'PullImage', {
-      image: name,
-      ...(request.lacksCredentials && { lacksCredentials: true }),
-    });
+    const pulled = yield* this.#runtime.call(ctx, 'PullImage', { image: name, ...request.credentials });
     this.#endTurn();
     const nowUs = this.#sim.clock.nowUs;
     if (!pulled.ok) {

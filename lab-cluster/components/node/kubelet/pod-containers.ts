@@ -13,7 +13,7 @@ import type { StartAction } from './pod-actions.ts';
 import { newestContainer, previousContainer } from './pod-cache.ts';
 import { withoutEntry } from './rare-map.ts';
 import { subPathProblem } from './sub-paths.ts';
-import { lacksCredentials } from './pull-secrets.ts';
+import { pullCredentials } from './pull-secrets.ts';
 
 export type StartResult = { readonly ok: true; readonly text: string } | ({ readonly ok: false } & WaitingReason);
 
@@ -41,8 +41,8 @@ export function* startContainer(
 
   const epoch = worker.epoch;
   worker.interruptible = true;
-  const isAnonymous = pod.spec.imagePullSecrets !== undefined && (yield* lacksCredentials(kubelet, pod, ctx));
-  const image = yield* kubelet.puller.ensure(ctx, { pod, container, fieldPath, lacksCredentials: isAnonymous });
+  const credentials = pod.spec.imagePullSecrets === undefined ? {} : yield* pullCredentials(kubelet, pod, container.image ?? '', ctx);
+  const image = yield* kubelet.puller.ensure(ctx, { pod, container, fieldPath, credentials });
   if (worker.epoch !== epoch) return { ok: false, reason: '', message: '' };
   worker.interruptible = false;
   if (!image.ok) {

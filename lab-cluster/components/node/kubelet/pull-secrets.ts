@@ -1,12 +1,20 @@
 // Reads the Secrets with which a pod pulls its images. Models getPullSecretsForPod of pkg/kubelet/kubelet_pods.go.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
+import { latinOfBase64 } from '../../../base/text/base64.ts';
+import { toText } from '../../../unix/bytes.ts';
+import { isOnRegistry, loginsIn, parsed, type RegistryLogin } from '../images/built/image-registry.ts';
+import { parseImageReference } from '../images/image-reference.ts';
+import type { PullRequest } from '../runtime/cri.ts';
 import type { Kubelet } from './kubelet-state.ts';
 
 const CREDENTIAL_KEYS = ['.dockerconfigjson', '.dockercfg'];
 
-/** Whether the pod names pull secrets, and none of them has credentials. Records an event for those that are missing. */
-export function* lacksCredentials({ reader, recorder }: Kubelet, pod: Pod, ctx: Context): Task<boolean> {
+/** What the pull secrets of a pod have for an image. Records an event for those that are missing. */
+export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image: string, ctx: Context): Task<Omit<PullRequest, 'image'>> {
+  const reference = parseImageReference(image);
+  const logins: RegistryLogin[] = [];
   const names = (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || []);
   const missing: string[] = [];
   let hasCredentials = false;
@@ -14,8 +22,17 @@ export function* lacksCredentials({ reader, recorder }: Kubelet, pod: Pod, ctx: 
     const read = yield* reader.read(ctx, 'secret', pod.metadata.namespace ?? '', name);
     if (!read.ok) missing.push(name);
     else hasCredentials ||= CREDENTIAL_KEYS.some((key) => read.object.data?.[key] !== undefined);
+    if (read.ok && reference !== undefined && isOnRegistry(reference)) logins.push(...loginsIn(authsOf(read.object), reference));
   }
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
   if (missing.length > 0) recorder.event(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
-  return names.length > 0 && !hasCredentials;
+  return { ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }), ...(logins.length > 0 && { logins }) };
+}
+
+/** The kubelet ignores Secrets of other types, whatever keys they have. */
+function authsOf({ type, data = {} }: { readonly type?: string; readonly data?: Readonly<Record<string, string>> }): unknown {
+  const read = (key: string): unknown => parsed(toText(latinOfBase64(data[key])));
+  if (type === 'kubernetes.io/dockercfg') return read('.dockercfg');
+  const config = type === 'kubernetes.io/dockerconfigjson' ? read('.dockerconfigjson') : undefined;
+  return isPlainObject(config) ? config['auths'] : undefined;
 }

@@ -3,13 +3,13 @@
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
+import { builtImageProblem, plannedEntry, withImageSettings } from './built-entry.ts';
 import { definitionFor, endComponent, startComponent } from './component-process.ts';
 import { createSystem, openSystem, systemsOf } from './container-systems.ts';
 import type { ContainerConfig, ContainerResources, CriReply, CriSandbox } from './cri.ts';
 import { aboutUs, type Daemon, emit, putContainer } from './daemon.ts';
-import { entryPointOf } from './entry-point.ts';
 import { hexIdentifier } from './identifier.ts';
-import { imageStatus } from './image-service.ts';
+import { definitionOnNode, imageStatus } from './image-service.ts';
 import { lifetimeUs, type Program } from './program.ts';
 import { lateProfileProblem, profileProblem } from './security-profiles.ts';
 import { startObstacle } from './start-obstacles.ts';
@@ -26,26 +26,35 @@ const LONG_RUN_US = 600_000_000;
 const REAP_US = 2_000;
 /** What a process serves until one of its programs says more. */
 const NO_SERVER: Program = { stages: [{ doing: 'working' }], exitCode: 0, ports: [] };
+/** Simplified: all runtimes use the words of containerd. */
+const CREATE_ERRORS: ReadonlyMap<ReturnType<typeof builtImageProblem>, string> = new Map([
+  [
+    'user',
+    'failed to create containerd container: mount callback failed on /var/lib/containerd/tmpmounts/containerd-mount: no users found',
+  ],
+  ['command', 'failed to generate container spec: failed to generate spec: no command specified'],
+]);
 
 export function createContainer(
   daemon: Daemon,
   sandbox: CriSandbox,
-  config: ContainerConfig,
+  asked: ContainerConfig,
   ctx: Context,
   done: (reply: CriReply<ContainerRecord>, ctx: Context) => void,
 ): void {
   const { sim, table } = daemon;
-  const found = daemon.catalogue.find(config.image);
-  const image = imageStatus(daemon, config.image);
-  if (image === undefined || found === undefined || 'missing' in found) {
-    return done({ ok: false, error: { code: 'NotFound', message: `image "${config.image}": not found` } }, ctx);
+  const image = imageStatus(daemon, asked.image);
+  const found = image && definitionOnNode(daemon, image, asked.image);
+  if (image === undefined || found === undefined) {
+    return done({ ok: false, error: { code: 'NotFound', message: `image "${asked.image}": not found` } }, ctx);
   }
+  const config = withImageSettings(found, asked);
   const span = sim.trace.start('runtime', ctx, { verb: 'create', object: nameOf(sandbox, config.name) });
-  const definition = definitionFor(daemon, found.definition, sandbox, config);
+  const definition = definitionFor(daemon, found, sandbox, config);
   const rivals = serversOnSamePort(daemon, sandbox, definition);
   // They have their ports before this container starts.
   for (const { id } of rivals) openSystem(daemon, id);
-  const planned = besideTwins(entryPointOf(definition, config, { sharesPort: rivals.length > 0 }), config, containersOf(table, sandbox.id));
+  const planned = besideTwins(plannedEntry(definition, config, { sharesPort: rivals.length > 0 }), config, containersOf(table, sandbox.id));
   sim.clock.after(aboutUs(sim, daemon.times.createMs), ctx.background, () => {
     const id = hexIdentifier(`container ${sandbox.config.podUid} ${config.name} ${config.attempt}`);
     const options = hasStartScript(definition) && isOwnProgram(planned) ? ownOptions(definition, config.command, config.args) : undefined;
@@ -77,7 +86,9 @@ export function createContainer(
       cause: span,
     };
     const problem =
-      profileProblem(daemon, config) ?? (daemon.product.findsCommandEarly ? commandProblem(daemon, container, sandbox) : undefined);
+      CREATE_ERRORS.get(builtImageProblem(definition, config)) ??
+      profileProblem(daemon, config) ??
+      (daemon.product.findsCommandEarly ? commandProblem(daemon, container, sandbox) : undefined);
     if (problem !== undefined) {
       sim.trace.end(span, { decided: problem, code: 1 });
       return done({ ok: false, error: { code: 'Unknown', message: problem } }, span);

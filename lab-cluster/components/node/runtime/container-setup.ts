@@ -8,7 +8,6 @@ import type { MountRequest } from '../../../unix/system/mount-table.ts';
 import { Accounts } from '../../../unix/tools/shared/accounts.ts';
 import { cleanPath } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
-import { releaseFiles } from '../images/release-files.ts';
 import { imageVariable } from '../images/versions.ts';
 import { makeFolders } from '../make-folders.ts';
 import { hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
@@ -24,6 +23,7 @@ import {
   possibleCommands,
   putFile,
   putProgram,
+  putReleaseFiles,
   TERMINATION_MESSAGE_PATH,
   UNKNOWN_PROGRAM,
 } from './image-files.ts';
@@ -52,8 +52,7 @@ export function ownLayer(setup: Setup): Volume {
   const folder = folderOf(setup);
   const files = filesOf(volume, { nowS: sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000 });
   makeFolders(files, folder);
-  for (const [path, content] of Object.entries(releaseFiles(image, config.image)))
-    if (!files.facts(path).ok) putFile(volume, path, content, 0o644);
+  if (image.built === undefined) putReleaseFiles(volume, image, config.image);
   for (const [path, content] of etcFiles(sandbox)) {
     files.writeFile(path, toBytes(content));
     files.changeMode(path, 0o644);

@@ -56,6 +56,8 @@ export interface ContainerUnixOptions extends ProgramHost {
   readonly kubectl?: Program | undefined;
   /** Those of another container, whose processes this one shares. */
   readonly pids?: PidNamespace;
+  /** On the user's computer: the clock by which processes wait for the CPU. */
+  readonly cpuClock?: Sim['clock'] | undefined;
   readonly onEnd: (end: ProcessEnd) => void;
 }
 
@@ -123,7 +125,9 @@ export class ContainerUnix extends ContainerSystem {
       ...(options.pids === undefined ? {} : { pids: options.pids }),
       onOutOfMemory: () => (this.#isOutOfMemory = true),
       machine: machineOf(sandbox.config.handler),
-      cpuPool: slot(sim.machine.kernel, 'cpus', () => new CpuPool(DEFAULT_MACHINE.cpus)),
+      ...(options.cpuClock === undefined
+        ? { cpuPool: slot(sim.machine.kernel, 'cpus', () => new CpuPool(DEFAULT_MACHINE.cpus)) }
+        : { cpuClock: options.cpuClock }),
       cpuWeight: config.cpuShares,
       ...(config.capabilities === undefined ? {} : { capabilities: config.capabilities }),
       hasNoNewPrivileges: config.hasNoNewPrivileges === true,

@@ -2,6 +2,7 @@
 // Models staging/src/k8s.io/cri-api/pkg/apis/runtime/v1/api.proto.
 import type { QosClass } from '../../../api/core/pod/types.ts';
 import type { StandardStreams } from '../../../api/core/pod/kubelet-session.ts';
+import type { RegistryLogin } from '../images/built/image-registry.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 
 export interface SandboxConfig {
@@ -157,6 +158,8 @@ export interface PullRequest {
   readonly image: string;
   /** The pod counts on pull secrets that give no credentials. */
   readonly lacksCredentials?: boolean;
+  /** What its pull secrets have for the simulated registry. */
+  readonly logins?: readonly RegistryLogin[];
 }
 
 export interface CriImage {
@@ -169,6 +172,8 @@ export interface CriImage {
   readonly uid?: number;
   /** The image gives its user by name. */
   readonly userName?: string;
+  /** The id of an image that a user has built. Its name may have moved on to another one. */
+  readonly builtId?: string;
 }
 
 interface HttpHeader {

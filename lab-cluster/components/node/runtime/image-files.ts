@@ -10,6 +10,8 @@ import { programsOf } from '../../../unix/tool.ts';
 import { baseAccounts } from '../images/base-accounts.ts';
 import { baseCommands } from '../images/base-commands.ts';
 import type { ImageContents, ImageDefinition } from '../images/image-definition.ts';
+import { releaseFiles } from '../images/release-files.ts';
+import { unpackEntries } from './image-layers.ts';
 import { standInFor, standIns } from './stand-ins.ts';
 
 /** The folders in which commands are found, unless the image or the pod says otherwise. */
@@ -40,7 +42,7 @@ export const KUBECTL = 'kubectl';
 const BUILT = { nowS: BUILT_AT_S };
 
 const bases = new Map<ImageContents, Volume>();
-const images = new Map<ImageDefinition, Volume>();
+const images = new WeakMap<ImageDefinition, Volume>();
 
 let common: ReadonlyMap<Bytes, Program> | undefined;
 
@@ -56,6 +58,13 @@ export function commonPrograms(): ReadonlyMap<Bytes, Program> {
 /** A frozen volume with the files of an image. */
 export function imageFiles(image: ImageDefinition): Volume {
   let volume = images.get(image);
+  if (volume === undefined && image.built !== undefined) {
+    const { baseImage, base, layers } = image.built;
+    volume = new Volume({ base: imageFiles(baseImage) });
+    putReleaseFiles(volume, baseImage, base);
+    for (const { entries } of layers) unpackEntries(volume, entries);
+    images.set(image, volume.freeze());
+  }
   if (volume === undefined) {
     volume = new Volume({ base: baseFiles(image.contents) });
     putServer(volume, image);
@@ -73,6 +82,12 @@ export function imageFiles(image: ImageDefinition): Volume {
     images.set(image, volume.freeze());
   }
   return volume;
+}
+
+/** Adds the files that name the distribution, which depends on the tag in `name`. */
+export function putReleaseFiles(volume: Volume, image: ImageDefinition, name: string): void {
+  const files = filesOf(volume, BUILT);
+  for (const [path, content] of Object.entries(releaseFiles(image, name))) if (!files.facts(path).ok) putFile(volume, path, content, 0o644);
 }
 
 function removeProgram(volume: Volume, name: string): void {

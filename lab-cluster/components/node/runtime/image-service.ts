@@ -3,6 +3,11 @@
 import { diskCondition } from '../../../base/sim/disk.ts';
 import { isOut } from '../../../base/sim/outages.ts';
 import type { Context } from '../../../base/sim/sim.ts';
+import type { BuiltImage } from '../images/built/built-image.ts';
+import { isOnRegistry, type RegistryLogin } from '../images/built/image-registry.ts';
+import type { PresentImage } from '../images/image-catalogue.ts';
+import type { ImageDefinition } from '../images/image-definition.ts';
+import { type ImageReference, parseImageReference } from '../images/image-reference.ts';
 import { isOnPrivateRegistry } from '../images/registries.ts';
 import type { CriImage, CriReply, PullRequest } from './cri.ts';
 import { aboutUs, type Daemon } from './daemon.ts';
@@ -15,8 +20,17 @@ export const FLUSHES_OF_A_PULL = 20;
 const REGISTRY_ADDRESS = '192.0.2.80:443';
 
 export function imageStatus(daemon: Daemon, name: string): CriImage | undefined {
-  const found = daemon.catalogue.find(name);
-  return found && daemon.images.get(localName(daemon.product, found.full));
+  const found = daemon.catalogue.findInRegistry(name);
+  const image = found && daemon.images.get(localName(daemon.product, found.full));
+  // An earlier pull was only assumed to work, before the user built an image of this name.
+  return found !== undefined && 'missing' in found && image?.builtId === undefined ? undefined : image;
+}
+
+/** What the node's copy of an image does. */
+export function definitionOnNode({ catalogue }: Daemon, { builtId }: CriImage, name: string): ImageDefinition | undefined {
+  const built = catalogue.registry.image(builtId ?? '');
+  const found = built === undefined ? catalogue.findInRegistry(name) : catalogue.describe(built);
+  return found !== undefined && 'definition' in found ? found.definition : undefined;
 }
 
 /** The name of an image on the node. */
@@ -30,7 +44,7 @@ export function removeImage(daemon: Daemon, name: string): void {
 
 export function pullImage(
   daemon: Daemon,
-  { image: name, lacksCredentials = false }: PullRequest,
+  { image: name, lacksCredentials = false, logins = [] }: PullRequest,
   ctx: Context,
   done: (reply: CriReply<CriImage>, ctx: Context) => void,
 ): void {
@@ -38,11 +52,12 @@ export function pullImage(
   const span = sim.trace.start('runtime', ctx, { verb: 'pull', object: name });
   sim.clock.after(aboutUs(sim, times.resolveMs), ctx.background, () => {
     const outage = registryOutage(daemon, name);
-    const resolved = outage ?? (lacksCredentials ? refusal(daemon, name) : undefined) ?? resolveImage(daemon, name);
+    const denied = accessRefusal(daemon, name, logins);
+    const resolved = outage ?? denied ?? (lacksCredentials ? refusal(daemon, name) : undefined) ?? resolveImage(daemon, name);
     if (!resolved.ok) {
       const saw =
         outage === undefined
-          ? lacksCredentials
+          ? lacksCredentials || denied !== undefined
             ? 'The registry gives no such image without credentials'
             : 'The registry has no such image'
           : 'The registry cannot be reached';
@@ -69,7 +84,15 @@ type Resolved =
   | { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number }
   | Extract<CriReply<never>, { readonly ok: false }>;
 
-/** Simplified: an image counts as private only on a registry that has no public ones. Credentials are never checked. */
+/** Only the simulated registry checks logins. */
+function accessRefusal({ catalogue, product }: Daemon, name: string, logins: readonly RegistryLogin[]): Resolved | undefined {
+  const found = catalogue.findInRegistry(name);
+  if (found === undefined || !isOnRegistry(found) || ('definition' in found && found.image === undefined)) return undefined;
+  const problem = catalogue.registry.accessProblem(found, logins);
+  return problem && { ok: false, error: product.pullError(found, problem === 'forbidden' ? 'repository' : problem) };
+}
+
+/** Simplified: elsewhere, an image counts as private only on a registry that has no public ones, and any credentials are right. */
 function refusal({ catalogue, product }: Daemon, name: string): Resolved | undefined {
   const found = catalogue.find(name);
   return found !== undefined && isOnPrivateRegistry(found) ? { ok: false, error: product.pullError(found, 'repository') } : undefined;
@@ -87,21 +110,35 @@ function registryOutage({ sim, catalogue, product }: Daemon, name: string): Reso
 
 /** Resolves an image name as a registry would. */
 export function resolveImage({ catalogue, product }: Pick<Daemon, 'catalogue' | 'product'>, name: string): Resolved {
-  const found = catalogue.find(name);
+  const found = catalogue.findInRegistry(name);
   if (found === undefined)
     return { ok: false, error: { code: 'InvalidArgument', message: `failed to parse image name "${name}": invalid reference format` } };
   if ('missing' in found) return { ok: false, error: product.pullError(found, found.missing) };
-  const { full, repository, tag, digest, definition, sizeBytes } = found;
-  const ref = digest === '' ? `sha256:${hexIdentifier(`image ${definition.repository}:${tag}`)}` : digest;
+  return { ok: true, value: nodeImage(product, found), extraPullMs: found.definition.extraPullMs };
+}
+
+/** Puts an image from an archive on the node's disk. */
+export function loadImage({ catalogue, product, images }: Daemon, name: string, built: BuiltImage): CriReply<undefined> {
+  const reference = parseImageReference(name);
+  if (reference === undefined || !catalogue.registry.keepLoaded(reference.full, built))
+    return { ok: false, error: { code: 'Unknown', message: 'no space left on device' } };
+  const image = nodeImage(product, { ...reference, ...catalogue.describe(built) });
+  images.set(image.name, image);
+  return { ok: true, value: undefined };
+}
+
+/** An image as the disk of a node has it. */
+function nodeImage(product: RuntimeProduct, found: ImageReference & PresentImage): CriImage {
+  const { full, repository, tag, digest, definition, sizeBytes, image } = found;
+  const ref = image?.digest ?? (digest === '' ? `sha256:${hexIdentifier(`image ${definition.repository}:${tag}`)}` : digest);
+  // A Dockerfile without USER gives root, unless its base is unknown.
+  const uid = definition.user?.uid ?? (image !== undefined && definition.isUnlisted !== true ? 0 : undefined);
   return {
-    ok: true,
-    value: {
-      name: localName(product, full),
-      ref: `${localName(product, repository)}@${ref}`,
-      sizeBytes,
-      ...(definition.user === undefined ? {} : { uid: definition.user.uid }),
-      ...(definition.userName === undefined ? {} : { userName: definition.userName }),
-    },
-    extraPullMs: definition.extraPullMs,
+    name: localName(product, full),
+    ref: `${localName(product, repository)}@${ref}`,
+    sizeBytes,
+    ...(uid === undefined ? {} : { uid }),
+    ...(definition.userName === undefined ? {} : { userName: definition.userName }),
+    ...(image === undefined ? {} : { builtId: image.id }),
   };
 }

@@ -5,7 +5,7 @@ import type { ContainerRecord } from './container-table.ts';
 import type { ContainerConfig, CriReply, CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
-import { pullImage } from './image-service.ts';
+import { loadImage, pullImage } from './image-service.ts';
 import { isolatedNetwork } from './isolated-network.ts';
 import { localAddress, localContainers, localImages, type LocalRequest } from './local-containers.ts';
 
@@ -29,6 +29,8 @@ export function serveLocalContainers(kubernetes: Daemon, nodeName: string): void
     switch (request.op) {
       case 'pull':
         return pullImage(daemon, request, ctx, pass);
+      case 'load':
+        return pass(loadImage(request.isForKubernetes ? kubernetes : daemon, request.name, request.image));
       case 'run':
         return run(daemon, request, ctx, pass);
       case 'stop':

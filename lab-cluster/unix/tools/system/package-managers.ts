@@ -144,7 +144,12 @@ export const packageManagers = defineTool({
   },
 });
 
-function installProgram({ files, toolkit }: Process, program: Bytes): void {
+/** Undefined for a package whose programs the lab does not have. */
+export function programsOfPackage(name: Bytes): readonly Bytes[] | undefined {
+  return Object.hasOwn(PACKAGES, name) ? PACKAGES[name]?.split(' ') : undefined;
+}
+
+export function installProgram({ files, toolkit }: Process, program: Bytes): void {
   const path = `/usr/bin/${program}`;
   if (program === '' || files.facts(path).ok) return;
   files.writeFile(path, programFile(program, toolkit));

@@ -1,5 +1,6 @@
 // Decides which start conditions of an image hold for a container. The container runtime and the checks of manifests both use it.
 import { capabilityNames } from '../../../../unix/system/capabilities.ts';
+import { isOpenedFor } from '../built/built-definition.ts';
 import { isWithin } from '../configured-by.ts';
 import type { ImageDefinition } from '../image-definition.ts';
 import { isBefore, isInRange, knownVersion, versionOf } from '../versions.ts';
@@ -158,7 +159,8 @@ class Trial {
   }
 
   #cannotWrite(path: string, mount: MountFacts | undefined): Truth {
-    const { files, user } = this.#image;
+    const { files, built } = this.#image;
+    const { user } = built?.baseImage ?? this.#image;
     const { uid, hasGroups, isRootReadOnly } = this.#facts;
     if (mount === undefined && (isWithin(path, '/dev') || holderOf(path, this.#image, []) === 'image')) return false;
     if (mount?.isReadOnly() ?? isRootReadOnly) {
@@ -178,7 +180,9 @@ class Trial {
       });
       return true;
     }
-    const isOpen = (): boolean => ['/tmp/', ...Object.keys(files)].some((open) => open.endsWith('/') && isWithin(path, open.slice(0, -1)));
+    const isOpen = (): boolean =>
+      (built !== undefined && isOpenedFor(built, path, uid)) ||
+      ['/tmp/', ...Object.keys(files)].some((open) => open.endsWith('/') && isWithin(path, open.slice(0, -1)));
     const isDenied = mount === undefined ? uid !== 0 && uid !== user?.uid && !isOpen() : mount.isDenied(path);
     if (isDenied === false) return false;
     const obstacle = `it runs as user ${uid}, and ${mount === undefined ? 'that place in the image' : `the volume at ${mount.path}`} belongs to another user`;

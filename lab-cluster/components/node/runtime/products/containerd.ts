@@ -1,7 +1,7 @@
 // containerd, with runc. Models containerd 2.1: internal/cri/server and core/remotes.
 import { USUAL_CAPABILITIES } from '../../../../unix/system/capabilities.ts';
 import type { RuntimeProduct } from './product.ts';
-import { notFound, runcError, runcWeight } from './low-level.ts';
+import { notFound, refusedAt, runcError, runcWeight } from './low-level.ts';
 
 const START_ERROR =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: ' +
@@ -46,6 +46,10 @@ export const containerd: RuntimeProduct = {
       repository: DENIED,
       tag: `${full}: not found`,
       host: `failed to do request: Head "${url}": dial tcp: lookup ${host}: no such host`,
+      refused: `failed to do request: Head "${url}": ${refusedAt(registry)}`,
+      'no-login':
+        'pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials',
+      'wrong-login': `unexpected status from HEAD request to ${url}: 401 Unauthorized`,
     }[missing];
     const message = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": ${why}`;
     return { code: missing === 'tag' ? 'NotFound' : 'Unknown', message };

@@ -1,7 +1,7 @@
 // CRI-O, with crun. Models CRI-O 1.34: server/, internal/oci and internal/storage.
 import { shortImageName } from './image-names.ts';
 import type { RuntimeProduct } from './product.ts';
-import { crunError, crunWeight, notFound } from './low-level.ts';
+import { crunError, crunWeight, notFound, refusedAt } from './low-level.ts';
 
 export const crio: RuntimeProduct = {
   name: 'cri-o',
@@ -40,6 +40,9 @@ export const crio: RuntimeProduct = {
       repository: `${manifest}: requested access to the resource is denied`,
       tag: `${manifest}: manifest unknown`,
       host: `pinging container registry ${registry}: Get "${url}": dial tcp: lookup ${registry.replace(/:\d+$/, '')}: no such host`,
+      refused: `pinging container registry ${registry}: Get "${url}": ${refusedAt(registry)}`,
+      'no-login': `${manifest}: authentication required`,
+      'wrong-login': `${manifest}: authentication required`,
     }[missing];
     const image = `initializing source docker://${shortImageName(full)}: ${why}`;
     const message = `unable to pull image or OCI artifact: pull image err: ${image}; artifact err: get manifest: build image source: ${why}`;

@@ -3,7 +3,7 @@
 import { USUAL_CAPABILITIES } from '../../../../unix/system/capabilities.ts';
 import { shortImageName } from './image-names.ts';
 import type { RuntimeProduct } from './product.ts';
-import { notFound, runcError, runcWeight } from './low-level.ts';
+import { notFound, refusedAt, runcError, runcWeight } from './low-level.ts';
 
 const DAEMON = 'Error response from daemon: ';
 const START_ERROR =
@@ -39,7 +39,7 @@ export const docker: RuntimeProduct = {
   hasShortImageNames: true,
   imageIdPrefix: 'docker-pullable://',
   findsCommandEarly: false,
-  pullError({ full, repository }, missing) {
+  pullError({ full, repository, tag, digest }, missing) {
     const registry = repository.slice(0, repository.indexOf('/'));
     const why = {
       repository:
@@ -47,6 +47,9 @@ export const docker: RuntimeProduct = {
         'denied: requested access to the resource is denied',
       tag: `manifest for ${shortImageName(full)} not found: manifest unknown: manifest unknown`,
       host: `Get "https://${registry}/v2/": dial tcp: lookup ${registry.replace(/:\d+$/, '')}: no such host`,
+      refused: `Get "http://${registry}/v2/": ${refusedAt(registry, 80)}`,
+      'no-login': `Head "https://${registry}/v2${repository.slice(registry.length)}/manifests/${digest || tag}": no basic auth credentials`,
+      'wrong-login': 'unauthorized: authentication required',
     }[missing];
     return { code: 'Unknown', message: `${DAEMON}${why}` };
   },

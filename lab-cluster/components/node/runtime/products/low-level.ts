@@ -24,6 +24,11 @@ export function notFound(path: string): string {
   return `open ${path}: no such file or directory`;
 }
 
+/** The message of Go for a registry at `localhost`, where nothing listens. */
+export function refusedAt(registry: string, usualPort = 443): string {
+  return `dial tcp 127.0.0.1:${registry.split(':')[1] ?? usualPort}: connect: connection refused`;
+}
+
 /** `cpu.weight` has 1 to 10,000, where shares have 2 to 262,144. Models ConvertCPUSharesToCgroupV2Value of runc 1.3. */
 export function runcWeight(shares: number): number {
   return 1 + Math.floor(((shares - 2) * 9_999) / 262_142);

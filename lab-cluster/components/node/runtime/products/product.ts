@@ -53,7 +53,7 @@ export interface RuntimeProduct {
   /** It starts the entry point when the container is created, so a missing command is a CreateContainerError. */
   readonly findsCommandEarly: boolean;
   /** Why an image cannot be pulled. */
-  pullError(reference: ImageReference, why: MissingImage): CriError;
+  pullError(reference: ImageReference, why: MissingImage | 'no-login' | 'wrong-login'): CriError;
   /** Why a container with a profile that the node lacks is not created. */
   seccompError(container: string, path: string): string;
   /** The same for AppArmor. Absent: the container is created, but does not start. */

@@ -1,0 +1,59 @@
+// The programs `docker` and `podman` of the simulated shell. The cluster learns the names of their images, so that it does not assume
+// that a registry has them.
+import { loadDocker } from '../../../clients/docker/load-docker.ts';
+import type { EngineHost } from '../../../clients/docker/engine.ts';
+import type { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
+import type { Files } from '../../../unix/files/files.ts';
+import type { Program } from '../../../unix/program.ts';
+import { defineTool, type Tool } from '../../../unix/tool.ts';
+import type { ComputerLink } from '../computer-link.ts';
+
+/** One full name in each line. */
+const NAMES_FILE = '/var/lib/image-names';
+const MAX_NAMES = 500;
+
+export function createEngines(link: ComputerLink, clocks: Pick<EngineHost, 'sim' | 'cpuClock'>, files: () => Files): readonly Tool[] {
+  const host: EngineHost = {
+    ...clocks,
+    catalogue: () => catalogueOf(link),
+    change: (change) => link.applyFault(change),
+    onNamed(names) {
+      files().writeFile(NAMES_FILE, [...new Set([...namesIn(files()), ...names])].slice(-MAX_NAMES).join('\n'));
+      announceImages(link, files());
+    },
+  };
+  return (['docker', 'podman'] as const).map((name) => {
+    let engine: Program | undefined;
+    return defineTool({ names: [name], folder: '/usr/bin', run: (process) => (engine ??= loadDocker()(name, host))(process) });
+  });
+}
+
+/** The same tool, for a cluster that may have started, or gone back in time, since the images were built. */
+export function announcingImages(tool: Tool, link: ComputerLink): Tool {
+  return {
+    ...tool,
+    run(process) {
+      announceImages(link, process.files);
+      return tool.run(process);
+    },
+  };
+}
+
+function announceImages(link: ComputerLink, files: Files): void {
+  const names = namesIn(files).filter((name) => catalogueOf(link)?.registry.isLocalName(name) === false);
+  if (names.length > 0) link.applyFault({ type: 'registry', change: 'built', names });
+}
+
+function namesIn(files: Files): readonly string[] {
+  const content = files.readFile(NAMES_FILE);
+  return (content.ok ? content.value.split('\n') : []).filter((name) => name !== '').slice(-MAX_NAMES);
+}
+
+function catalogueOf(link: ComputerLink): ImageCatalogue | undefined {
+  try {
+    return link.cluster.parts.images;
+  } catch {
+    // A terminal also works while no cluster runs.
+    return undefined;
+  }
+}
