@@ -47,7 +47,7 @@ function edgesOf(model: UprightModel): readonly Edge[] {
   const below = geometry.nodes.map((box, index): Edge => {
     const node = nodes[index];
     const name = node?.row.name ?? '';
-    const broken = !model.apiServer.up || node?.down === true || (node !== undefined && !model.isUp(`kubelet/${name}`));
+    const broken = !model.apiServer.up || (node !== undefined && (node.row.ready === 'Unknown' || !model.isUp(`kubelet/${name}`)));
     const lit = node?.agent?.title === 'runtime' ? undefined : node?.agent?.lit;
     const places = [`kubelet/${name}`, `kube-proxy/${name}`];
     return {

@@ -55,6 +55,10 @@ test('each problem has a sentence, its facts, and the object or process that can
     'its kubelet is down': rows({ ...lost, ...down('kubelet/node-2') }),
     'its machine is off': rows({ ...lost, ...down(...machine), pods: [] }),
     'a node without processes is not ready': rows({ nodes: [node('node-9', 0, 0, { ready: 'False', state: 'NotReady' })] }),
+    'a node has no network plugin, and a machine has not joined': rows({
+      nodes: [node('node-1', 0, 0, { ready: 'False', state: 'NotReady', lacksNetwork: true })],
+      ...down('kubelet/node-2'),
+    }),
     'a machine that is no node is off': rows({ components: [process('cloud-controller-manager'), process('dns')] }),
     'one of three schedulers is down': rows({ components: the.threeControlPlanes(schedulers.slice(0, 1)) }),
     'all of them, and the load balancer': rows({ components: the.threeControlPlanes([...schedulers, 'api-load-balancer']) }),

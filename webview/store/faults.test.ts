@@ -31,6 +31,12 @@ test('does not call a pod of the system starting when its node is lost', () => {
   expect(podsOn(withFaults(pictureOf(false), []), 'node-1').map(podWords)).toEqual(['Not ready']);
 });
 
+test('does not call the pods of a node lost that only has no network plugin', () => {
+  const lost = pictureOf(false);
+  const picture = { ...lost, nodes: lost.nodes.map((node): NodeRow => ({ ...node, ready: 'False', lacksNetwork: true })) };
+  expect(withFaults(picture, [])).toBe(picture);
+});
+
 test('returns the same picture for a healthy cluster, so that nothing renders again', () => {
   const picture = pictureOf(true);
   expect(withFaults(picture, [])).toBe(picture);

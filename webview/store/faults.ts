@@ -5,7 +5,7 @@ import type { Picture } from './picture.ts';
 /** Returns the same picture if all nodes are ready and no fault is shown. */
 export function withFaults(picture: Picture, faults: readonly FaultMark[]): Picture {
   const nodes = picture.nodes.map((node) => markedNode(node, faults));
-  const lost = new Map(nodes.filter(({ ready }) => ready !== 'True').map(({ name }) => [name, isOff(name, faults)]));
+  const lost = new Map(nodes.filter(isLost).map(({ name }) => [name, isOff(name, faults)]));
   if (lost.size === 0 && nodes.every((node, index) => node === picture.nodes[index])) {
     return picture;
   }
@@ -17,6 +17,11 @@ export function withFaults(picture: Picture, faults: readonly FaultMark[]): Pict
   const hit = new Set([...lost.keys()].flatMap((node) => podsByNode.get(node)?.map(({ workload }) => workload) ?? []));
   const loops = picture.loops.map((loop) => (hit.has(loop.key) ? { ...loop, lost: 'node' } : loop));
   return { ...picture, nodes, podsByNode, loops };
+}
+
+/** A node without a network plugin is not ready either, but its kubelet answers and its pods run. */
+export function isLost({ ready, lacksNetwork }: NodeRow): boolean {
+  return ready === 'Unknown' || (ready === 'False' && lacksNetwork !== true);
 }
 
 /** The faults at a machine or at a process. A fault of a machine is also one of the processes of the control plane on it. */

@@ -171,15 +171,19 @@ function isOff(machine: string, components: Picture['components']): boolean {
   return own.length > 0 && own.every(({ up }) => !up);
 }
 
-function nodeText({ name, ready }: NodeRow, isKubeletDown: boolean): string {
+function nodeText({ name, ready, lacksNetwork }: NodeRow, isKubeletDown: boolean): string {
   if (isKubeletDown) {
     return `You stopped the kubelet of **${name}**, so the node does not answer.`;
   }
+  if (ready === 'False' && lacksNetwork === true) return `**${name}** is not ready, because it has no network plugin.`;
   return `**${name}** ${ready === 'Unknown' ? 'does not answer' : 'is not ready'}.`;
 }
 
 function processProblems({ components, nodes, etcd }: Picture): readonly Problem[] {
+  const joined = new Set(nodes.map(({ name }) => name));
+  // The kubelet of a machine that has not joined has nothing to do.
   return components
+    .filter(({ name, host }) => joined.has(host) || placeOf(name).kind !== 'kubelet')
     .filter((row) => row.problem !== undefined || (!row.up && !(etcd.length > 1 && etcd.some(({ name }) => name === row.name))))
     .map((row) => ({
       object: '',

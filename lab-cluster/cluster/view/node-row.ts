@@ -52,6 +52,7 @@ function makeRow(node: KubeNode, load: NodeLoad): NodeRow {
     uid: metadata.uid,
     name: metadata.name,
     ready: status.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown',
+    ...(lacksNetwork(node) && { lacksNetwork: true }),
     state: printedNodeStatus(node).replace(',SchedulingDisabled', ', cordoned'),
     cpuMilli: { requested: load.cpuMilli, allocatable: milliValue(allocatable.cpu) },
     memoryBytes: { requested: load.memoryBytes, allocatable: milliValue(allocatable.memory) / 1000 },
@@ -60,6 +61,11 @@ function makeRow(node: KubeNode, load: NodeLoad): NodeRow {
     podCidr: spec.podCIDR ?? '',
     runtime: runtimeProcess(status.nodeInfo?.containerRuntimeVersion),
   };
+}
+
+export function lacksNetwork({ status }: KubeNode): boolean {
+  const ready = status.conditions?.find(({ type }) => type === 'Ready');
+  return ready?.status === 'False' && ready.message?.includes('NetworkPluginNotReady') === true;
 }
 
 /** The process of a runtime whose version is `cri-o://1.34.0`. */

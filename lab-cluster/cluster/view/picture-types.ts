@@ -34,6 +34,8 @@ export interface NodeRow {
   readonly uid: string;
   readonly name: string;
   readonly ready: 'True' | 'False' | 'Unknown';
+  /** It is not ready only because no network plugin is installed. Its kubelet and its pods on the host's network work. */
+  readonly lacksNetwork?: true;
   /** Word for the header: Ready, NotReady, "Ready, cordoned". */
   readonly state: string;
   readonly cpuMilli: { readonly requested: number; readonly allocatable: number };

@@ -1,5 +1,6 @@
 // Why does a node take no pods? Its kubelet is gone, a resource is exhausted, or it is cordoned.
 import type { KubeNode } from '../../../api/core/node/types.ts';
+import { lacksNetwork } from '../node-row.ts';
 import { absentKubelet } from './absent-kubelet.ts';
 import { defineQuestion } from './question.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -8,7 +9,8 @@ const PRESSURES: ReadonlySet<string> = new Set(['MemoryPressure', 'DiskPressure'
 
 export const nodeNotReady = defineQuestion<KubeNode>({
   kinds: ['Node'],
-  answer({ metadata, spec, status }, source) {
+  answer(node, source) {
+    const { metadata, spec, status } = node;
     const { name } = metadata;
     const absent = absentKubelet(source, name);
     const conditions = status.conditions ?? [];
@@ -26,11 +28,11 @@ export const nodeNotReady = defineQuestion<KubeNode>({
         next: absent.repair,
       };
     }
-    if (ready?.status === 'False' && ready.message?.includes('NetworkPluginNotReady') === true) {
+    if (lacksNetwork(node)) {
       return {
         state: 'is NotReady',
         because: 'it has no network for pods: /etc/cni/net.d has no valid configuration, or the Node has no podCIDR',
-        steps: [ready.message],
+        steps: [ready?.message ?? ''],
         next: `Install a network plugin such as Flannel or Calico, or restore its file: ssh ${name} ls /etc/cni/net.d`,
       };
     }
