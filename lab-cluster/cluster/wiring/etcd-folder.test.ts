@@ -60,6 +60,11 @@ describe('on a kubeadm node', () => {
     run(`ssh control-plane 'mv ${manifests}/* /tmp/; sleep 60; rm -r /var/lib/etcd; ${restore}; mv /tmp/*.yaml ${manifests}/'; sleep 180`);
     expect(run(NAMES)).toBe('deployment.apps/old\nRunning Running');
     expect(run('etcdctl endpoint status -w json | jq ".[0].Status.header.revision > 1000000"')).toBe('true\n');
+
+    // A member whose folder is deleted ends, and starts again without data.
+    const log = run("ssh control-plane 'rm -r /var/lib/etcd; sleep 60; cat /var/log/pods/*etcd*/etcd/*.log'");
+    expect(log).toContain('open /var/lib/etcd/member/snap: no such file or directory');
+    expect(run('etcdctl get /registry/deployments --prefix')).toBe('');
   });
 });
 

@@ -1,6 +1,7 @@
 // Gives the member in a static pod the data of its --data-dir. So a restored directory brings the old state back, an empty one starts
 // an empty etcd, and the earlier directory still has the earlier data.
 import { stampResourceVersion } from '../../components/apiserver/storage/storage.ts';
+import { etcdLine } from '../../components/control-plane/running/program-log.ts';
 import { DATA_FOLDERS, DATABASE_FILE, type FolderMark, LOG_FILE, markText, readMark } from '../../components/etcd-api/data-folder.ts';
 import { loadEtcdApi } from '../../components/etcd-api/load-etcd-api.ts';
 import { dataOf, type EtcdData, setData } from '../../components/etcd/data.ts';
@@ -29,6 +30,7 @@ interface Restore {
 
 /** While the members are restored one by one, the others go on writing. */
 const REVISION_MARGIN = 100_000;
+const PURGE_US = 30_000_000;
 export const NO_DATA: SavedData = { revision: 1, term: 1, index: 1, leases: { lastId: 0, leases: [] }, whole: true, keys: [] };
 
 export function flagOf({ argv }: ComponentContainer, name: string): string | undefined {
@@ -39,7 +41,8 @@ export function flagOf({ argv }: ComponentContainer, name: string): string | und
 export function openDataFolder(sim: Sim, machines: Machines, container: ComponentContainer): string | undefined {
   const { machine } = sim;
   const folders = foldersOf(machine);
-  const place = container.mounted(flagOf(container, 'data-dir') ?? (container.variable('ETCD_DATA_DIR') || '/default.etcd'));
+  const folder = flagOf(container, 'data-dir') ?? (container.variable('ETCD_DATA_DIR') || '/default.etcd');
+  const place = container.mounted(folder);
   const read = (file: string): string | undefined => {
     const content = place?.files.readFile(`${place.path}/${file}`);
     return content?.ok === true ? content.value : undefined;
@@ -59,9 +62,20 @@ export function openDataFolder(sim: Sim, machines: Machines, container: Componen
   folders.current = mark.id;
   if (place === undefined) return undefined;
   const above = [...place.path.matchAll(/[^/]+/g)].map((part) => place.path.slice(0, part.index + part[0].length));
-  for (const folder of [...above, ...DATA_FOLDERS.map((inner) => `${place.path}/${inner}`)]) place.files.makeFolder(folder, 0o700);
+  for (const each of [...above, ...DATA_FOLDERS.map((inner) => `${place.path}/${inner}`)]) place.files.makeFolder(each, 0o700);
   place.files.writeFile(`${place.path}/${LOG_FILE}`, markText({ id: mark.id }));
+  endWithout(sim, container, `${folder}/member/snap`);
   return undefined;
+}
+
+/** A member looks for old files every 30 s, and ends if their directory is gone. Until then it works with its open files. */
+function endWithout(sim: Sim, container: ComponentContainer, folder: string): void {
+  sim.clock.after(PURGE_US, true, () => {
+    const place = container.mounted(folder);
+    if (place?.files.facts(place.path).ok !== false) return endWithout(sim, container, folder);
+    container.print(etcdLine(sim, 'fatal', 'failed to purge snap db file', `open ${folder}: no such file or directory`));
+    container.ended(sim.startedBy, 1);
+  });
 }
 
 /** The member's next start takes the data that the machine has then, whatever its directory. */
