@@ -101,6 +101,12 @@ test("a user's unit runs its script, and fails for good after five quick starts"
   ]);
 });
 
+test('says in the journal that a service does not report when it is ready', () => {
+  const script = `printf '[Service]\\nType=notify\\nExecStart=/bin/sleep 9\\n' > /etc/systemd/system/told.service
+    systemctl start told; journalctl -u told -p warning -o cat`;
+  expect(on(6, script)).toEqual(['told.service: kubelab does not simulate Type=notify, and runs the service as with Type=simple.']);
+});
+
 test('a module brings its settings, and a node without ip_forward drops the packets for its pods', () => {
   givenPod(7, 'behind');
   const [address] = run('kubectl get pod behind -o jsonpath={.status.podIP}');

@@ -98,7 +98,14 @@ export class Call {
   /** Reads a file with PEM or DER, and lets `parse` find the object in it. `what` and `after` are for the error messages. */
   *load<T>(path: Bytes | undefined, what: string, parse: (blocks: readonly Block[]) => T | undefined, after = ''): Task<T> {
     const text = (yield* this.read(path)) ?? fail(`Could not open file or uri for loading ${what} from ${path}${after}`);
-    return parse(blocksOf(text)) ?? fail(`Could not read ${what} from ${path ?? '<stdin>'}${after}${placeholderNote(text)}`);
+    const blocks = path === this.value('in') ? this.inputBlocks(text) : blocksOf(text);
+    return parse(blocks) ?? fail(`Could not read ${what} from ${path ?? '<stdin>'}${after}${placeholderNote(text)}`);
+  }
+
+  /** The blocks of the input that have the format of `-inform`. Without `usual` and that option, both formats are read. */
+  inputBlocks(text: Bytes, usual?: 'PEM'): readonly Block[] {
+    const format = this.#format('inform') ?? usual;
+    return blocksOf(text).filter(({ type }) => format === undefined || (type === '') === (format === 'DER'));
   }
 
   /** To the file of `-out`, or to standard output. */
@@ -111,9 +118,14 @@ export class Call {
 
   /** In the format of `-outform`. */
   encode(type: string, der: Der): Bytes {
-    const format = this.value('outform')?.toUpperCase() ?? 'PEM';
-    if (format !== 'PEM' && format !== 'DER') this.misuse(`Invalid format "${this.value('outform')}" for option -outform`);
-    return format === 'PEM' ? pemOf(type, der) : fromByteArray(der);
+    return this.#format('outform') === 'DER' ? fromByteArray(der) : pemOf(type, der);
+  }
+
+  #format(option: string): 'PEM' | 'DER' | undefined {
+    const given = this.value(option);
+    const format = given?.toUpperCase();
+    if (format === undefined || format === 'PEM' || format === 'DER') return format;
+    return this.misuse(`Bad format "${given}"\n${this.name}: Invalid format "${given}" for option -${option}`);
   }
 }
 

@@ -31,7 +31,7 @@ import {
 import { partsOf } from '../../base/x509/private-key.ts';
 import { isSignedBy } from '../../base/x509/signature.ts';
 import type { Bytes } from '../program.ts';
-import { type Block, blocksOf, type Call, fail, notSimulated } from './command.ts';
+import { type Block, type Call, fail, notSimulated } from './command.ts';
 import { keyIdOf } from './extensions.ts';
 import { type Key, loadKey } from './keys.ts';
 
@@ -51,7 +51,7 @@ const MAX_DAYS = 2_900_000;
 export function* loadRequest(call: Call, failure: Bytes): Task<Request> {
   const path = call.value('in');
   const text = (yield* call.read(path)) ?? fail(`Can't open "${path}" for reading, No such file or directory`);
-  const block = blocksOf(text).find(({ type }) => type === '' || type.endsWith('CERTIFICATE REQUEST'));
+  const block = call.inputBlocks(text, 'PEM').find(({ type }) => type === '' || type.endsWith('CERTIFICATE REQUEST'));
   return (block && parseRequest(block.bytes)) ?? fail(failure);
 }
 

@@ -189,6 +189,9 @@ export class Service {
     let found = findProgram(hostReader(sim.machine), command);
     if (daemon !== undefined && 'program' in found && found.program === daemon.program) return daemon.run(sim, launch);
     this.#host.installCommands();
+    const type = valueOf(unit, 'Type') ?? '';
+    if (later.length === 0 && /^(?:notify|forking|dbus)$/.test(type))
+      this.#log(WARNING, `${name}.service: kubelab does not simulate Type=${type}, and runs the service as with Type=simple.`);
     found = findProgram(hostReader(sim.machine), command);
     if ('program' in found) return void (this.#kill = this.#host.runCommand(sim, launch));
     const source = `(${command.replace(/^.*\//, '').slice(-8)})[${main.pid}]`;
