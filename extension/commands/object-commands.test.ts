@@ -130,6 +130,19 @@ scenario('workloads', 'a workload is scaled, restarted and rolled back as with k
   await user.runs('undoRollout', 'object::daemonsets/kube-system/kube-proxy');
 });
 
+scenario('workers', 'a worker is added, and removed from its row or from a list', {}, async (user) => {
+  await user.showsTree('explorer');
+  await user.runs('addWorker');
+  await user.runs('addWorker');
+  await user.waits(10);
+  await user.runs('removeWorker', 'object::nodes/node-1');
+  await user.answers('node-2').runs('removeWorker');
+  await user.runs('removeWorker', 'node-3');
+  await user.runs('removeWorker', 'node-9');
+  await user.waits(2);
+  expect(valueAt(await user.get('/api/v1/nodes'), ['items'])).toMatchObject([{ metadata: { name: 'node-3' } }]);
+});
+
 scenario('packets', 'a packet is sent to a chosen Service or pod, and its path is shown', {}, async (user) => {
   await user.has(
     together(deploymentText('web', 1), serviceText('web', 'LoadBalancer'), serviceText('idle', 'NodePort', '[{ port: 80 }]', 'none')),

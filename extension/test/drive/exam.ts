@@ -57,9 +57,12 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
         await terminal(page).click();
         await page.keyboard.type('vi note.txt\n');
         await terminal(page).getByText('~').nth(10).waitFor();
-        await page.keyboard.type('icome back');
-        await page.keyboard.press('Escape');
-        await page.keyboard.type(':wq\n');
+        // VS Code has its own use for most of these keys.
+        await pressKeys(page, ['i#cut\n#come back', 'Escape', 'u', 'Control+r', 'gg0', 'Control+v', 'jx:wq\n']);
+        await untilPrompt(page, first);
+        await page.keyboard.type('nano note.txt\n');
+        await terminal(page).getByText('Write Out').waitFor();
+        await pressKeys(page, ['Control+k', 'Control+o', 'Enter', 'Control+x']);
         await untilPrompt(page, first);
         await show(page, second);
         await solve(page, second);
@@ -76,8 +79,8 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
         assert.ok((await frame.locator('.clock').innerText()) < before);
         await frame.getByRole('button', { name: new RegExp(`^Task ${first + 1},.*flagged`) }).waitFor();
         await show(page, first);
-        await type(page, 'k version --client >/dev/null && tr a-z A-Z < note.txt');
-        await terminal(page).getByText('COME BACK').waitFor();
+        await type(page, 'k version --client >/dev/null && echo "<$(tr a-z A-Z < note.txt)>"');
+        await terminal(page).getByText('<COME BACK>').waitFor();
         await solve(page, first);
       },
     },
@@ -137,6 +140,11 @@ async function show(page: Page, index: number): Promise<Frame> {
 function untilPrompt(page: Page, index: number): Promise<unknown> {
   const read = async (): Promise<string> => (await page.locator('.editor-group-container .xterm-rows').allInnerTexts()).join('').trim();
   return until(`the prompt of task ${index + 1}`, read, (text) => new RegExp(`task-${index + 1}\\s\\S+\\s\\$$`).test(text));
+}
+
+/** A text that begins with a capital letter names a key. The pauses let VS Code pass a key on before the next one. */
+async function pressKeys(page: Page, keys: readonly string[]): Promise<void> {
+  for (const key of keys) await (/^[A-Z]/.test(key) ? page.keyboard.press(key, { delay: 100 }) : page.keyboard.type(key));
 }
 
 let scripts = 0;

@@ -60,6 +60,17 @@ test('bare machines become a cluster with two control planes, which a save keeps
   expect(again('ssh node-1 kubeadm reset -f >/dev/null; sleep 5; kubelab why etcd')).toContain('1 of 1 voting members');
 });
 
+test('a dry run leaves the machine empty, and the ranges of a configuration file count', () => {
+  const run = shell(bootedCluster({ preset: 'bare', workers: 1 }));
+  const file = 'apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nnetworking:\\n  podSubnet: 192.168.0.0/16\\n';
+  run(`ssh control-plane "sysctl -w net.ipv4.ip_forward=1; printf '${file}' > c.yaml"`);
+  expect(run("ssh control-plane 'kubeadm init --config c.yaml --dry-run >/dev/null 2>&1; echo $?; ls /etc/kubernetes/manifests'")).toBe(
+    '0',
+  );
+  run('ssh control-plane kubeadm init --config c.yaml; sleep 20');
+  expect(run('kubectl get nodes -o jsonpath={..podCIDR}')).toBe('192.168.0.0/24');
+});
+
 test('a worker joins again only with a valid token and hash, and the control plane is upgraded before its kubelet', () => {
   const run = shell(bootedCluster({ preset: 'kubeadm', workers: 1, addons: true }));
   const error = (host: string, command: string): string => run(`ssh -n ${host} "${command}" 2>&1 | grep ^error`);
