@@ -89,7 +89,7 @@ if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tas
 if (!flags.has('--command') && broken.length === 0) {
   writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
 }
-await saveCompiledCode('serve/program');
+await saveCompiledCode();
 if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);
 await mkdir(out, { recursive: true });
@@ -131,11 +131,10 @@ async function build({ entry, file, shipped, options }) {
 }
 
 /** Starts the program once and saves V8's compiled code. Without it the command works but starts more slowly. */
-async function saveCompiledCode(name) {
-  const file = path.join(dist, `${name}.v8`);
-  await rm(file, { force: true });
-  const { code, output } = await run(process.execPath, ['scripts/keep-compiled.mjs', path.join(dist, `${name}.cjs`), file]);
-  if (code !== 0) console.warn(`could not save the compiled code of ${name}:\n${output}`);
+async function saveCompiledCode() {
+  for (const file of ['program.v8', 'programs.v8']) await rm(path.join(dist, 'serve', file), { force: true });
+  const { code, output } = await run(process.execPath, ['scripts/keep-compiled.mjs', path.join(dist, 'serve/program.cjs')]);
+  if (code !== 0) console.warn(`could not save the compiled code of the command:\n${output}`);
 }
 
 function sizeRow({ file, bytes, gzipped, ms }) {

@@ -1,17 +1,20 @@
-// Saves V8's compiled code of a program that has run a sample and started to serve: keep-compiled.mjs PROGRAM FILE.
-// `lab-cluster/command/kubelab.ts` loads it.
+// Saves V8's compiled code of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
+// It does the same for the programs of containers. `lab-cluster/command/kubelab.ts` loads both.
 import { readFileSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 import { root } from './lib/paths.mjs';
 
-const [program, file] = process.argv.slice(2);
-const script = new Script(Module.wrap(readFileSync(program, 'utf8')), { filename: program });
+const [program] = process.argv.slice(2);
+const folder = path.dirname(program);
+const scripts = new Map();
 
-await runUntil('trace hash', ['run', path.join(root, 'walkthroughs/samples/my-app.yaml'), '--fail', 'node-1']);
+const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
+await runUntil('trace hash', ['run', sample, '--fail', 'node-1']);
+await runUntil('trace hash', ['run', sample, '--preset', 'stacked', '--nodes', '1']);
 await runUntil('"ready":true', ['serve', '--port', '0']);
-writeFileSync(file, script.createCachedData());
+for (const [file, script] of scripts) writeFileSync(path.join(folder, `${path.basename(file, '.cjs')}.v8`), script.createCachedData());
 // On Windows a real signal would end the process before it has removed its files.
 process.emit('SIGTERM', 'SIGTERM');
 
@@ -23,7 +26,14 @@ function runUntil(text, args) {
       return true;
     };
     process.argv = [process.execPath, program, ...args];
-    const exported = { exports: {} };
-    script.runInThisContext()(exported.exports, Module.createRequire(program), exported, program, path.dirname(program));
+    load(program);
   });
+}
+
+function load(file) {
+  if (!scripts.has(file)) scripts.set(file, new Script(Module.wrap(readFileSync(file, 'utf8')), { filename: file }));
+  const required = (name) => (name === '../unix/programs.cjs' ? load(path.join(folder, name)) : Module.createRequire(file)(name));
+  const exported = { exports: {} };
+  scripts.get(file).runInThisContext()(exported.exports, required, exported, file, path.dirname(file));
+  return exported.exports;
 }

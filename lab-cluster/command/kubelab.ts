@@ -6,27 +6,35 @@ import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 
-const program = path.join(__dirname, 'program.cjs');
-const compiled = path.join(__dirname, 'program.v8');
+/** Nearly every cluster loads the shell and servers of containers. */
+const CONTAINER_PROGRAMS = '../unix/programs.cjs';
 
-// If Node has another version of V8, it ignores the compiled code and compiles the program itself.
-const script = new Script(readProgram(), {
-  filename: program,
-  ...(existsSync(compiled) && { cachedData: readFileSync(compiled) }),
-});
-if (!existsSync(compiled) && ['run', 'serve', 'shell'].includes(process.argv[2] ?? '')) process.once('exit', saveCompiled);
-const exported = { exports: {} };
-const load = script.runInThisContext() as (...args: readonly unknown[]) => void;
-load(exported.exports, Module.createRequire(program), exported, program, __dirname);
+load('program.cjs');
+
+/** `name` is relative to this file. */
+function load(name: string): unknown {
+  const file = path.join(__dirname, name);
+  const compiled = path.join(__dirname, `${path.basename(name, '.cjs')}.v8`);
+  // If Node has another version of V8, it ignores the compiled code and compiles the program itself.
+  const script = new Script(readProgram(file), { filename: file, ...(existsSync(compiled) && { cachedData: readFileSync(compiled) }) });
+  if (!existsSync(compiled) && ['run', 'serve', 'shell'].includes(process.argv[2] ?? ''))
+    process.once('exit', () => saveCompiled(script, compiled));
+  const ofNode = Module.createRequire(file);
+  const required = (other: string): unknown => (other === CONTAINER_PROGRAMS ? load(other) : ofNode(other));
+  const exported = { exports: {} };
+  const run = script.runInThisContext() as (...args: readonly unknown[]) => void;
+  run(exported.exports, required, exported, file, path.dirname(file));
+  return exported.exports;
+}
 
 /** Node keeps a long text in Latin-1 outside V8's heap, which saves two copies and garbage collection. */
-function readProgram(): string {
+function readProgram(file: string): string {
   const [before = '', after = ''] = Module.wrap('\0').split('\0');
-  const bytes = Buffer.concat([Buffer.from(before), readFileSync(program), Buffer.from(after)]);
+  const bytes = Buffer.concat([Buffer.from(before), readFileSync(file), Buffer.from(after)]);
   return bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
 }
 
-function saveCompiled(): void {
+function saveCompiled(script: Script, compiled: string): void {
   const unfinished = `${compiled}.${process.pid}`;
   try {
     // In a read-only folder, this fails before the slow part.
