@@ -15,7 +15,7 @@ export function checkDependencies(chart: Chart): void {
   if (missing.length === 0) return;
   const file = fileOf(chart, 'requirements.yaml') ?? fileOf(chart, 'Chart.yaml');
   throw new ChartError(
-    'An error occurred while checking for chart dependencies. You may need to run `helm dependency build` to fetch missing dependencies: ' +
+    "an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: " +
       `found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`,
     file && placeOfLine(file, (line) => /^[\s-]+name:\s*["']?([^\s"']+)/.exec(line)?.[1] === missing[0]),
   );
