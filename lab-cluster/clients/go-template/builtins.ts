@@ -16,7 +16,9 @@ export const BUILTINS: TemplateFunctions = {
   le: defineFunction(['any', 'any'], (left, right) => isLess(left, right) || equals(left, right)),
   gt: defineFunction(['any', 'any'], (left, right) => !isLess(left, right) && !equals(left, right)),
   ge: defineFunction(['any', 'any'], (left, right) => !isLess(left, right)),
-  len: defineFunction(['any'], (value) => BigInt(lengthOf(value))),
+  len: defineFunction(['reflect.Value'], (value) =>
+    value === undefined ? failCall('reflect: call of reflect.Value.Type on zero Value') : BigInt(lengthOf(value)),
+  ),
   index: defineFunction(['any', '...any'], (whole, ...keys) =>
     whole === null ? failCall('index of untyped nil') : keys.reduce(indexed, whole),
   ),

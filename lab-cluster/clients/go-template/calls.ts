@@ -45,7 +45,7 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
     inputs?.push({ value, trace: operand === undefined ? pipedTrace : tracer?.last });
     const type = parameters[at] ?? rest ?? 'any';
     const converted = type === 'any' ? (value ?? null) : operand?.is === 'constant' ? constantAs(type, value) : valueAs(type, value);
-    if (converted === undefined) failType(frame, site, { at, type, value, input: inputs?.at(-1) });
+    if (converted === undefined && type !== 'reflect.Value') failType(frame, site, { at, type, value, input: inputs?.at(-1) });
     values.push(converted);
   }
   let result: Value;
@@ -66,6 +66,8 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
 /** Undefined if the type does not fit. */
 function valueAs(type: ParameterType, value: Value): unknown {
   switch (type) {
+    case 'reflect.Value':
+      return value;
     case 'string':
       return typeof value === 'string' ? value : undefined;
     case 'bool':
@@ -90,6 +92,7 @@ function valueAs(type: ParameterType, value: Value): unknown {
 /** A literal number has no type of its own. */
 function constantAs(type: ParameterType, value: Value): unknown {
   if (typeof value !== 'number' && typeof value !== 'bigint') return valueAs(type, value ?? undefined);
+  if (type === 'reflect.Value') return value;
   if (type === 'float64') return Number(value);
   if (!Number.isInteger(Number(value))) return undefined;
   return type === 'int64' ? BigInt(value) : type === 'int' || (type === 'uint32' && value >= 0) ? Number(value) : undefined;

@@ -3,16 +3,16 @@ import { BUILTINS, zeroOf } from './builtins.ts';
 import { callFunction, type CallSite, type Expression } from './calls.ts';
 import type { Frame, Value } from './frame.ts';
 import { quoted } from './strings.ts';
-import { type Command, type Operand, type Pipeline, type Range, textOfNode } from './syntax.ts';
+import { type Command, lastEvaluated, type Operand, type Pipeline, type Range, textOfNode } from './syntax.ts';
 import type { TemplateFunction } from './template-function.ts';
-import { GoObject, isMap, isTrue, typeOf, underlyingOf } from './values.ts';
+import { GoObject, isList, isMap, isTrue, typeOf, underlyingOf } from './values.ts';
 
 export interface Variable {
   /** The dot is a variable named `.`. */
   readonly name: string;
   readonly slot: number;
-  /** It holds an item of a list or a map, whose type Go reports as `interface {}`. */
-  readonly isItem: boolean;
+  /** For an item in a `range`, the slot of its list or map. Go's errors name the declared type of the items. */
+  readonly wholeSlot?: number | undefined;
 }
 
 export interface Scope {
@@ -26,22 +26,23 @@ type Fields = Extract<Operand, { is: 'fields' }>;
 /** A command gets the value of the previous one. */
 type Stage = (frame: Frame, piped?: Value) => Value;
 
-export function declare(scope: Scope, name: string, holds: 'value' | 'item'): number {
-  scope.variables.push({ name, slot: scope.slots, isItem: holds === 'item' });
+export function declare(scope: Scope, name: string, wholeSlot?: number): number {
+  scope.variables.push({ name, slot: scope.slots, wholeSlot });
   return scope.slots++;
 }
 
 /** Also sets the pipeline's variables. */
 export function compilePipeline(pipeline: Pipeline, scope: Scope, action: Range): Expression {
   const stages = pipeline.commands.map((command, at) => compileCommand(command, scope, action, at > 0 ? 'piped' : 'first'));
-  const slots = pipeline.variables.map((name) => (pipeline.isAssignment ? variableOf(scope, name)?.slot : declare(scope, name, 'value')));
+  const slots = pipeline.variables.map((name) => (pipeline.isAssignment ? variableOf(scope, name)?.slot : declare(scope, name)));
   const [only] = stages;
   if (stages.length === 1 && only !== undefined && slots.length === 0) return (frame) => only(frame) ?? undefined;
   return (frame) => {
     let value: Value;
     for (const stage of stages) value = stage(frame, value) ?? undefined;
     for (const slot of slots) {
-      if (slot === undefined) frame.fail(`undefined variable: ${pipeline.variables[slots.indexOf(slot)]}`, { action, culprit: pipeline });
+      if (slot === undefined)
+        frame.fail(`undefined variable: ${pipeline.variables[slots.indexOf(slot)]}`, { action, culprit: lastEvaluated(pipeline) });
       else frame.store(slot, value);
     }
     return value;
@@ -57,7 +58,11 @@ function compileCommand(command: Command, scope: Scope, action: Range, position:
   const isPiped = position === 'piped';
   const takesArguments = first.is === 'function' || (first.is === 'fields' && first.names.length > 0);
   if (!takesArguments && (isPiped || operands.length > 0))
-    return (frame) => frame.fail(`can't give argument to non-function ${textOfNode(first)}`, { action, culprit: first });
+    return (frame) =>
+      frame.fail(`can't give argument to non-function ${textOfNode(first)}`, {
+        action,
+        culprit: first.is === 'pipeline' ? command : first,
+      });
   if (first.is === 'constant' && first.value === null) return (frame) => frame.fail('nil is not a command', { action, culprit: first });
   if (!takesArguments) return compileOperand(first, scope, action);
   const args = operands.map((operand) => compileOperand(operand, scope, action));
@@ -109,7 +114,7 @@ function compileFields(node: Fields, scope: Scope, site: CallSite): Stage {
     const { tracer } = frame;
     const pipedTrace = tracer?.last;
     let value = start(frame);
-    let isItem = variable?.isItem === true;
+    let holder = variable?.wholeSlot === undefined ? undefined : frame.slots[variable.wholeSlot];
     for (let at = 0; at <= last; at++) {
       const name = names[at] as string;
       const whole = value;
@@ -119,13 +124,13 @@ function compileFields(node: Fields, scope: Scope, site: CallSite): Stage {
         if (method !== undefined) {
           if (tracer !== undefined) tracer.last = pipedTrace;
           value = callFunction(frame, at === last ? site : { ...site, name, operands: [], args: [], isPiped: false }, method, piped);
-          isItem = false;
+          holder = undefined;
           continue;
         }
-        value = otherField(frame, { whole, name, isItem, hasArguments: hasArguments && at === last }, site);
+        value = otherField(frame, { whole, name, holder, hasArguments: hasArguments && at === last }, site);
       }
       if (tracer !== undefined) tracer.last = tracer.partOf(frame.traced(whole), name);
-      isItem = whole instanceof Map && whole.goType !== 'map[string]string';
+      holder = whole;
     }
     return value;
   };
@@ -149,12 +154,13 @@ function methodOf(frame: Frame, whole: Value, name: string): TemplateFunction | 
 interface Access {
   readonly whole: Value;
   readonly name: string;
-  readonly isItem: boolean;
+  /** What `whole` was taken from. */
+  readonly holder: Value;
   readonly hasArguments: boolean;
 }
 
 /** Everything but a method and a key that a map has. */
-function otherField(frame: Frame, { whole, name, isItem, hasArguments }: Access, { action, callee }: CallSite): Value {
+function otherField(frame: Frame, { whole, name, holder, hasArguments }: Access, { action, callee }: CallSite): Value {
   const { missingKey } = frame.run;
   const fail = (problem: string): never => frame.fail(problem, { action, culprit: callee, inputs: [frame.traced(whole)] });
   if (whole === undefined) return missingKey === 'error' ? fail(`nil data; no entry for key ${quoted(name)}`) : undefined;
@@ -170,6 +176,7 @@ function otherField(frame: Frame, { whole, name, isItem, hasArguments }: Access,
         : undefined;
   }
   const field = whole instanceof GoObject ? whole.parts.fields?.get(name) : undefined;
-  if (field === undefined) return fail(`can't evaluate field ${name} in type ${isItem ? 'interface {}' : typeOf(whole)}`);
+  const isBoxed = (isMap(holder) || isList(holder)) && !/\](string|int)$/.test(typeOf(holder));
+  if (field === undefined) return fail(`can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : typeOf(whole)}`);
   return hasArguments ? fail(`${name} has arguments but cannot be invoked as function`) : field;
 }

@@ -137,7 +137,8 @@ export class Lexer {
     NUMBER.lastIndex = this.#at;
     NUMBER.test(this.#text);
     const end = NUMBER.lastIndex;
-    if (this.#endOfLetters(end) === end) return this.#token('number', end);
+    // A sign after a number begins the imaginary part of a complex number.
+    if (this.#endOfLetters(end) === end && !/[-+]/.test(this.#text.charAt(end))) return this.#token('number', end);
     return this.#error(`bad number syntax: ${quoted(this.#text.slice(this.#at, end + 1))}`);
   }
 

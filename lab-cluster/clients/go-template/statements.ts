@@ -23,7 +23,7 @@ export function runBody(frame: Frame): void {
   const { body } = frame.template;
   let step = compiled.get(body);
   if (step === undefined) {
-    const variables = ['$', '.'].map((name, slot) => ({ name, slot, isItem: false }));
+    const variables = ['$', '.'].map((name, slot) => ({ name, slot }));
     step = compileBody(body, { variables, slots: variables.length });
     compiled.set(body, step);
   }
@@ -112,7 +112,7 @@ function compileTemplateCall(call: TemplateCall, scope: Scope): Step {
 function compileCondition(branch: Branch, scope: Scope): Step {
   const evaluate = compilePipeline(branch.pipeline, scope, branch);
   const otherwise = compileBlock(branch.otherwise, scope);
-  const dot = branch.is === 'with' ? declare(scope, '.', 'value') : undefined;
+  const dot = branch.is === 'with' ? declare(scope, '.') : undefined;
   const body = compileBlock(branch.body, scope);
   return (frame) => {
     const value = evaluate(frame);
@@ -126,18 +126,22 @@ function compileRange(branch: Branch, scope: Scope): Step {
   const { pipeline } = branch;
   const evaluate = compilePipeline(pipeline, scope, branch);
   const otherwise = compileBlock(branch.otherwise, scope);
+  const wholeSlot = scope.slots++;
   const [itemSlot, keySlot] = pipeline.variables
     .map((name, at) =>
-      pipeline.isAssignment ? variableOf(scope, name)?.slot : declare(scope, name, at === pipeline.variables.length - 1 ? 'item' : 'value'),
+      pipeline.isAssignment
+        ? variableOf(scope, name)?.slot
+        : declare(scope, name, at === pipeline.variables.length - 1 ? wholeSlot : undefined),
     )
     .reverse();
-  const dot = declare(scope, '.', 'item');
+  const dot = declare(scope, '.', wholeSlot);
   const body = compileBlock(branch.body, scope);
   return (frame) => {
     const { tracer } = frame;
     const whole = frame.traced(evaluate(frame));
     const { count, keys, itemAt } = roundsOf(frame, whole.value, branch);
     if (count <= 0) return otherwise(frame);
+    frame.slots[wholeSlot] = whole.value;
     for (let index = 0; index < count; index++) {
       frame.spend(1, branch, pipeline);
       const key = keys?.[index];

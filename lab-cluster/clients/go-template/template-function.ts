@@ -4,6 +4,8 @@ import type { GoList, GoMap, GoObject, GoValue } from './values.ts';
 /** What a function receives for each type of parameter. */
 interface Arguments {
   any: GoValue;
+  /** Tells a nil in a map from no value at all. */
+  'reflect.Value': GoValue | undefined;
   string: string;
   bool: boolean;
   /** Exact up to 2^53. */

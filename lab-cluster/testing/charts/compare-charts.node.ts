@@ -118,12 +118,13 @@ function realRun({ folder, loaded, valuesFile }: Case, round: number): Outcome &
   return JSON.parse(readFileSync(file, 'utf8')) as Outcome & { readonly nowMs: number };
 }
 
-/** Helm would download such a schema, so neither side checks it. */
+/** Helm may download what a schema refers to, also by a relative name below its `$id`. So neither side checks such a schema. */
 function hasRemoteSchema({ raw, dependencies }: Chart): boolean {
   return (
     raw.some(
       ({ name, text }) =>
-        name === 'values.schema.json' && /"\$ref"\s*:\s*"https?:|"\$schema"\s*:\s*"(?!https?:\/\/json-schema\.org)/.test(text),
+        name === 'values.schema.json' &&
+        /"\$(ref|dynamicRef|recursiveRef)"\s*:\s*"[^#]|"\$schema"\s*:\s*"(?!https?:\/\/json-schema\.org)/.test(text),
     ) || dependencies.some(hasRemoteSchema)
   );
 }

@@ -7,7 +7,7 @@ import type { SourceFiles } from '../../rendering/rendering.ts';
 import { readValuesFile, ValuesError } from '../values/values-file.ts';
 import { type Chart, ChartError, type ChartFile, fileOf, type LoadedChart, placeIn } from './chart.ts';
 import { readIgnoreRules } from './helmignore.ts';
-import { readMetadata } from './metadata.ts';
+import { placeOfKey, readMetadata } from './metadata.ts';
 import { MAX_CHART_BYTES, MAX_FILE_BYTES, unpack } from './unpack.ts';
 
 /** A link to a parent folder, or an archive that contains itself, would never end. */
@@ -27,10 +27,10 @@ interface Loading {
 /** `path` is a folder or a .tgz file. */
 export function loadChart(files: SourceFiles, path: string): LoadedChart {
   return loaded((loading) => {
-    if (files.names(path) !== undefined) return chartOf(readFolder(files, path.replace(/\/$/, '')), loading, 0);
+    if (files.names(path) !== undefined) return supported(chartOf(readFolder(files, path.replace(/\/$/, '')), loading, 0));
     const bytes = files.bytes(path);
     if (bytes === undefined) throw new ChartError(`path ${quoted(path)} not found`);
-    if (bytes[0] === 0x1f && bytes[1] === 0x8b) return chartOf(unpacked(fromByteArray(bytes), path, loading), loading, 0);
+    if (bytes[0] === 0x1f && bytes[1] === 0x8b) return supported(chartOf(unpacked(fromByteArray(bytes), path, loading), loading, 0));
     if (/\.ya?ml$/.test(path)) throw new ChartError(`file '${path}' seems to be a YAML file, but expected a gzipped archive`);
     throw new ChartError(`file '${path}' does not appear to be a gzipped archive; got 'application/octet-stream'`);
   });
@@ -51,7 +51,19 @@ function loaded(load: (loading: Loading) => Chart): LoadedChart {
   }
 }
 
+function supported(chart: Chart): Chart {
+  const { apiVersion } = chart.metadata;
+  if (apiVersion === 'v1' || apiVersion === 'v2') return chart;
+  const file = fileOf(chart, 'Chart.yaml');
+  throw new ChartError(
+    apiVersion === 'v3' ? 'invalid chart apiVersion' : 'unsupported chart version',
+    file && placeOfKey(file, 'apiVersion'),
+  );
+}
+
 function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
+  if (files.text(`${root}/Chart.yaml`) === undefined)
+    throw new ChartError(`unable to detect chart at ${root}/Chart.yaml: open ${root}/Chart.yaml: no such file or directory`);
   const isIgnored = readIgnoreRules(readFile(files, root, '.helmignore'));
   const found: ChartFile[] = [];
   let entries = 0;

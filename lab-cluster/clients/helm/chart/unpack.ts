@@ -25,7 +25,7 @@ export function unpack(archive: string, path: string, budget: { bytes: number })
     return filesOf(reader, path);
   } catch (error) {
     if (!(error instanceof DamagedData)) throw error;
-    throw new ChartError(error.message === 'unexpected end of file' ? 'unexpected EOF' : 'flate: corrupt input');
+    throw new ChartError(error.message.startsWith('unexpected end') ? 'unexpected EOF' : 'flate: corrupt input');
   }
 }
 

@@ -31,7 +31,11 @@ function realAnswer(helm: string, texts: Texts): string {
   }
   const values = 'mine.yaml' in texts ? ['--values', 'shop/mine.yaml'] : [];
   const args = ['template', 'demo', './shop', '--kube-version', DEFAULT_CAPABILITIES.kubeVersion, ...values];
-  const { status, stdout, stderr } = spawnSync(helm, args, { cwd: home, encoding: 'utf8', env: { HOME: home, KUBECONFIG: path.join(home, 'none') } });
+  const { status, stdout, stderr } = spawnSync(helm, args, {
+    cwd: home,
+    encoding: 'utf8',
+    env: { HOME: home, KUBECONFIG: path.join(home, 'none') },
+  });
   rmSync(home, { recursive: true });
   return status === 0 ? stdout : stderr.slice(stderr.indexOf('Error: ')).replace(/\s*Use --debug flag.*/, '');
 }
@@ -47,5 +51,7 @@ it('runs and rejects templates as helm does', { timeout: timeoutMs }, () =>
 );
 
 it('loads, combines and sorts charts as helm does', { timeout: timeoutMs }, () =>
-  expectCaseFile(path.join(import.meta.dirname, 'testdata/charts.txt'), (line) => [answer(parse(line) as Texts).replaceAll('---\n# Source:', '---')]),
+  expectCaseFile(path.join(import.meta.dirname, 'testdata/charts.txt'), (line) => [
+    answer(parse(line) as Texts).replaceAll('---\n# Source:', '---'),
+  ]),
 );

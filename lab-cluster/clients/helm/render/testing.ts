@@ -1,6 +1,8 @@
 // Charts for tests, from the texts of their files.
 import { createRng } from '../../../base/sim/rng.ts';
-import { filesOfTexts } from '../../kubectl/kustomize/from-texts.ts';
+import { toByteArray } from '../../../base/text/byte-text.ts';
+import { bytesOfString } from '../../go-template/strings.ts';
+import type { SourceFiles } from '../../rendering/rendering.ts';
 import { loadChart } from '../chart/load-chart.ts';
 import { readUserValues } from '../values/user-values.ts';
 import { renderChart } from './render-chart.ts';
@@ -17,9 +19,27 @@ export function withChartFiles(texts: Texts): Texts {
 
 /** The chart is in the folder `/shop`. Its file `mine.yaml` has the user's values. Throws if the chart does not load. */
 export function renderTexts(texts: Texts, options: Partial<ChartOptions> = {}): ChartRendering {
-  const files = new Map(Object.entries(withChartFiles(texts)).map(([name, text]) => [`/shop/${name}`, text]));
-  const loaded = loadChart(filesOfTexts(files), '/shop');
+  const loaded = loadChart(filesOfChart(withChartFiles(texts)), '/shop');
   if (!loaded.ok) throw new Error(loaded.failure.message);
   const values = readUserValues({ files: [{ path: '/shop/mine.yaml', text: texts['mine.yaml'] ?? '' }] });
-  return renderChart(loaded.chart, { release: { name: 'demo', namespace: 'default' }, values, random: createRng(1, 'helm'), nowMs: 0, ...options });
+  return renderChart(loaded.chart, {
+    release: { name: 'demo', namespace: 'default' },
+    values,
+    random: createRng(1, 'helm'),
+    nowMs: 0,
+    ...options,
+  });
+}
+
+/** The folder `/shop`. Its texts are Go strings, so they can hold an archive. */
+export function filesOfChart(texts: Texts): SourceFiles {
+  const files = new Map(Object.entries(texts).map(([name, text]) => [`/shop/${name}`, text]));
+  return {
+    text: (path) => files.get(path),
+    bytes: (path) => (files.has(path) ? toByteArray(bytesOfString(files.get(path) ?? '')) : undefined),
+    names(folder) {
+      const inside = [...files.keys()].filter((path) => path.startsWith(`${folder}/`));
+      return inside.length === 0 ? undefined : [...new Set(inside.map((path) => path.slice(folder.length + 1).replace(/\/.*/, '')))];
+    },
+  };
 }
