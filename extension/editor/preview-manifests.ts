@@ -1,5 +1,5 @@
 // The manifests that "Apply all" of a preview sends: those of the objects in the picture. It runs in the worker.
-import { kustomizeFiles } from '../../lab-cluster/clients/kubectl/kustomize/from-texts.ts';
+import { loadKustomize } from '../../lab-cluster/clients/kubectl/kustomize/load-kustomize.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import { stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { DrawnObjects, Origin } from '../../lab-cluster/clients/manifests/picture/drawn-objects.ts';
@@ -55,5 +55,8 @@ function build({ files, drawn }: Previewed, kustomization: string): string {
   const top = commonFolderOf([`${kustomization}/`, ...drawn.files]);
   const pathOf = (uri: string): string => decodeURIComponent(uri.slice(top.length + 1));
   const needed = [...drawn.files, ...[...files.keys()].filter((file) => KUSTOMIZATION.test(file) && file.startsWith(`${top}/`))];
-  return kustomizeFiles(Object.fromEntries(needed.map((file) => [pathOf(file), files.get(file)?.text ?? ''])), pathOf(kustomization));
+  return loadKustomize().kustomizeFiles(
+    Object.fromEntries(needed.map((file) => [pathOf(file), files.get(file)?.text ?? ''])),
+    pathOf(kustomization),
+  );
 }

@@ -20,13 +20,12 @@ export const lazyBundles = [
     file: 'computer/computers.cjs',
     loaders: [
       { source: 'lab-cluster/features/computer/load-computer.ts', load: 'loadComputer', exported: 'computers' },
-      { source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'computers.kustomize' },
       { source: 'lab-cluster/clients/ssh/load-ssh.ts', load: 'loadSsh', exported: 'computers.runSshClient' },
       { source: 'lab-cluster/clients/kubectl/load-in-cluster.ts', load: 'loadKubectlOfPods', exported: 'computers.runKubectlInPod' },
     ],
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(
-      `^lab-cluster/(features/computer|clients/kubectl|clients/ssh|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
+      `^lab-cluster/(features/computer|clients/kubectl(?!/kustomize/load-)|clients/ssh|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
     ),
   }),
   lazyBundle({
@@ -50,6 +49,13 @@ export const lazyBundles = [
     file: 'computer/docker.cjs',
     loaders: [{ source: 'lab-cluster/clients/docker/load-docker.ts', load: 'loadDocker', exported: 'createEngine' }],
     ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast$|^vscode-languageserver-`),
+  }),
+  lazyBundle({
+    what: 'kustomize',
+    entry: 'lab-cluster/clients/kubectl/kustomize/kustomize.ts',
+    file: 'computer/kustomize.cjs',
+    loaders: [{ source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'kustomize' }],
+    ownModules: /^lab-cluster\/(clients\/kubectl|unix)\//,
   }),
   lazyBundle({
     what: 'The editors and yq',

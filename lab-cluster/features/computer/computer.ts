@@ -21,6 +21,7 @@ import { ComputerNetwork } from './computer-network.ts';
 import { announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
 import { createHelm } from './programs/helm.ts';
+import { createKustomize } from './programs/kustomize.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 
@@ -71,6 +72,7 @@ export class Computer {
       announcingImages(createKubectl(link), link),
       announcingImages(createHelm(link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
+      createKustomize(link),
       createKubelab(link),
       createSsh(link),
       createCrictl(link),

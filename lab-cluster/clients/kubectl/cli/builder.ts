@@ -8,7 +8,7 @@ import type { ApiRequest, ObjectList } from '../../../api/shared/requests/reques
 import { parseLabelSelector } from '../../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../../api/shared/selectors/selector.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import { kustomized } from '../kustomize/build.ts';
+import { kustomized } from '../kustomize/kustomized.ts';
 import { apiVersionOf, collectionPath, hasGoType, objectPath } from '../resources.ts';
 import { isMap, type JsonMap, sortedJson, stringAt } from '../values.ts';
 import { type Context, statusOf } from './context.ts';
@@ -137,7 +137,7 @@ export function* selectedFiles(ctx: Context, selection: Selection): Task<readonl
   if (kustomize === '') return filename.length > 0 ? yield* readManifestFiles(ctx, filename, selection) : [];
   if (filename.length > 0) fail('only one of -f or -k can be specified');
   if (selection.recursive === true) fail("the -k flag can't be used with -f or -R");
-  return [{ source: kustomize, text: kustomized(ctx.process, kustomize) }];
+  return [{ source: kustomize, text: yield* kustomized(ctx.process, kustomize) }];
 }
 
 /** The path of the object or collection. */

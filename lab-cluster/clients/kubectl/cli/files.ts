@@ -1,8 +1,10 @@
 // Reads and writes the files of the user's computer for kubectl, with Go's error messages.
+import { toByteArray } from '../../../base/text/byte-text.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Errno } from '../../../unix/files/files.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
+import type { SourceFiles } from '../../rendering/rendering.ts';
 import { fail } from './errors.ts';
 
 /** `open web.yaml: no such file or directory`. */
@@ -25,4 +27,20 @@ export function writeText(process: Pick<Process, 'files'>, path: string, text: s
   for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) process.files.makeFolder(whole.slice(0, at));
   const written = process.files.writeFile(whole, toBytes(text));
   if (!written.ok) fail(pathProblem('open', path, written.error));
+}
+
+/** The files of a process, for rendering a chart or a kustomization. */
+export function sourceFilesOf({ files }: Pick<Process, 'files'>): SourceFiles {
+  const read = <T>(path: string, convert: (bytes: Bytes) => T): T | undefined => {
+    const content = files.readFile(toBytes(path));
+    return content.ok ? convert(content.value) : undefined;
+  };
+  return {
+    text: (path) => read(path, toText),
+    bytes: (path) => read(path, toByteArray),
+    names(folder) {
+      const listed = files.list(toBytes(folder));
+      return listed.ok ? listed.value.map(toText) : undefined;
+    },
+  };
 }

@@ -1,19 +1,24 @@
 // `kubectl kustomize`: prints the objects that a kustomization describes.
+import { loadHelm } from '../../helm/load-helm.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
-import { writeText } from '../cli/files.ts';
-import { kustomized } from '../kustomize/build.ts';
+import { kustomized } from '../kustomize/kustomized.ts';
+import { buildFlags } from '../kustomize/program/build-flags.ts';
 
 export const kustomize = defineCommand({
   name: 'kustomize',
   summary: 'Build a kustomization target from a directory',
   usage: 'DIR [flags]',
   completes: 'files',
-  flags: { output: { type: 'string', short: 'o', help: 'The file to write to.' } },
+  flags: buildFlags,
   *run(ctx, { args, flags }) {
     if (args.length > 1) fail('specify one path to kustomization.yaml');
-    const text = kustomized(ctx.process, args[0] ?? '.');
-    if (flags.output === '') yield* ctx.print(text);
-    else writeText(ctx.process, flags.output, text);
+    const chance = { random: ctx.process.system.rng, nowMs: ctx.dateMs };
+    yield* ctx.print(
+      yield* kustomized(ctx.process, args[0] ?? '.', {
+        ...flags,
+        renderChart: (files, entry) => loadHelm().renderChartEntry(files, entry, chance),
+      }),
+    );
   },
 });

@@ -8,7 +8,8 @@ import type { Context } from '../cli/context.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { readBytes } from '../cli/files.ts';
 import type { JsonMap } from '../values.ts';
-import { contentHash, dataFields, type DataSources } from './data-sources.ts';
+import { contentHash } from './content-hash.ts';
+import { dataFields, type DataSources } from './data-sources.ts';
 import { checkVariableName } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';
 

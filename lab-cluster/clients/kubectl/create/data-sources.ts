@@ -1,19 +1,16 @@
-// Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create` and kustomize.
-import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
+// Collects the data of a ConfigMap or Secret from literals, files and env files, for `kubectl create`.
 import { configMapKey } from '../../../api/shared/names/names.ts';
 import { base64OfLatin } from '../../../base/text/base64.ts';
-import { hexOf } from '../../../base/text/byte-text.ts';
-import { digestOf } from '../../../base/text/digest.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
 import { fail } from '../cli/errors.ts';
 import { readBytes, readText } from '../cli/files.ts';
-import { type JsonMap, sortedJson } from '../values.ts';
+import type { JsonMap } from '../values.ts';
 import { cut } from '../write/flag-values.ts';
 
 /** The parts of a process that generators of data need. */
-export type FileReader = Pick<Process, 'files'> & { readonly environment: { get(name: string): string | undefined } };
+type FileReader = Pick<Process, 'files'> & { readonly environment: { get(name: string): string | undefined } };
 
 export interface DataSources {
   readonly 'from-file': readonly string[];
@@ -49,12 +46,6 @@ export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', na
   const isText = ([, value]: Entry): boolean => toBytes(toText(value)) === value;
   const binary = entries.filter((entry) => !isText(entry));
   return { data: mapOf(entries.filter(isText), toText), ...(binary.length > 0 && { binaryData: mapOf(binary, base64OfLatin) }) };
-}
-
-/** The suffix of a name that changes with the content. Vowels and digits that look like them are replaced, so that it spells no word. */
-export function contentHash(content: JsonMap): string {
-  const hex = hexOf(digestOf('sha256', toBytes(escapedForHtml(sortedJson(content))))).slice(0, 10);
-  return hex.replace(/[013ae]/g, (digit) => 'ghkmt'.charAt('013ae'.indexOf(digit)));
 }
 
 function fromLiteral(source: string): Entry {

@@ -1,26 +1,33 @@
-// Builds a kustomization for the editor and the command.
-import { filesOf } from '../../../unix/files/volume-files.ts';
-import { Volume } from '../../../unix/files/volume.ts';
-import type { Rendering, SourceFiles } from '../../rendering/rendering.ts';
-import { caught } from '../cli/errors.ts';
-import { writeText } from '../cli/files.ts';
-import { kustomized } from './build.ts';
+// Builds a kustomization into documents that know where each of their fields was written.
+import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import type { RenderedDocument, Rendering, RenderingFailure, SourceFiles } from '../../rendering/rendering.ts';
+import { build } from './build.ts';
+import { type BuildOptions, Context } from './context.ts';
+import { attempt, BuildFailure } from './failure.ts';
+import type { Resource } from './resources.ts';
+import { valueOf } from './tree/nodes.ts';
+import { originOf, originsIn } from './tree/origins.ts';
+
+export interface OverlayRendering extends Rendering {
+  /** The lines that kustomize prints on standard error, such as those about deprecated fields. */
+  readonly warnings: readonly string[];
+}
 
 /** `folder` is absolute, and has the kustomization. */
-export function renderOverlay(files: SourceFiles, folder: string): Rendering {
-  const process = { files: filesOf(new Volume(), { nowS: 0 }), environment: new Map<string, string>() };
-  const copy = (path: string): void => {
-    for (const name of files.names(path) ?? []) copy(`${path}/${name}`);
-    const text = files.text(path);
-    if (text !== undefined) writeText(process, path, text);
-  };
-  copy(folder.split('/').slice(0, -2).join('/') || folder);
-  const source = `${folder}/kustomization.yaml`;
-  const origin = { place: { path: source, start: 0, end: 1 }, through: [], values: [] };
-  try {
-    const texts = kustomized(process, folder).split(/^---\n/m);
-    return { documents: texts.map((text) => ({ text, source, originOf: () => origin })), failures: [], unknown: [] };
-  } catch (error) {
-    return { documents: [], failures: [{ message: caught(error).message, origin }], unknown: [] };
-  }
+export function renderOverlay(files: SourceFiles, folder: string, options: Omit<BuildOptions, 'draft'> = {}): OverlayRendering {
+  const ctx = new Context(files, options);
+  const built = attempt(() => build(ctx, folder));
+  const { warnings } = ctx;
+  const unknown = ctx.unknown.map(failureOf);
+  if (built instanceof BuildFailure) return { documents: [], failures: unknown.length > 0 ? [] : [failureOf(built)], unknown, warnings };
+  return { documents: built.map(documentOf), failures: [], unknown, warnings };
+}
+
+function failureOf({ message, spot }: BuildFailure): RenderingFailure {
+  return { message, origin: spot && originOf(spot) };
+}
+
+function documentOf({ node, source }: Resource): RenderedDocument {
+  const text = yamlText(valueOf(node));
+  return { text, source, originOf: originsIn(text, node) };
 }

@@ -1,4 +1,4 @@
-// Applies a patch on the client, for dry runs, --overrides and kustomize. It uses the API server's code.
+// Applies a patch on the client, for dry runs and --overrides. It uses the API server's code.
 import type { Result } from '../../../api/shared/errors/status.ts';
 import { jsonPatch } from '../../../components/apiserver/patch/json-patch.ts';
 import { mergePatch } from '../../../components/apiserver/patch/merge-patch.ts';

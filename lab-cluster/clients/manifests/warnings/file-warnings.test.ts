@@ -156,6 +156,8 @@ describe('kustomizations', () => {
   };
   const overlay = (fields: string): Files => ({ ...base, 'prod/kustomization.yaml': `resources: [../base/]\n${fields}` });
   const adding = `patches: [{target: {kind: ConfigMap}, patch: '[{op: add, path: /data/mode, value: x}]'}]`;
+  const replacing =
+    'replacements: [{sourceValue: x, targets: [{select: {kind: ConfigMap}, fieldPaths: [data.mode], options: {create: true}}]}]';
   const generating = (fields: string, map: string): Files => ({
     'kustomization.yaml': `resources: [a.yaml]\n${fields}`,
     'a.yaml': user(map),
@@ -168,7 +170,8 @@ describe('kustomizations', () => {
     ['a component repairs it', { ...overlay('components: [../c]'), 'c/kustomization.yaml': `kind: Component\n${adding}` }, []],
     ['a generator may repair it', overlay('configMapGenerator: [{name: settings, behavior: merge, envs: [a.env]}]'), []],
     ['a patch that is not there may repair it', overlay('patches: [{path: gone.yaml}]'), []],
-    ['replacements may repair it', overlay('replacements: []'), []],
+    ['a replacement repairs it', overlay(replacing), []],
+    ['a plugin may repair it', overlay('transformers: ["apiVersion: a/v1\\nkind: A\\nmetadata: {name: a}"]'), []],
     [
       'a circle of bases ends',
       { ...overlay(''), 'base/kustomization.yaml': 'resources: [a.yaml, .]', 'base/a.yaml': flagged },

@@ -1,28 +1,14 @@
-// Applies a kustomization to the objects of the files, and remembers where each object was written. Pure.
+// Builds a kustomization from the manifests that the editor knows, and remembers where each object was written. Pure.
 // Simplified: objects keep their names, because kustomize adds a prefix or suffix to the references, too.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { objectOfManifest, objectOfValidManifest } from '../../application/manifest-object.ts';
+import { objectOfManifest } from '../../application/manifest-object.ts';
 import type { ObjectName } from '../../application/model-types.ts';
 import { POD_PATHS } from '../../application/workload.ts';
-import { contentHash } from '../../kubectl/create/data-sources.ts';
-import type { Kustomization } from '../../kubectl/kustomize/kustomization.ts';
-import { merged } from '../../kubectl/kustomize/transformers.ts';
+import type { DraftObject } from '../../kubectl/kustomize/draft.ts';
+import { loadKustomize } from '../../kubectl/kustomize/load-kustomize.ts';
 import { storedResources } from '../../kubectl/resources.ts';
-import type { JsonMap } from '../../kubectl/values.ts';
-import { type Item, type Items, withChanges } from './kustomization-changes.ts';
-import { type ManifestFile, nameIn, type WrittenObject } from './written-document.ts';
-
-export interface KustomizationFile {
-  /** Absolute paths of files and folders. */
-  readonly resources: readonly string[];
-  readonly components: readonly string[];
-  readonly isComponent: boolean;
-  /** It has generators or charts, which only kustomize can run. */
-  readonly addsUnknown: boolean;
-  /** Undefined if it has changes that the built-in kustomize does not implement, such as `replacements`. */
-  readonly changes: Kustomization | undefined;
-  pathOf(entry: string): string;
-}
+import { isEqual, type JsonMap } from '../../kubectl/values.ts';
+import { type Content, type ManifestFile, nameIn, type WrittenObject } from './written-document.ts';
 
 export interface Build {
   readonly folder: string;
@@ -33,57 +19,64 @@ export interface Build {
   readonly newNames: ReadonlySet<string>;
 }
 
-interface Sources {
-  readonly files: ReadonlyMap<string, ManifestFile>;
-  /** By their folders. */
-  readonly kustomizations: ReadonlyMap<string, KustomizationFile>;
-}
-
 /** Stands for any number of unknown objects. */
 const ANYTHING: readonly ObjectName[] = [...storedResources.map(({ kind }) => kind), 'Gateway'].map((kind) => ({ kind, name: '' }));
 
-/** Bases that name each other twice would double the work at each level. */
-const MAX_FOLDERS = 1000;
-const MAX_DEPTH = 30;
-
-export function buildKustomization(folder: string, sources: Sources): Build {
-  let visits = 0;
-  const expand = (path: string, parents: readonly string[], given: Items): Items => {
-    const file = sources.kustomizations.get(path);
-    if (file === undefined || parents.includes(path) || parents.length > MAX_DEPTH || ++visits > MAX_FOLDERS)
-      return joined([given, itemsOfFile(sources.files.get(path))]);
-    const below = [...parents, path];
-    const none: Items = { items: [], unreadable: [] };
-    const unknown = file.addsUnknown || (file.isComponent && parents.length === 0) ? [itemsOfFile(undefined)] : [];
-    const resources = joined([given, ...unknown, ...file.resources.map((resource) => expand(resource, below, none))]);
-    const all = file.components.reduce((before, component) => expand(component, below, before), resources);
-    return withChanges(all, file.changes, (entry) => sources.files.get(file.pathOf(entry)));
-  };
-  const { items, unreadable } = expand(folder, [], { items: [], unreadable: [] });
-  const isElsewhere = items.every(({ manifest }) => !POD_PATHS.has(nameIn(manifest).kind) || !isInDefault(manifest));
-  const built = items.map((item) => ({ item, object: objectOf(isElsewhere ? withLostHash(item) : item) }));
-  const valid = built.flatMap(({ item: { written }, object }) => (object === undefined ? [] : [{ written, object }]));
-  const objectsOf = new Map<WrittenObject, readonly KubeObject[]>();
-  for (const { written, object } of valid) if (written !== undefined) objectsOf.set(written, [...(objectsOf.get(written) ?? []), object]);
-  return {
-    folder,
-    objects: valid.map(({ object }) => object),
-    unreadable: [...unreadable, ...built.flatMap(({ item, object }) => (object === undefined ? [nameIn(item.manifest)] : []))],
-    objectsOf,
-    newNames: new Set(items.flatMap(({ manifest, names }) => names.slice(1).map((name) => `${nameIn(manifest).kind}/${name}`))),
+/** The keys are absolute paths or URIs. */
+export function createBuilder(given: ReadonlyMap<string, ManifestFile>): (folder: string) => Build {
+  const { buildDraft, filesOfTexts } = loadKustomize();
+  const files = new Map([...given].map(([key, file]) => [pathOf(key), file]));
+  const texts = filesOfTexts(new Map([...files].map(([path, { text }]) => [path, text])));
+  return (folder) => {
+    const contents = new Map<string, Content>();
+    const draft = buildDraft(texts, pathOf(folder), {
+      manifestsIn(path) {
+        const file = files.get(path);
+        if (file === undefined) return undefined;
+        const content = contents.get(path) ?? contentOf(file);
+        contents.set(path, content);
+        return [...content.objects.map(({ manifest }) => manifest), ...content.unreadable.filter(({ name }) => name !== '').map(standIn)];
+      },
+      isUnsure: (path, index) => index >= (contents.get(path)?.objects.length ?? 0),
+    });
+    const nameless = [...contents.values()].flatMap(({ unreadable }) => unreadable.filter(({ name }) => name === ''));
+    const isElsewhere = draft.objects.every(({ manifest }) => !POD_PATHS.has(nameIn(manifest).kind) || !isInDefault(manifest));
+    const [objects, unreadable] = [[] as KubeObject[], [...(draft.lacksObjects ? ANYTHING : []), ...nameless]];
+    const objectsOf = new Map<WrittenObject, readonly KubeObject[]>();
+    for (const item of draft.objects) {
+      const written = contents.get(item.source)?.objects[item.index ?? -1];
+      const object = item.isUnsure ? undefined : objectOf(isElsewhere ? withLostHash(item) : item.manifest, written);
+      const own = nameIn(item.manifest);
+      if (object === undefined) unreadable.push(own, ...item.otherNames.map((name) => ({ ...own, name })));
+      else objects.push(object);
+      if (object !== undefined && written !== undefined) objectsOf.set(written, [...(objectsOf.get(written) ?? []), object]);
+    }
+    const newNames = new Set(
+      draft.objects.flatMap(({ manifest, otherNames }) => otherNames.map((name) => `${nameIn(manifest).kind}/${name}`)),
+    );
+    return { folder, objects, unreadable, objectsOf, newNames };
   };
 }
 
-function joined(parts: readonly Items[]): Items {
-  return { items: parts.flatMap(({ items }) => items), unreadable: [...new Set(parts.flatMap(({ unreadable }) => unreadable))] };
+/** In a URI, VS Code escapes all characters but a few. */
+function pathOf(key: string): string {
+  if (!/^[\w+.-]{2,}:/.test(key)) return key || '/';
+  try {
+    return decodeURIComponent(key);
+  } catch {
+    return key;
+  }
 }
 
-/** A remote base, or a file that is not known here, may have any object. */
-function itemsOfFile(file: ManifestFile | undefined): Items {
-  if (file === undefined) return { items: [], unreadable: ANYTHING };
+function contentOf(file: ManifestFile): Content {
   const contents = file.documents().map(({ document }) => document.content);
-  const itemOf = (written: WrittenObject): Item => ({ manifest: written.manifest, names: [written.object.metadata.name], written });
-  return { items: contents.flatMap(({ objects }) => objects.map(itemOf)), unreadable: contents.flatMap(({ unreadable }) => unreadable) };
+  return { objects: contents.flatMap(({ objects }) => objects), unreadable: contents.flatMap(({ unreadable }) => unreadable) };
+}
+
+/** An object with errors is renamed and moved like any other. */
+function standIn({ kind, name, namespace }: ObjectName): JsonMap {
+  const { group = '', version = 'v1' } = storedResources.find((resource) => resource.kind === kind) ?? {};
+  return { apiVersion: group === '' ? version : `${group}/${version}`, kind, metadata: { name, namespace } };
 }
 
 function isInDefault(manifest: JsonMap): boolean {
@@ -91,18 +84,28 @@ function isInDefault(manifest: JsonMap): boolean {
 }
 
 /** kustomize adds the hash only to references in the namespace of the generated object. */
-function withLostHash(item: Item): Item {
-  if (item.isHashed !== true || nameIn(item.manifest).namespace !== undefined) return item;
-  const { kind, type, data = '' } = item.manifest;
-  const name = `${item.names.at(-1)}-${contentHash({ kind, type, data, name: '' })}`;
-  return { ...item, manifest: merged(item.manifest, 'metadata', { name }) };
+function withLostHash({ manifest, hashedName }: DraftObject): JsonMap {
+  if (hashedName === undefined || nameIn(manifest).namespace !== undefined) return manifest;
+  return { ...manifest, metadata: { ...(manifest['metadata'] as JsonMap), name: hashedName } };
 }
 
-const objects = new WeakMap<JsonMap, KubeObject | undefined>();
+interface Converted {
+  readonly manifest: JsonMap;
+  readonly object: KubeObject | undefined;
+}
 
-function objectOf({ manifest, written, isPatched }: Item): KubeObject | undefined {
-  if (manifest === written?.manifest) return written.object;
-  if (!objects.has(manifest))
-    objects.set(manifest, written === undefined || isPatched === true ? objectOfManifest(manifest) : objectOfValidManifest(manifest));
-  return objects.get(manifest);
+/** One for each overlay of a base. */
+const MAX_REMEMBERED = 8;
+const converted = new WeakMap<WrittenObject, readonly Converted[]>();
+
+/** A keystroke changes one manifest. The others keep their objects, and are not validated again. */
+function objectOf(manifest: JsonMap, written: WrittenObject | undefined): KubeObject | undefined {
+  if (written === undefined) return objectOfManifest(manifest);
+  if (isEqual(manifest, written.manifest)) return written.object;
+  const earlier = converted.get(written) ?? [];
+  const known = earlier.find((one) => isEqual(one.manifest, manifest));
+  if (known !== undefined) return known.object;
+  const object = objectOfManifest(manifest);
+  converted.set(written, [{ manifest, object }, ...earlier].slice(0, MAX_REMEMBERED));
+  return object;
 }

@@ -1,21 +1,25 @@
 // Finds the kustomizations among the files, and those at the top that have a file among their resources. Pure.
 import { utf8Bytes } from '../../../base/text/utf8.ts';
 import { grouped } from '../../application/surroundings.ts';
-import { KubectlError } from '../../kubectl/cli/errors.ts';
-import { checkedKustomization, type Kustomization } from '../../kubectl/kustomize/kustomization.ts';
-import { isMap, type JsonMap } from '../../kubectl/values.ts';
+import { isMap, stringAt } from '../../kubectl/values.ts';
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import { resolved } from '../file-role.ts';
 import { folderOf } from './folders.ts';
-import { type Build, buildKustomization, type KustomizationFile } from './kustomization-build.ts';
+import { type Build, createBuilder } from './kustomization-build.ts';
 import type { ManifestFile } from './written-document.ts';
 
 export const KUSTOMIZATION = /\/(?:kustomization\.ya?ml|Kustomization)$/;
 
-/** Fields that change nothing that the warnings depend on. */
-const HARMLESS = ['apiVersion', 'kind', 'metadata', 'components', 'configurations', 'crds', 'openapi', 'buildMetadata', 'sortOptions'];
-/** Fields that add objects, and change none. */
-const ADDING = ['generators', 'helmCharts', 'helmGlobals', 'helmChartInflationGenerator'];
+interface KustomizationFile {
+  /** Absolute paths of files and folders. */
+  readonly resources: readonly string[];
+  readonly components: readonly string[];
+  /** The files with patches, replacements and the configurations of plugins. */
+  readonly changes: readonly string[];
+  readonly isComponent: boolean;
+}
+
+const CHANGING = ['patches', 'patchesJson6902', 'patchesStrategicMerge', 'replacements', 'transformers', 'generators', 'configurations'];
 
 export class Kustomizations {
   readonly #files: ReadonlyMap<string, ManifestFile>;
@@ -23,6 +27,7 @@ export class Kustomizations {
   /** A file or folder → the folders of the kustomizations that name it. */
   readonly #users: ReadonlyMap<string, readonly string[]>;
   readonly #builds = new Map<string, Build>();
+  #build: ((folder: string) => Build) | undefined;
 
   constructor(files: ReadonlyMap<string, ManifestFile>) {
     this.#files = files;
@@ -46,7 +51,7 @@ export class Kustomizations {
   }
 
   buildOf(folder: string): Build {
-    const build = this.#builds.get(folder) ?? buildKustomization(folder, { files: this.#files, kustomizations: this.#byFolder });
+    const build = this.#builds.get(folder) ?? (this.#build ??= createBuilder(this.#files))(folder);
     this.#builds.set(folder, build);
     return build;
   }
@@ -67,7 +72,7 @@ export class Kustomizations {
     const folders = new Set([top]);
     for (const folder of folders) {
       const file = this.#byFolder.get(folder);
-      for (const path of file === undefined ? [] : [...file.resources, ...file.components, ...patchesOf(file)]) {
+      for (const path of file === undefined ? [] : [...file.resources, ...file.components, ...file.changes]) {
         if (this.#byFolder.has(path)) folders.add(path);
         else if (this.#files.has(path)) files.add(path);
         else absent.push({ folder, path });
@@ -75,12 +80,6 @@ export class Kustomizations {
     }
     return { files: [...files], absent };
   }
-}
-
-function patchesOf(file: KustomizationFile): readonly string[] {
-  const { patches = [], patchesJson6902 = [], patchesStrategicMerge = [] } = file.changes ?? {};
-  const paths = [...[...patches, ...patchesJson6902].flatMap(({ path }) => path ?? []), ...patchesStrategicMerge];
-  return paths.filter((path) => !path.includes('\n')).map((path) => file.pathOf(path));
 }
 
 const known = new WeakMap<ManifestFile, KustomizationFile>();
@@ -93,16 +92,15 @@ function kustomizationIn(path: string, file: ManifestFile): KustomizationFile {
   const pathOf = (entry: string): string => resolved(`${folderOf(path)}/${inStyleOf(path, entry.replace(/\/+$/, ''))}`);
   const paths = (field: string): readonly string[] => {
     const entries: unknown = value[field];
-    return Array.isArray(entries) ? entries.filter((entry) => typeof entry === 'string').map(pathOf) : [];
+    const named = (Array.isArray(entries) ? entries : []).map((entry: unknown) => stringAt(entry, 'path') ?? entry);
+    return named.flatMap((entry) => (typeof entry === 'string' && !entry.includes('\n') ? [pathOf(entry)] : []));
   };
   const kustomization = {
     resources: [...paths('resources'), ...paths('bases')],
     components: paths('components'),
-    addsUnknown: ADDING.some((field) => field in value),
     // A component is only a part of other kustomizations.
     isComponent: value['kind'] === 'Component',
-    changes: changesIn(value),
-    pathOf,
+    changes: CHANGING.flatMap(paths),
   };
   known.set(file, kustomization);
   return kustomization;
@@ -116,14 +114,4 @@ function inStyleOf(path: string, entry: string): string {
       .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
       .join('');
   return entry.replaceAll(/[^\w.~/-]/gu, escaped);
-}
-
-function changesIn(value: JsonMap): Kustomization | undefined {
-  const entries = Object.entries(value).filter(([field]) => !HARMLESS.includes(field) && !ADDING.includes(field));
-  try {
-    return checkedKustomization(Object.fromEntries(entries));
-  } catch (error) {
-    if (error instanceof KubectlError) return undefined;
-    throw error;
-  }
 }

@@ -1,0 +1,75 @@
+// What all steps of one build share: its files, options and limits, and what it could not do.
+import type { SourceFiles } from '../../rendering/rendering.ts';
+import type { ChartRenderer } from './chart-renderer.ts';
+import type { MergeSchemas } from './changes/merge-schema.ts';
+import { attempt, BuildFailure, fail } from './failure.ts';
+import type { Resource } from './resources.ts';
+
+export interface BuildOptions {
+  /** kubectl 1.34 contains kustomize 5.7. Default: 5.8. */
+  readonly version?: '5.7' | '5.8';
+  /** Like `--load-restrictor LoadRestrictionsNone`. */
+  readonly readsAnyFile?: boolean;
+  /** Given with `--enable-helm`. */
+  readonly renderChart?: ChartRenderer | undefined;
+  /** For files that the user is still typing. A step that fails is skipped, and objects keep their names without affixes or hash. */
+  readonly draft?: {
+    /** The manifests of a resource file, which the caller has already parsed. */
+    manifestsIn(path: string): readonly unknown[] | undefined;
+    /** Whether the caller knows that the manifest with this number has errors. */
+    isUnsure(path: string, index: number): boolean;
+  };
+}
+
+/** Bases that name each other twice double the work at each level, and so do copies of copies. */
+const MAX_FOLDERS = 5000;
+const MAX_COPIED_SIZE = 50_000_000;
+
+export class Context {
+  readonly files: SourceFiles;
+  readonly options: BuildOptions;
+  /** The lines that kustomize prints on standard error. */
+  readonly warnings: string[] = [];
+  readonly unknown: BuildFailure[] = [];
+  /** Whether a skipped step would have added objects. */
+  lacksObjects = false;
+  /** From the first `openapi` field of the build. */
+  schemas: MergeSchemas | undefined;
+  #folders = 0;
+  #copiedSize = 0;
+
+  constructor(files: SourceFiles, options: BuildOptions) {
+    this.files = files;
+    this.options = options;
+  }
+
+  /** Runs a step that adds objects. */
+  adding(work: () => void): void {
+    this.step(work, () => {
+      this.lacksObjects = true;
+      return [];
+    });
+  }
+
+  /**
+   * Runs a step. The build goes on without a step that needs a network. It then also skips the steps that fail, because they may
+   * need the missing objects. `affected` returns the objects that the skipped step might have changed.
+   */
+  step(work: () => void, affected: () => readonly Resource[]): void {
+    const failure = attempt(work);
+    if (!(failure instanceof BuildFailure)) return;
+    if (failure.isUnknown) this.unknown.push(failure);
+    else if (this.options.draft === undefined && this.unknown.length === 0) throw failure;
+    for (const resource of affected()) resource.isUnsure = true;
+  }
+
+  countFolder(): void {
+    if (++this.#folders > MAX_FOLDERS)
+      fail(`the build reads more than ${MAX_FOLDERS} kustomizations, which is the limit of this kustomize`);
+  }
+
+  countCopy(size: number): void {
+    this.#copiedSize += size;
+    if (this.#copiedSize > MAX_COPIED_SIZE) fail('the build copies more than 50 MB of values, which is the limit of this kustomize');
+  }
+}

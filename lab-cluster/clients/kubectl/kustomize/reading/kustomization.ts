@@ -1,0 +1,53 @@
+// Finds and reads the kustomization file of a folder, with kustomize's errors and its warnings about deprecated fields.
+import { during, fail } from '../failure.ts';
+import { mapping, type Source, startOf } from '../tree/nodes.ts';
+import { parseDocuments } from '../tree/parse.ts';
+import { decode, spotOf } from './decode.ts';
+import { type Folder, pathIn } from './folder.ts';
+import { KUSTOMIZATION, type Kustomization } from './kustomization-types.ts';
+
+export const KUSTOMIZATION_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+
+const DEPRECATED = {
+  bases: 'resources',
+  commonLabels: 'labels',
+  imageTags: 'images',
+  patchesJson6902: 'patches',
+  patchesStrategicMerge: 'patches',
+  vars: 'replacements',
+} as const;
+
+function findKustomization({ ctx, path: folder, entry }: Folder): Source {
+  const [source, second] = KUSTOMIZATION_NAMES.flatMap((name) => {
+    const path = pathIn(folder, name);
+    const text = ctx.files.text(path);
+    return text === undefined ? [] : [{ path, text, through: entry }];
+  });
+  if (second !== undefined) fail(`Found multiple kustomization files under: ${folder}\n`, startOf(second));
+  return source ?? fail(`unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`);
+}
+
+export function decodeKustomization(source: Source): Kustomization {
+  const read = (): Kustomization => decode(parseDocuments(source, '1.1')[0] ?? mapping(startOf(source)), KUSTOMIZATION, 'strict');
+  return during(undefined, read, (message) => `invalid Kustomization: ${message}`);
+}
+
+export function readKustomization(folder: Folder): Kustomization {
+  const file = decodeKustomization(findKustomization(folder));
+  for (const [old, successor] of Object.entries(DEPRECATED)) {
+    const advice = `${old === 'vars' ? '[EXPERIMENTAL] ' : ''}Run 'kustomize edit fix' to update your Kustomization automatically.`;
+    if (old in file) folder.ctx.warnings.push(`# Warning: '${old}' is deprecated. Please use '${successor}' instead. ${advice}`);
+  }
+  if (Object.entries(file).every(([key, value]) => key === 'kind' || key === 'apiVersion' || value === ''))
+    fail('kustomization.yaml is empty', spotOf(file));
+  const kind = file.kind || 'Kustomization';
+  const apiVersion = `kustomize.config.k8s.io/${kind === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
+  const isKnown = kind === 'Kustomization' || kind === 'Component';
+  const problems = [
+    ...(isKnown ? [] : ['kind should be Kustomization or Component']),
+    ...(file.apiVersion && file.apiVersion !== apiVersion ? [`apiVersion for ${kind} should be ${apiVersion}`] : []),
+  ];
+  if (problems.length > 0)
+    fail(`Failed to read kustomization file under ${folder.path}:\n${problems.join('\n')}`, spotOf(file, isKnown ? 'apiVersion' : 'kind'));
+  return file;
+}
