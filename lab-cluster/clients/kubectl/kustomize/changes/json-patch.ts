@@ -56,7 +56,7 @@ function slotAt(object: Mapping, path: string): Slot | undefined {
     .slice(1)
     .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
   const last = keys.pop();
-  let node: Node | undefined = object;
+  let node = object as Node | undefined;
   for (const key of keys) node = node === undefined || node.form === 'scalar' ? undefined : read({ parent: node, key });
   return node === undefined || node.form === 'scalar' || last === undefined ? undefined : { parent: node, key: last };
 }

@@ -29,7 +29,7 @@ export function* buildFolder(process: Process, folder: string, settings: BuildSe
   const renderChart = settings['enable-helm'] === true ? settings.renderChart : undefined;
   const options = { version, readsAnyFile: restrictor === 'LoadRestrictionsNone', renderChart };
   const { documents, failures, unknown, warnings } = renderOverlay(sourceFilesOf(process), absolute(process, folder), options);
-  for (const line of warnings) yield* process.stderr.write(toBytes(`${line}\n`));
+  for (const line of warnings) yield* process.complain(toBytes(`${line}\n`));
   const [failure] = [...unknown, ...failures];
   if (failure !== undefined) return { ok: false, problem: failure.message };
   const texts = documents.map(({ text }) => text);

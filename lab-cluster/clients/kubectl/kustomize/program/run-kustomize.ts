@@ -34,11 +34,11 @@ const USAGES = [
 
 export function* runKustomize(process: Process, renderChart: ChartRenderer): Task<number> {
   try {
-    yield* process.stdout.write(toBytes(yield* run(process, process.args.map(toText), renderChart)));
+    yield* process.print(toBytes(yield* run(process, process.argv.slice(1).map(toText), renderChart)));
     return 0;
   } catch (error) {
     const { message } = error instanceof BuildFailure ? error : caught(error);
-    yield* process.stderr.write(toBytes(`Error: ${message}\n`));
+    yield* process.complain(toBytes(`Error: ${message}\n`));
     return 1;
   }
 }
