@@ -16,7 +16,7 @@ operator:
     # The Git repositories of the simulated internet, by their address without scheme.
     repositories:
       github.com/argoproj/argocd-example-apps:
-        guestbook/guestbook-ui.yaml: |
+        guestbook/guestbook-ui.yaml: &guestbook |
           apiVersion: apps/v1
           kind: Deployment
           metadata: { name: guestbook-ui }
@@ -35,7 +35,8 @@ operator:
           spec: { selector: { app: guestbook-ui }, ports: [{ port: 80, targetPort: 80 }] }
         kustomize-guestbook/kustomization.yaml: |
           namePrefix: kustomize-
-          resources: [../guestbook/guestbook-ui.yaml]
+          resources: [guestbook-ui.yaml]
+        kustomize-guestbook/guestbook-ui.yaml: *guestbook
         helm-guestbook/Chart.yaml: ""
       github.com/stefanprodan/podinfo:
         kustomize/kustomization.yaml: |
@@ -159,7 +160,7 @@ operator:
             - if: read.isKustomized && has(source.kustomize)
               let:
                 overlay:
-                  resources: ["../${folder}"]
+                  resources: ["../repository/${folder}"]
                   namePrefix: ${source.kustomize.?namePrefix}
                   nameSuffix: ${source.kustomize.?nameSuffix}
                   namespace: ${source.kustomize.?namespace}
@@ -170,7 +171,7 @@ operator:
                   images: >-
                     ${source.kustomize.?images.orValue([]).map(image, {'name': image.split('=')[0].split(':')[0],
                     'newName': image.split('=').last().value().split(':')[0], ?'newTag': image.split('=').last().value().split(':')[?1]})}
-                read: "${pod.readManifests(merge(files, {'.overlay/kustomization.yaml': toJson(overlay)}), '.overlay', false)}"
+                read: "${pod.readManifests(merge(files, {'../overlay/kustomization.yaml': toJson(overlay)}), '../overlay', false)}"
               steps:
                 - if: read.error != ''
                   status: { sync: { status: Unknown } }

@@ -90,7 +90,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // For dry runs, kubectl applies patches as the server does. It reads URLs from the simulated internet.
   'lab-cluster/clients/kubectl': component(
     'unix',
-    'clients/rendering/rendering.ts',
+    'clients/rendering',
+    'clients/helm/load-helm.ts',
     'components/apiserver/patch',
     'components/network/downloads/load-downloads.ts',
   ),
@@ -109,7 +110,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),
   'lab-cluster/clients/manifests': {
-    ours: lab('base', 'api', 'clients/application', 'clients/drawing', 'clients/kubectl'),
+    ours: lab('base', 'api', 'clients/application', 'clients/drawing', 'clients/kubectl', 'clients/rendering'),
     packages: ['yaml'],
   },
   'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('clients/manifests'), packages: ['node:*'] },

@@ -2,13 +2,19 @@
 import type { ChartEntry } from '../kubectl/kustomize/chart-renderer.ts';
 import type { Rendering, SourceFiles } from '../rendering/rendering.ts';
 import { loadChart } from './chart/load-chart.ts';
+import { fixedRandom, PREVIEW_MS } from './preview-chart.ts';
 import { DEFAULT_CAPABILITIES } from './render/capabilities.ts';
 import { renderChart } from './render/render-chart.ts';
 import type { ChartOptions } from './render/render-types.ts';
 import { readUserValues, type UserValues } from './values/user-values.ts';
 import { ValuesError } from './values/values-file.ts';
 
-export function renderChartEntry(files: SourceFiles, entry: ChartEntry, chance: Pick<ChartOptions, 'random' | 'nowMs'>): Rendering {
+/** Without `chance`, random values and the time are those of a preview. */
+export function renderChartEntry(
+  files: SourceFiles,
+  entry: ChartEntry,
+  chance: Pick<ChartOptions, 'random' | 'nowMs'> = { random: fixedRandom(), nowMs: PREVIEW_MS },
+): Rendering {
   const loaded = loadChart(files, entry.folder);
   if (!loaded.ok) return { documents: [], failures: [loaded.failure], unknown: [] };
   let values: UserValues;
@@ -16,7 +22,11 @@ export function renderChartEntry(files: SourceFiles, entry: ChartEntry, chance: 
     values = readUserValues({ files: entry.valuesFiles });
   } catch (error) {
     if (!(error instanceof ValuesError)) throw error;
-    return { documents: [], failures: [{ message: error.message, origin: undefined }], unknown: [] };
+    return {
+      documents: [],
+      failures: [{ message: error.message, origin: error.place && { place: error.place, through: [], values: [] } }],
+      unknown: [],
+    };
   }
   const capabilities = {
     kubeVersion: entry.kubeVersion?.replace(/^(?=\d)/, 'v') || DEFAULT_CAPABILITIES.kubeVersion,

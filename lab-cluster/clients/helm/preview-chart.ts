@@ -39,7 +39,7 @@ export interface ChartPreview {
 }
 
 /** Each rendering has the same time and the same random values, so that only the user's changes show. */
-const PREVIEW_MS = Date.UTC(2026, 0, 1);
+export const PREVIEW_MS = Date.UTC(2026, 0, 1);
 
 /** `base` are values between the chart's defaults and the files of the request. */
 export function previewChart(files: SourceFiles, request: ChartRequest, base?: object): ChartPreview {
@@ -73,7 +73,7 @@ function userValuesOf(files: SourceFiles, { valueFiles, set = [] }: ChartRequest
   return readUserValues({ files: read, flags: { set }, ...(base && { base: fromJson(base) as GoMap }) });
 }
 
-function fixedRandom(): { below(limit: number): number } {
+export function fixedRandom(): { below(limit: number): number } {
   let state = 1;
   return { below: (limit) => Math.floor(((state = (state * 48_271) % 2_147_483_647) / 2_147_483_647) * limit) };
 }

@@ -140,8 +140,8 @@ test('knows which kinds are built in, and which of them are stored', () => {
 
 test('builds a kustomization from texts, and reads nothing from the internet', () => {
   const files = {
-    'a/kustomization.yaml': '{resources: [../b.yaml], namePrefix: a-}',
-    'b.yaml': '{apiVersion: v1, kind: Pod, metadata: {name: b}}',
+    'a/kustomization.yaml': '{resources: [b.yaml], namePrefix: a-}',
+    'a/b.yaml': '{apiVersion: v1, kind: Pod, metadata: {name: b}}',
   };
   expect(kustomizeFiles(files, 'a')).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: a-b\n');
   expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.test]' }, '')).toThrow('this kubectl has no internet access');

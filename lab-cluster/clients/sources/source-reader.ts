@@ -25,7 +25,13 @@ export class SourceReader {
     const paths = new Set<string>();
     const files = remembering(given, paths);
     const common = { source, files, paths, namespace, check: this.#check, reader: this.#reader };
-    if (source.type === 'overlay') return new CheckedSource({ ...common, rendering: loadKustomize().renderOverlay(files, source.path) });
+    if (source.type === 'overlay')
+      return new CheckedSource({
+        ...common,
+        rendering: loadKustomize().renderOverlay(files, source.path, {
+          renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry),
+        }),
+      });
     const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set };
     const { rendering, loaded } = loadHelm().previewChart(files, request, values);
     return new CheckedSource({ ...common, rendering, chart: loaded && new ChartModel(loaded, source, files) });

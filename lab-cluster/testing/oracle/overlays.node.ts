@@ -18,7 +18,7 @@ const { values: flags, positionals } = parseArgs({
 const from = (file: string): string => path.resolve(process.env['INIT_CWD'] ?? '.', file);
 const programOf = (name: string): string => (name.includes('/') ? from(name) : name);
 const files = diskFiles();
-const renderChart: ChartRenderer = (own, entry) => loadHelm().renderChartEntry(own, entry, { random: { below: () => 0 }, nowMs: 0 });
+const renderChart: ChartRenderer = (own, entry) => loadHelm().renderChartEntry(own, entry);
 
 if (positionals.length !== 1) {
   console.error('Usage: npm run overlays -- FOLDER [--kustomize PROGRAM] [--helm PROGRAM] [--messages]');
@@ -39,14 +39,24 @@ function compare(folder: string): readonly [verdict: string, detail?: string] {
   if (needsNetwork(folder, new Set())) return ['skipped, because it needs a network'];
   const isKubectl = path.basename(flags.kustomize).startsWith('kubectl');
   const helm = flags.helm === undefined ? [] : ['--enable-helm', '--helm-command', programOf(flags.helm)];
-  const real = spawnSync(programOf(flags.kustomize), [isKubectl ? 'kustomize' : 'build', folder, ...helm], { encoding: 'utf8', maxBuffer: 1 << 28 });
+  const real = spawnSync(programOf(flags.kustomize), [isKubectl ? 'kustomize' : 'build', folder, ...helm], {
+    encoding: 'utf8',
+    maxBuffer: 1 << 28,
+  });
   if (real.error !== undefined) throw real.error;
-  const ours = renderOverlay(files, folder, { version: isKubectl ? '5.7' : '5.8', renderChart: flags.helm === undefined ? undefined : renderChart });
+  const ours = renderOverlay(files, folder, {
+    version: isKubectl ? '5.7' : '5.8',
+    renderChart: flags.helm === undefined ? undefined : renderChart,
+  });
   const [failure] = [...ours.unknown, ...ours.failures];
-  const problem = real.stderr.slice(Math.max(0, real.stderr.search(/^error: /im))).replace(/^error: /i, '').trim();
+  const problem = real.stderr
+    .slice(Math.max(0, real.stderr.search(/^error: /im)))
+    .replace(/^error: /i, '')
+    .trim();
   const both = `real: ${problem.slice(0, 900)}\nours: ${failure?.message.slice(0, 900) ?? 'no error'}`;
   if (real.status !== 0 && failure?.message.trim() === problem) return ['both fail, in the same words'];
-  if (real.status !== 0 && failure !== undefined) return flags.messages ? ['both fail, in other words', both] : ['both fail, in other words'];
+  if (real.status !== 0 && failure !== undefined)
+    return flags.messages ? ['both fail, in other words', both] : ['both fail, in other words'];
   if (real.status !== 0 || failure !== undefined) return ['different', both];
   const text = ours.documents.map((document) => document.text).join('---\n');
   if (text === real.stdout) return ['the same objects, in the same text'];
@@ -63,7 +73,11 @@ function firstDifference(real: unknown, ours: unknown, field: string): string | 
   if (typeof real === 'object' && typeof ours === 'object' && real !== null && ours !== null && Array.isArray(real) === Array.isArray(ours))
     for (const key of new Set([...Object.keys(real), ...Object.keys(ours)])) {
       const [left, right] = [real, ours].map((value) => (value as Record<string, unknown>)[key]);
-      const found = firstDifference(left, right, field === '' ? `${stringAt(left, 'kind')} ${stringAt(valueAt(left, ['metadata']), 'name')}: ` : `${field}.${key}`);
+      const found = firstDifference(
+        left,
+        right,
+        field === '' ? `${stringAt(left, 'kind')} ${stringAt(valueAt(left, ['metadata']), 'name')}: ` : `${field}.${key}`,
+      );
       if (found !== undefined) return found;
     }
   return `${field}\nreal: ${JSON.stringify(real)?.slice(0, 300)}\nours: ${JSON.stringify(ours)?.slice(0, 300)}`;
@@ -76,7 +90,8 @@ function needsNetwork(entry: string, visited: Set<string>): boolean {
   const REMOTE = /^(?:[\w:]+:\/\/|git@|github\.com[:/])/;
   const isRemote = (value: unknown, key: string): boolean => {
     if (Array.isArray(value)) return value.some((item) => isRemote(item, key));
-    if (isMap(value)) return Object.entries(value).some(([name, inner]) => !/literals|values|annotations|labels/i.test(name) && isRemote(inner, name));
+    if (isMap(value))
+      return Object.entries(value).some(([name, inner]) => !/literals|values|annotations|labels/i.test(name) && isRemote(inner, name));
     if (typeof value !== 'string') return false;
     if (REMOTE.test(value.replace(/^[\w.-]+=/, ''))) return true;
     if (!/^(?:resources|bases|components|generators|transformers|validators)$/.test(key)) return false;

@@ -8,6 +8,7 @@ import type { DraftObject } from '../../kubectl/kustomize/draft.ts';
 import { loadKustomize } from '../../kubectl/kustomize/load-kustomize.ts';
 import { storedResources } from '../../kubectl/resources.ts';
 import { isEqual, type JsonMap } from '../../kubectl/values.ts';
+import { filesInMemory } from '../../rendering/files-in-memory.ts';
 import { type Content, type ManifestFile, nameIn, type WrittenObject } from './written-document.ts';
 
 export interface Build {
@@ -24,9 +25,9 @@ const ANYTHING: readonly ObjectName[] = [...storedResources.map(({ kind }) => ki
 
 /** The keys are absolute paths or URIs. */
 export function createBuilder(given: ReadonlyMap<string, ManifestFile>): (folder: string) => Build {
-  const { buildDraft, filesOfTexts } = loadKustomize();
+  const { buildDraft } = loadKustomize();
   const files = new Map([...given].map(([key, file]) => [pathOf(key), file]));
-  const texts = filesOfTexts(new Map([...files].map(([path, { text }]) => [path, text])));
+  const texts = filesInMemory(Object.fromEntries([...files].map(([path, { text }]) => [path, text])));
   return (folder) => {
     const contents = new Map<string, Content>();
     const draft = buildDraft(texts, pathOf(folder), {

@@ -112,7 +112,11 @@ function namedBy(ctx: Context, resources: Resources, node: Mapping): readonly Re
 }
 
 function applyJsonPatch(ctx: Context, resources: Resources, resource: Resource, operations: readonly Node[]): void {
-  writeNulls(resource.node);
+  const { node, earlier, index, provenance } = resource;
+  // kustomize keeps its notes about an object in annotations, so a patch can add one although the object has none.
+  if (earlier.length > 0 || index === undefined || provenance !== undefined)
+    mapIn(mapIn(node, 'metadata', node.spot), 'annotations', node.spot);
+  writeNulls(node);
   applyOperations(ctx, resource.node, operations);
   resources.update(resource);
 }
