@@ -90,6 +90,16 @@ class Editor {
 }
 
 describe('a terminal', () => {
+  test('runs a shell in a container while the cluster is paused, and gets its keys back', () => {
+    const editor = new Editor();
+    expect(editor.type('docker run --rm -it busybox\r')).toMatch(/\/ # $/);
+    expect(editor.type('echo $((6 * 7)) $$\r')).toMatch(/\n42 1\n\/ # $/);
+    editor.type('sleep 100\r');
+    expect(editor.type('\x03')).toMatch(/\/ # $/);
+    editor.type('exit 3\r');
+    expect(editor.run('echo $?; docker ps -aq')).toBe('3\n');
+  });
+
   test('greets the user, and starts in its shared folder or at home', () => {
     const editor = new Editor();
     expect(editor.open(2)).toBe('A simulated computer with kubectl (or k), curl and ssh.\n~ $ ');

@@ -89,7 +89,7 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
       title: 'Application design and build',
       weight: 20,
       items: [
-        { id: 'ckad/images', text: 'Write, build and change container images', missing: 'image builds' },
+        { id: 'ckad/images', text: 'Write, build and change container images' },
         { id: 'ckad/workloads', text: 'Pick the kind of workload that fits a job' },
         { id: 'ckad/multi-container', text: 'Combine containers in a pod, as sidecars and init containers' },
         { id: 'ckad/volumes', text: 'Give pods lasting and temporary volumes' },

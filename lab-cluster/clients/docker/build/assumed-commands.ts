@@ -15,7 +15,7 @@ export type Assume = (what: string, places: readonly string[], more?: { readonly
 
 /** Where installers put their files. */
 export const SYSTEM_PLACES =
-  '/bin /etc /lib /opt /root/.local /sbin /usr/bin /usr/include /usr/lib /usr/local /usr/sbin /usr/share /var'.split(' ');
+  '/bin /etc /lib /opt /root/.local /sbin /usr/bin /usr/games /usr/include /usr/lib /usr/local /usr/sbin /usr/share /var'.split(' ');
 
 const PIP_COMMANDS = /^(?:install|download|uninstall|freeze|inspect|list|show|check|config|search|cache|index|wheel|hash|lock|debug|help)$/;
 const GO_COMMANDS = /^(?:bug|build|clean|doc|env|fix|fmt|generate|get|help|install|list|mod|run|telemetry|test|tool|version|vet|work)$/;
@@ -40,6 +40,7 @@ export function* assumeCommand(process: Process, assume: Assume): Task<number> {
     return code;
   }
   const { name, operands } = call;
+  if (hasNothingToInstall(call)) return 0;
   const subcommand = WITH_SUBCOMMANDS.test(name) ? operands.slice(0, operands[0] === 'run' ? 2 : 1) : [];
   const what = [name, ...subcommand.filter((word) => /^[a-z][\w:-]{0,20}$/.test(word))].join(' ');
   const output = outputOf(call);
@@ -52,6 +53,13 @@ export function* assumeCommand(process: Process, assume: Assume): Task<number> {
     assume(what, [output], { printsData: !COMPILERS.test(name) });
   }
   return 0;
+}
+
+/** `npm install` for a package without dependencies and without scripts that an installation runs. */
+function hasNothingToInstall({ process, name, operands }: Invocation): boolean {
+  const manifest = process.files.readFile('package.json');
+  if (name !== 'npm' || !/^(?:install|i|ci)$/.test(operands.join(' ')) || !manifest.ok) return false;
+  return !/ependencies"\s*:\s*\{\s*"|"(?:(?:pre|post)?install|prepare|workspaces)"\s*:/.test(manifest.value);
 }
 
 /** The absolute paths in a command line. */

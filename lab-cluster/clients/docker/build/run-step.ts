@@ -39,7 +39,21 @@ export interface RunOrder {
   readonly print: (bytes: Bytes) => Task<void>;
 }
 
-const STAND_INS = ['absent', 'curl', 'wget', CLIENT_PROGRAM, KUBECTL, OWN_PROGRAM, UNKNOWN_PROGRAM, ...ETCD_TOOLS];
+const STAND_INS = [
+  'absent',
+  'curl',
+  'wget',
+  'pip',
+  'pip3',
+  'npm',
+  'npx',
+  'yarn',
+  CLIENT_PROGRAM,
+  KUBECTL,
+  OWN_PROGRAM,
+  UNKNOWN_PROGRAM,
+  ...ETCD_TOOLS,
+];
 const INTERPRETERS = ['python', 'python3', 'node', 'nodejs'];
 const HEREDOC_FOLDER = '/dev/pipes';
 const KEPT_ERROR_BYTES = 2_000;
@@ -182,13 +196,14 @@ function isDoubtful(stage: Stage, errors: string, { hasMissingData }: { readonly
     return stage.base.contents === 'any' || mayExist(stage, '/etc/passwd');
   if (/No module named|Cannot find module/.test(errors)) return stage.recipe.unknowns.places.length > 0;
   if (!/no such file|not found|nonexistent|can't cd/i.test(last)) return hasMissingData;
+  // Only a base whose files are unknown may also begin in an unknown folder.
+  const isFolderKnown = stage.base.contents !== 'any' || stage.recipe.settings.workingDir !== '';
+  const relativeTo: Stage = isFolderKnown ? { ...stage, base: { ...stage.base, contents: 'none' } } : stage;
   const words = last
     .split(/[\s'"‘’`:]+/)
     .slice(1)
     .filter((word) => /\w/.test(word));
   return words.some((word) =>
-    word.startsWith('/')
-      ? mayExist(stage, cleanPath(word))
-      : mayExist({ ...stage, base: { ...stage.base, contents: 'none' } }, cleanPath(`${folderOfStage(stage)}/${word}`)),
+    word.startsWith('/') ? mayExist(stage, cleanPath(word)) : mayExist(relativeTo, cleanPath(`${folderOfStage(stage)}/${word}`)),
   );
 }

@@ -16,7 +16,7 @@ import { namedCommands } from './named-commands.ts';
 import { scriptOf } from './understood.ts';
 
 const STAND_INS: ReadonlySet<string> = new Set(['absent', CLIENT_PROGRAM, UNKNOWN_PROGRAM]);
-const INTERPRETERS = /^(?:python[\d.]*|node|nodejs)$/;
+const INTERPRETERS = /^(?:python[\d.]*|node|nodejs|npm|npx|yarn)$/;
 const BUILTINS = /^(?:cd|export|set|unset|trap|wait|exit|read|local|return|shift|source|eval|umask|ulimit|command|break|continue)$/;
 const MAX_SCRIPT_DEPTH = 2;
 

@@ -13,6 +13,7 @@ export const SCRATCH_IMAGE: ImageDefinition = withoutPlaceholder({ ...unlistedIm
 const FOR_BUILDS: readonly (readonly [name: RegExp, facts: (image: ImageDefinition, name: string) => Partial<ImageDefinition>])[] = [
   [/^docker\.io\/library\/node:/, () => ({ accounts: ['node:1000'], files: { '/home/node/': '' } })],
   [/^docker\.io\/library\/golang:/, () => ({ workingDir: '/go', env: { GOPATH: '/go' } })],
+  [/^docker\.io\/library\/(?:php|wordpress):/, () => ({ workingDir: '/var/www/html', files: { '/usr/local/etc/php/conf.d/': '' } })],
   [/^docker\.io\/library\/httpd:/, () => ({ workingDir: '/usr/local/apache2' })],
   [
     /^gcr\.io\/distroless\/(?:static|base|cc)[^:]*[:@](?!debug)/,
