@@ -1,7 +1,7 @@
 // `docker build`: reads the context and the Dockerfile, builds the target, and says what the image only assumes.
 import type { Task } from '../../../base/sim/sim.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { type ImageRecipe, splitVariable } from '../../../components/node/images/built/built-image.ts';
+import { type ImageRecipe, splitVariable, type Unknowns } from '../../../components/node/images/built/built-image.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes } from '../../../unix/program.ts';
 import { readAll } from '../../../unix/read-all.ts';
@@ -59,7 +59,7 @@ export const build: DockerCommand = {
       store.put(image, names);
       call.host.onNamed(localNames(call, flags.get('tag') ?? []));
       yield* progress.finish(image, names);
-      yield* warn(call, ...assumptionLines(image));
+      yield* warn(call, ...assumptionLines(image.unknowns));
       return 0;
     } catch (error) {
       if (!(error instanceof BuildError)) throw error;
@@ -81,7 +81,7 @@ export function givenVariables({ flags, process }: Call, flag: string): readonly
   });
 }
 
-export function assumptionLines({ unknowns: { steps, program } }: ImageRecipe): readonly string[] {
+export function assumptionLines({ steps, program }: Omit<Unknowns, 'places'>): readonly string[] {
   return [
     ...(steps.length === 0 ? [] : [`kubelab: this image was built without ${listed(steps, 10)}. That its program works is only assumed.`]),
     ...(program === undefined ? [] : [`kubelab: a placeholder runs instead of ${program}.`]),

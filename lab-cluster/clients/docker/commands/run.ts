@@ -17,7 +17,7 @@ import { planStart } from '../containers/start-plan.ts';
 import { type Call, DAEMON, type DockerCommand, EngineError, flagValue, hasFlag, nowMs, say, warn } from '../engine.ts';
 import type { StoredImage } from '../image-store.ts';
 import { referenceOf } from '../remote-images.ts';
-import { givenVariables } from './build.ts';
+import { assumptionLines, givenVariables } from './build.ts';
 import { pullImage } from './transfers.ts';
 
 const MOODS = ['brave', 'calm', 'eager', 'gentle', 'happy', 'jolly', 'keen', 'quirky'];
@@ -54,6 +54,7 @@ function* runContainer(call: Call): Task<number> {
     );
   }
   const { runs, argv } = order.plan;
+  yield* warn(call, ...assumptionLines({ steps: order.image.unknowns.steps }));
   if (runs === 'placeholder' || (runs === 'own' && order.image.unknowns.program !== undefined))
     yield* warn(call, `kubelab: a placeholder runs instead of "${argv.join(' ').slice(0, 80)}", which is not simulated.`);
   const { system } = container;

@@ -14,6 +14,7 @@ export const unpullableImage = defineRule<Mistake>(
     const { image = '', imagePullPolicy } = container;
     const found = images.find(image);
     if (found === undefined || !('missing' in found) || found.missing !== 'repository' || imagePullPolicy === 'Never') return;
+    if (!found.repository.startsWith('docker.io/library/')) return;
     const written = found.repository.slice(found.repository.lastIndexOf('/') + 1);
     const near = nearestName(
       written,
