@@ -1,7 +1,16 @@
 // All of helm. The build gives it a file of its own, and `load-helm.ts` loads that file when a chart first needs it.
 import { renderChartEntry } from './chart-entry.ts';
-import { runHelm } from './cli/run-helm.ts';
+import { runHelm, runHelmOnNode } from './cli/run-helm.ts';
 import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
 
-export const helm = { runHelm, renderChartEntry, previewChart, installOrUpgrade, diffRelease, uninstallRelease, listReleases } as const;
+export const helm = {
+  runHelm,
+  runHelmOnNode,
+  renderChartEntry,
+  previewChart,
+  installOrUpgrade,
+  diffRelease,
+  uninstallRelease,
+  listReleases,
+} as const;

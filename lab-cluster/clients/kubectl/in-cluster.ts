@@ -6,6 +6,7 @@ import { withDeadline } from '../../unix/sockets/deadline.ts';
 import { openConnection } from '../../unix/sockets/descriptors.ts';
 import { resolveHost } from '../../unix/sockets/resolver.ts';
 import type { ClusterLink } from './cluster-link.ts';
+import { useOwnKubeconfig } from './config/kubeconfig.ts';
 import { createKubectl } from './kubectl.ts';
 
 const DIAL_TIMEOUT_MS = 30_000;
@@ -13,9 +14,7 @@ const API_SERVER_PORT = 6443;
 
 /** On a node it is the same program, but the handshake alone finds the server. */
 export function runKubectlInPod(process: Process, link: ClusterLink, place: 'pod' | 'node' = 'pod'): Task<number> {
-  const { environment } = process;
-  // Without this variable, kubectl would create the administrator's kubeconfig, as it does on the user's computer.
-  if (!environment.get('KUBECONFIG')?.replaceAll(':', '')) environment.set('KUBECONFIG', `${environment.get('HOME') ?? ''}/.kube/config`);
+  useOwnKubeconfig(process);
   if (place === 'node') return createKubectl(link).run(process);
   const reached = new Set<string>();
   const dial = function* (server: string): Task<string | undefined> {

@@ -1,6 +1,6 @@
 // The registry of the files that nodes have from their installation. `components/node/installed-files.ts` says how they are kept.
 import type { Machine } from '../../base/sim/machine.ts';
-import { kubectlShellFiles } from '../../components/node/commands/kubectl.ts';
+import { helmFiles, kubectlShellFiles } from '../../components/node/commands/kubectl.ts';
 import type { InstalledFiles } from '../../components/node/installed-files.ts';
 import { kernelPreparation } from '../../components/node/kernel/linux.ts';
 import { kubeletFiles } from '../../components/node/kubelet/startup/kubelet-machine.ts';
@@ -57,6 +57,7 @@ const OF_CLUSTER: readonly Provider[] = [
   ({ machine }) => kubeadmFlags(runtimeOf(machine)),
   ({ machine }) => kubeletFiles(machine),
   () => cniConfiguration,
+  ({ machine, machines }) => (machines.controlPlanes.includes(machine) ? helmFiles : {}),
 ];
 
 export function filesOfInstallation(installation: Installation): readonly InstalledFiles[] {

@@ -1,4 +1,5 @@
 // Connects the kubectl of a container or a node with the API server. Its requests have only the credentials that it sends itself.
+import { loadHelm } from '../../clients/helm/load-helm.ts';
 import { loadKubectlOfPods } from '../../clients/kubectl/load-in-cluster.ts';
 import type { ClusterLink } from '../../clients/kubectl/cluster-link.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
@@ -24,10 +25,11 @@ export function runPodKubectl(process: Process, sim: Sim, cause: () => Context):
 }
 
 /** A copy of the computer's kubeconfig also works on a node. */
-export function runNodeKubectl(process: Process, sim: Sim, cause: () => Context): Task<number> {
+export function runNodeKubectl(process: Process, sim: Sim, cause: () => Context, program: 'kubectl' | 'helm'): Task<number> {
   const asUser = (request: ApiRequest): ApiRequest =>
     request.headers?.['authorization'] === undefined ? { user: ADMIN, ...request } : request;
   const link = linkOf(sim, cause, (credentials) => credentials, asUser);
+  if (program === 'helm') return loadHelm().runHelmOnNode(process, link);
   return loadKubectlOfPods()(process, Object.assign(link, { clientVersion: installedVersion(sim.machine, 'kubectl') }), 'node');
 }
 

@@ -8,9 +8,11 @@ import type { ComputerLink } from './computer-link.ts';
 
 /** These can also read files and servers of the computer itself. */
 const WEB_CLIENTS = new Set(['curl', 'wget', 'nc']);
-const CLUSTER_CLIENTS = new Set(['kubectl', 'kubelab', 'ssh', 'crictl', 'etcdctl', 'etcdutl']);
+const CLUSTER_CLIENTS = new Set(['kubectl', 'helm', 'kubelab', 'ssh', 'crictl', 'etcdctl', 'etcdutl']);
 /** With these arguments, kubectl prints what a file of the user says. */
 const PRINTS_FILE = /^(?:--dry-run|--local|config$|kustomize$)|-file(?:=|$)/;
+/** The other commands of helm print what a chart says. */
+const HELM_READS_CLUSTER = /^(?:get|hist|history|list|ls|status|test)$/;
 const MAX_INPUT_BYTES = 4096;
 
 /** A client of the cluster also reports what it prints, wherever that goes. Other tools stay as they are. */
@@ -20,10 +22,15 @@ export function reportingAnswers(tool: Tool, link: ComputerLink): Tool {
   return {
     ...tool,
     run(process) {
-      if (program !== 'kubectl' || !process.argv.some((word) => PRINTS_FILE.test(word))) listenTo(process, program, link);
+      if (!printsFile(program, process.argv)) listenTo(process, program, link);
       return tool.run(process);
     },
   };
+}
+
+function printsFile(program: string, words: readonly Bytes[]): boolean {
+  if (program === 'helm') return !words.some((word) => HELM_READS_CLUSTER.test(word));
+  return program === 'kubectl' && words.some((word) => PRINTS_FILE.test(word));
 }
 
 /** The same link, but it reports what the cluster sends on a connection. A client may save that in a file. */

@@ -17,7 +17,7 @@ export interface Submission {
 const WHOLE_SCRIPT = 'solution.sh';
 const MANIFEST = /\.(?:ya?ml|json)$/i;
 /** A person reads between two commands. Without a pause, a script would be tasks ahead of the cluster. */
-const PAUSES = ['kubectl', 'kubelab']
+const PAUSES = ['kubectl', 'helm', 'kubelab']
   .map((name) => `${name}() { command ${name} "$@"; local code=$?; sleep 15; return $code; }; `)
   .join('');
 const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|label|annotate)\b/;

@@ -1,11 +1,11 @@
 // What a running helm command uses: its streams, the files of its computer, and kubectl's way to the API server.
 import type { Task } from '../../../base/sim/sim.ts';
-import { fromByteArray, toByteArray } from '../../../base/text/byte-text.ts';
+import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
-import type { Bytes, Process } from '../../../unix/program.ts';
+import type { Process } from '../../../unix/program.ts';
 import { Context } from '../../kubectl/cli/context.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
-import { pathProblem } from '../../kubectl/cli/files.ts';
+import { pathProblem, sourceFilesOf } from '../../kubectl/cli/files.ts';
 import { parseFlags } from '../../kubectl/cli/flags.ts';
 import { globalFlags as kubectlFlags } from '../../kubectl/cli/global-flags.ts';
 import type { ClusterLink } from '../../kubectl/cluster-link.ts';
@@ -45,18 +45,7 @@ export class HelmContext {
       token: globals['kube-token'] || this.variable('HELM_KUBETOKEN'),
     };
     this.kube = new KubeContext(process, link, connection, 'helm');
-    const read = <T>(path: string, convert: (bytes: Bytes) => T): T | undefined => {
-      const content = process.files.readFile(toBytes(path));
-      return content.ok ? convert(content.value) : undefined;
-    };
-    this.files = {
-      text: (path) => read(path, toText),
-      bytes: (path) => read(path, toByteArray),
-      names(folder) {
-        const names = process.files.list(toBytes(folder));
-        return names.ok ? names.value.map(toText) : undefined;
-      },
-    };
+    this.files = sourceFilesOf(process);
   }
 
   /** The date in the cluster, in milliseconds since 1970. */

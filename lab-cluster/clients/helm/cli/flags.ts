@@ -17,8 +17,9 @@ export type HelmFlags = Readonly<Record<string, HelmFlag>>;
 const color = {
   type: 'string',
   default: 'auto',
-  values: ['never', 'auto', 'always'],
-  help: 'Has no effect: this helm prints no colours.',
+  values: ['never', 'auto'],
+  help: 'This helm prints no colours.',
+  problem: (value: string) => (value === 'never' || value === 'auto' ? undefined : 'this helm prints no colours: use never or auto'),
 } as const;
 
 export const globalFlags = {
@@ -26,7 +27,10 @@ export const globalFlags = {
   color,
   colour: { ...color, isHidden: true },
   'content-cache': { type: 'string', help: 'The folder for downloaded charts.', notSimulated: 'this helm keeps no cache of charts' },
-  debug: { type: 'boolean', help: 'Also print the values and manifests, and the output of a template that is no valid YAML.' },
+  debug: {
+    type: 'boolean',
+    help: 'Also print the values and manifests, and the output of a template that is no valid YAML. It logs no steps.',
+  },
   help: { type: 'boolean', short: 'h', help: 'Show help for the command.' },
   'kube-apiserver': { type: 'string', help: 'The address of the API server.' },
   'kube-as-group': { type: 'array', help: 'A group to impersonate. Repeat the flag for several groups.' },

@@ -23,14 +23,14 @@ export function formatted(format: string, data: unknown, table: () => string): s
 /** Pads each cell to the width of its column, and separates the cells by tabs. Longer cells are cut. Models gosuri/uitable. */
 export function tableText(rows: readonly (readonly string[])[], maxWidth = Infinity): string {
   const widths: number[] = [];
-  const cells = rows.map((row) => row.map((cell) => cell.split('\n')));
-  const widthOf = (lines: readonly string[]): number => lines.reduce((most, { length }) => Math.max(most, length), 0);
-  for (const row of cells)
-    for (const [at, lines] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, widthOf(lines)));
-  const fitted = (cell: string, width: number): string => (cell.length > width ? `${cell.slice(0, width - 3)}...` : cell.padEnd(width));
-  const linesOf = (row: readonly (readonly string[])[]): readonly string[] =>
-    Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
-      row.map((lines, at) => fitted(lines[line] ?? '', widths[at] ?? 0)).join('\t'),
+  const widthOf = (cell: string): number => cell.split('\n').reduce((most, { length }) => Math.max(most, length), 0);
+  for (const row of rows) for (const [at, cell] of row.entries()) widths[at] = Math.min(maxWidth, Math.max(widths[at] ?? 0, widthOf(cell)));
+  const cut = (cell: string, width = 0): string => (cell.length > width ? `${cell.slice(0, Math.max(0, width - 3))}...` : cell);
+  const linesOf = (row: readonly string[]): readonly string[] => {
+    const cells = row.map((cell, at) => cut(cell, widths[at]).split('\n'));
+    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
+      cells.map((lines, at) => (lines[line] ?? '').padEnd(widths[at] ?? 0)).join('\t'),
     );
-  return `${cells.flatMap(linesOf).join('\n')}\n`;
+  };
+  return `${rows.flatMap(linesOf).join('\n')}\n`;
 }

@@ -6,6 +6,7 @@ import { firstArgumentAt, suggestions } from '../../kubectl/cli/command.ts';
 import { caught, fail } from '../../kubectl/cli/errors.ts';
 import { parseFlags } from '../../kubectl/cli/flags.ts';
 import type { ClusterLink } from '../../kubectl/cluster-link.ts';
+import { useOwnKubeconfig } from '../../kubectl/config/kubeconfig.ts';
 import { helmCommands } from '../commands/registry.ts';
 import { allFlags, checkArgumentCount, findHelmCommand, type HelmCommand } from './command.ts';
 import { complete } from './completion.ts';
@@ -23,6 +24,11 @@ export function* runHelm(process: Process, link: ClusterLink): Task<number> {
     yield* process.complain(toBytes(`Error: ${error.message}\n`));
     return error.exitCode;
   }
+}
+
+export function runHelmOnNode(process: Process, link: ClusterLink): Task<number> {
+  useOwnKubeconfig(process);
+  return runHelm(process, link);
 }
 
 function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[]): Task<number> {

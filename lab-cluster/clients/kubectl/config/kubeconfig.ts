@@ -120,3 +120,8 @@ function loadFile(process: Process, path: string): KubeconfigFile {
     config: { clusters: entries('clusters'), contexts: entries('contexts'), users: entries('users'), currentContext },
   };
 }
+
+/** Without this, a client in a pod or on a node would create the administrator's kubeconfig, as it does on the user's computer. */
+export function useOwnKubeconfig({ environment }: Process): void {
+  if (!environment.get('KUBECONFIG')?.replaceAll(':', '')) environment.set('KUBECONFIG', `${environment.get('HOME') ?? ''}/.kube/config`);
+}

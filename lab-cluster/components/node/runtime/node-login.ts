@@ -7,7 +7,7 @@ import type { Attempt, Bytes, OpenFile } from '../../../unix/open-file.ts';
 import { ContainerSystem, type OutsideProcess } from '../../../unix/system/container-system.ts';
 import { startInit } from '../../../unix/system/init.ts';
 import type { RunningProcess } from '../../../unix/system/running-process.ts';
-import { kubectl } from '../commands/kubectl.ts';
+import { helm, kubectl } from '../commands/kubectl.ts';
 import { nodeCommands } from '../commands/node-commands.ts';
 import { hostFiles } from '../pod-volumes.ts';
 import { withTerminal } from './container-setup.ts';
@@ -74,7 +74,7 @@ export class LoginSystem extends ContainerSystem {
     installNodeSystem(volume);
     showProfiles(machine);
     const programs = new Map([...commonPrograms(), ...nodeCommands(() => ({ sim, client }))]);
-    programs.set('kubectl', kubectl({ sim, client }));
+    programs.set('kubectl', kubectl({ sim, client })).set('helm', helm({ sim, client }));
     const pids = new PidNamespace((pid) => (pid === 0 ? 1 : nextPid(sim)));
     const facts = { ...DEFAULT_MACHINE, startedAtUs: systemdOf(machine)?.bootUs ?? 0 };
     super(sim, { hostname: machine.name, network, volume, programs, background: false, mounts: logMounts(sim), pids, machine: facts });

@@ -4,13 +4,16 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import type { CommandLine, FlagValues } from '../../../kubectl/cli/flags.ts';
 import { stringAt } from '../../../kubectl/values.ts';
+import { type Chart, ChartError } from '../../chart/chart.ts';
 import type { HelmContext } from '../../cli/context.ts';
 import type { HelmFlags } from '../../cli/flags.ts';
 import { formatted, outputFlag } from '../../cli/output.ts';
 import type { InstallOptions } from '../../release/install.ts';
+import { logLine } from '../../release/release-client.ts';
 import { releaseText } from '../../release/release-text.ts';
 import type { Release } from '../../release/release-types.ts';
 import type { ChartInput } from '../../release/render-release.ts';
+import { checkDependencies } from '../../render/dependencies.ts';
 import { chartFlags, locateChart } from '../chart-flags.ts';
 import { valueFlags, valuesOfFlags } from '../value-flags.ts';
 import { warn, writeFlags, writeOptions } from './action-flags.ts';
@@ -80,8 +83,19 @@ export function* chartInput(
   const chart = yield* locateChart(ctx, typed, flags, { updatesDependencies: flags['dependency-update'] });
   const values = yield* valuesOfFlags(ctx, flags);
   if (chart.metadata.deprecated) yield* warn(ctx, 'this chart is deprecated');
+  checkSubcharts(chart);
   const random = ctx.process.system.rng;
   return { chart, values, random, skipsSchema: flags['skip-schema-validation'], hasSubchartNotes: flags['render-subchart-notes'] ?? false };
+}
+
+/** Helm checks this before an action begins, so the error lacks the words of a failed rendering. */
+function checkSubcharts(chart: Chart): void {
+  try {
+    checkDependencies(chart);
+  } catch (error) {
+    if (error instanceof ChartError) fail(error.message);
+    throw error;
+  }
 }
 
 /** Returns the name of the release, and the chart as it was typed. `usual` is the name if the user gives none. */
@@ -104,8 +118,11 @@ export function nameAndChart(
   return [`${base === '.' ? 'chart' : base.replace(/\..*/, '')}-${Math.floor(ctx.dateMs / 1000)}`, first];
 }
 
-export function checkHiding(flags: FlagValues<typeof reportFlags>, { dryRun }: InstallOptions): void {
-  if (flags['hide-secret'] && dryRun === 'none') fail('hiding Kubernetes secrets requires a dry-run mode');
+export function* checkHiding(ctx: HelmContext, flags: FlagValues<typeof reportFlags>, { dryRun }: InstallOptions): Task<void> {
+  if (!flags['hide-secret'] || dryRun !== 'none') return;
+  const message = 'hiding Kubernetes secrets requires a dry-run mode';
+  yield* ctx.complain(`${logLine('ERROR', message)}\n`);
+  fail(message);
 }
 
 export function reportOf(ctx: HelmContext, given: Release, flags: FlagValues<typeof reportFlags>): string {

@@ -1,4 +1,5 @@
 // Connects a command of the terminal with the API server, and lets the user interrupt its waits.
+import type { ApiRequest, ApiResponse } from '../../../../api/shared/requests/request.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { Promised } from '../../../../base/sim/task.ts';
 import { TaskGroup } from '../../../../base/sim/task-group.ts';
@@ -30,7 +31,7 @@ export function clientOf(ctx: HelmContext, cancelled?: string): ReleaseClient {
     });
   }
   const access: ClusterAccess = {
-    send: (request) => ctx.kube.send(request),
+    send: (request) => send(ctx, request),
     dateMs: () => ctx.dateMs,
     log: (line) => ctx.complain(`${line}\n`),
     *awaitChange(address, seen, limitMs) {
@@ -45,6 +46,14 @@ export function clientOf(ctx: HelmContext, cancelled?: string): ReleaseClient {
     },
   };
   return new ReleaseClient(access, namespaceOf(ctx));
+}
+
+function* send({ kube }: HelmContext, request: ApiRequest): Task<ApiResponse> {
+  try {
+    return yield* kube.send(request);
+  } catch (thrown) {
+    return fail(caught(thrown).message.replace(/^Error in configuration: context was not found .*?: (.*)/, 'context "$1" does not exist'));
+  }
 }
 
 /** A command that needs no cluster also works with a broken kubeconfig. */

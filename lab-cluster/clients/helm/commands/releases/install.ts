@@ -25,7 +25,7 @@ helm install shop ./web -n shop --create-namespace --wait`,
     function* run(): Task<string> {
       const [name, chart] = nameAndChart(ctx, args, flags);
       const input = yield* chartInput(ctx, chart, flags);
-      checkHiding(flags, options);
+      yield* checkHiding(ctx, flags, options);
       return reportOf(ctx, yield* installRelease(clientOf(ctx, name), name, input, options), flags);
     }
     yield* ctx.print(yield* prefixed('INSTALLATION FAILED', run()));

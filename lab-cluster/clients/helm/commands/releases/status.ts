@@ -4,7 +4,7 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { asTable, TABLE_ACCEPT, tableCells } from '../../../kubectl/print/server-table.ts';
 import { tableText } from '../../../kubectl/print/tab-writer.ts';
 import { collectionPath, type Resource } from '../../../kubectl/resources.ts';
-import { isMap, valueAt } from '../../../kubectl/values.ts';
+import { isMap, sortedJson, valueAt } from '../../../kubectl/values.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { formatted, outputFlag } from '../../cli/output.ts';
 import { buildObjects, pathOf, type ReleaseObject } from '../../release/objects.ts';
@@ -31,7 +31,10 @@ export const status = defineHelmCommand({
     const release = yield* readRelease(client, name, flags.revision);
     const objects = yield* buildObjects(client, release.manifest, { validates: false });
     const groups = yield* readGroups(client, objects, flags.output === 'table' ? { accept: TABLE_ACCEPT } : {});
-    const info = { ...release.info, resources: groups.size === 0 ? undefined : Object.fromEntries(groups) };
+    const info = {
+      ...release.info,
+      resources: groups.size === 0 ? undefined : (JSON.parse(sortedJson(Object.fromEntries(groups))) as unknown),
+    };
     const table = (): string => releaseText(release, { resources: [...groups].map((group) => groupText(...group, ctx.dateMs)).join('') });
     yield* ctx.print(formatted(flags.output, { ...release, info, chart: undefined, labels: undefined }, table));
   },

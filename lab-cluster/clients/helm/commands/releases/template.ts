@@ -65,6 +65,8 @@ helm template shop ./web --show-only templates/service.yaml`,
       : renderAlone(client, input, { release, capabilities });
     const problem = yield* problemOf(checkRendering(client, rendering));
     if (problem !== undefined) {
+      // The kind of the chart and its values are checked before there is any output to show.
+      if (/^(library charts|values don't meet)/.test(problem)) fail(problem);
       if (!ctx.globals.debug) fail(`${problem}\n\nUse --debug flag to render out invalid YAML`);
       yield* ctx.print(`${rawOutput(rendering).trim()}\n`);
       fail(problem);

@@ -40,7 +40,7 @@ helm upgrade --install shop ./web -f production.yaml --rollback-on-failure`,
     const announce = (text: string): ReturnType<typeof ctx.print> =>
       ctx.print(flags.output === 'table' ? `Release "${name}" ${text}\n` : '');
     const client = clientOf(ctx, name);
-    checkHiding(flags, options);
+    yield* checkHiding(ctx, flags, options);
     if (flags.install) yield* connect(client);
     if (flags.install && !(yield* isInstalled(client, name))) {
       yield* announce('does not exist. Installing it now.');

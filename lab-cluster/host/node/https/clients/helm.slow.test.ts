@@ -1,8 +1,8 @@
 // Tests an unmodified helm with a served cluster, using the chart that `helm create` writes.
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findHelm, runRealHelm } from '../../../../testing/clients/helm.ts';
 import { findAnyKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
 import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
@@ -13,29 +13,11 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-/** Finds a helm of this major version in HELM_DIR or PATH. Undefined if there is none. */
-function findHelm(major: string): string | undefined {
-  const folders = [process.env['HELM_DIR'], process.env['PATH']].flatMap((list) => list?.split(path.delimiter) ?? []);
-  return folders.map((folder) => path.join(folder, 'helm')).find((file) => versionOf(file).startsWith(`v${major}.`));
-}
-
-function versionOf(file: string): string {
-  try {
-    return execFileSync(file, ['version', '--template', '{{.Version}}'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  } catch {
-    return '';
-  }
-}
-
 describe.each(['3', '4'])('helm %s', (major) => {
   const binary = findHelm(major);
   const name = `demo${major}`;
 
-  async function run(args: string): Promise<Ran> {
-    const home = path.join(lab.dir, `helm-${major}`);
-    const env = { HELM_CACHE_HOME: home, HELM_CONFIG_HOME: home, HELM_DATA_HOME: home };
-    return runKubectl(binary ?? '', args.split(' '), { kubeconfig: lab.kubeconfig, cacheDir: home, env });
-  }
+  const run = (args: string): Promise<Ran> => runRealHelm(binary ?? '', lab, args.split(' '));
 
   async function helm(args: string): Promise<Ran> {
     const ran = await run(args);
