@@ -30,14 +30,16 @@ export class HelmContext {
 
   constructor(process: Process, link: ClusterLink, globals: GlobalFlags) {
     this.process = process;
-    this.globals = globals;
+    const isSet = (name: string): boolean => /^(1|t|true)$/i.test(this.variable(name));
+    this.globals = { ...globals, debug: globals.debug || isSet('HELM_DEBUG') };
     const connection = {
       ...parseFlags(kubectlFlags, []).flags,
       as: globals['kube-as-user'] || this.variable('HELM_KUBEASUSER'),
-      'as-group': globals['kube-as-group'],
+      'as-group':
+        globals['kube-as-group'].length > 0 ? globals['kube-as-group'] : this.variable('HELM_KUBEASGROUPS').split(',').filter(Boolean),
       'certificate-authority': globals['kube-ca-file'] || this.variable('HELM_KUBECAFILE'),
       context: globals['kube-context'] || this.variable('HELM_KUBECONTEXT'),
-      'insecure-skip-tls-verify': globals['kube-insecure-skip-tls-verify'],
+      'insecure-skip-tls-verify': globals['kube-insecure-skip-tls-verify'] || isSet('HELM_KUBEINSECURE_SKIP_TLS_VERIFY'),
       kubeconfig: globals.kubeconfig,
       namespace: globals.namespace || this.variable('HELM_NAMESPACE'),
       server: globals['kube-apiserver'] || this.variable('HELM_KUBEAPISERVER'),

@@ -26,6 +26,8 @@ export function clientOf(ctx: HelmContext, cancelled?: string): ReleaseClient {
   let changed = new Promised<void>();
   for (const signal of cancelled === undefined ? [] : (['INT', 'TERM'] as const)) {
     ctx.process.onSignal(signal, () => {
+      // A request to a paused cluster does not end, so a second signal must end the program.
+      ctx.process.onSignal(signal, 'default');
       isInterrupted = true;
       changed.settle();
     });
