@@ -4,7 +4,7 @@ import { yamlFiles } from '../editor/manifests.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 
-const inFile = `${when.yaml} && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/`;
+const inFile = `${when.yaml} && resourceFilename != lesson.yaml && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/`;
 
 export const previewApplication = defineCommand({
   id: 'kubelab.previewApplication',

@@ -35,7 +35,7 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
         { id: 'cka/kubeadm', text: 'Build and run a cluster with kubeadm' },
         { id: 'cka/lifecycle', text: 'Upgrade and maintain a cluster' },
         { id: 'cka/high-availability', text: 'Set up a control plane that survives the loss of a node' },
-        { id: 'cka/helm-kustomize', text: 'Install parts of a cluster with Helm and Kustomize', missing: 'Helm' },
+        { id: 'cka/helm-kustomize', text: 'Install parts of a cluster with Helm and Kustomize' },
         { id: 'cka/interfaces', text: 'Know the plug-in interfaces for networks, storage and runtimes' },
         { id: 'cka/operators', text: 'Work with CRDs, and set up operators' },
       ],
@@ -101,7 +101,7 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
       items: [
         { id: 'ckad/strategies', text: 'Release as blue and green, or with a canary' },
         { id: 'ckad/rollouts', text: 'Update a Deployment step by step' },
-        { id: 'ckad/helm', text: 'Install charts with Helm', missing: 'Helm' },
+        { id: 'ckad/helm', text: 'Install charts with Helm' },
         { id: 'ckad/kustomize', text: 'Adapt manifests with Kustomize' },
       ],
     },

@@ -46,6 +46,8 @@ export const taughtItems: Readonly<Record<string, string>> = {
   'lessons/42-users-and-certificates': 'cka/rbac ckad/access',
   'lessons/43-kubeadm': 'cka/prepare-machines cka/kubeadm cka/interfaces',
   'lessons/44-upgrades': 'cka/lifecycle',
+  'lessons/45-helm': 'cka/helm-kustomize ckad/helm',
+  'lessons/46-charts': 'ckad/helm',
   'drills/01-shop-does-not-start': 'cka/rollouts ckad/debugging',
   'drills/02-database-restarts': 'cka/logs ckad/logs',
   'drills/03-node-is-not-ready': 'cka/repair-nodes',

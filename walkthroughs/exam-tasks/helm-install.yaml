@@ -1,0 +1,35 @@
+title: Install a chart with values
+items: [ckad/helm, cka/helm-kustomize]
+lesson: helm
+minutes: 5
+values:
+  namespace: namespace
+  release: colour
+  replicas: 2..4
+  port: 30100..30900
+text: |
+  Add the Helm repository `https://charts.lab.example` under the name `lab`.
+
+  Install version `1.1.0` of its chart `web` as the release `<release>`, into the new namespace `<namespace>`. Set values so that:
+
+  - it runs `<replicas>` replicas
+  - its Service has the type `NodePort` and the node port `<port>`
+goals:
+  - title: The release is installed in that version
+    run: helm list -n <namespace> --deployed -o json
+    contains: ['"name":"<release>"', '"chart":"web-1.1.0"']
+  - title: The values of the release give these replicas and this Service
+    points: 2
+    all:
+      - run: helm get manifest <release> -n <namespace>
+        contains: ["replicas: <replicas>", "type: NodePort", "nodePort: <port>"]
+      - object: deployment/<release>-web
+        namespace: <namespace>
+        has: { status: { readyReplicas: <replicas> } }
+solution: |
+  helm repo add lab https://charts.lab.example
+  helm show values lab/web --version 1.1.0
+  helm install <release> lab/web --version 1.1.0 -n <namespace> --create-namespace \
+    --set replicaCount=<replicas>,service.type=NodePort,service.nodePort=<port>
+explanation: |
+  `helm show values` gives the names of the values. Helm accepts a misspelt name without a word, so check the result with kubectl.

@@ -1,0 +1,143 @@
+title: Install with Helm
+chapter: Packaging applications
+summary: Install a chart, change its values, and return to an earlier revision.
+minutes: 10
+picture: application
+tasks:
+  - title: Install a chart
+    text: |
+      A **chart** is a package of manifests with settings. Helm finds charts in repositories. Add one, and see what it has:
+
+      ```sh
+      helm repo add lab https://charts.lab.example
+      helm search repo lab --versions
+      ```
+
+      An installed chart is a **release**, and you choose its name. The command is `helm install NAME CHART`.
+      Install `lab/web` as `site`, in the version 1.1.0. `helm install -h` names the flag.
+    goals:
+      - title: The release site runs version 1.1.0 of the chart
+        object: deployment/site-web
+        has: { metadata: { labels: { helm.sh/chart: web-1.1.0 } }, status: { readyReplicas: 1 } }
+    hints:
+      - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
+        say: Without `--version`, Helm takes the newest one. Click **Undo**, and install it again.
+        mistake: |
+          helm repo add lab https://charts.lab.example
+          helm install site lab/web
+      - say: Run `helm install site lab/web --version 1.1.0`.
+    solution: |
+      helm repo add lab https://charts.lab.example
+      helm install site lab/web --version 1.1.0
+    explanation: Helm filled in the chart's templates on your computer, and sent three ordinary objects to the API server. No part of Helm runs in the cluster.
+    trace: { object: pods, labels: app.kubernetes.io/instance=site }
+
+  - title: Set its values
+    open: site.yaml
+    text: |
+      The settings of a chart are its **values**. These are the defaults:
+
+      ```sh
+      helm show values lab/web --version 1.1.0
+      ```
+
+      `site.yaml` changes two of them. Give it to the release with `helm upgrade`, which takes the same arguments as `helm install`, and `-f FILE`.
+    goals:
+      - title: Two pods run with your message
+        all:
+          - object: configmap/site-web
+            where: "object.data['index.html'].startsWith('Hello from my values')"
+          - object: deployment/site-web
+            has: { metadata: { labels: { helm.sh/chart: web-1.1.0 } }, spec: { replicas: 2 }, status: { updatedReplicas: 2, readyReplicas: 2 } }
+    hints:
+      - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
+        say: An upgrade takes the newest chart, too. Run it again with `--version 1.1.0`.
+        mistake: helm upgrade site lab/web -f site.yaml
+      - say: Run `helm upgrade site lab/web --version 1.1.0 -f site.yaml`.
+    solution: helm upgrade site lab/web --version 1.1.0 -f site.yaml
+    explanation: Each upgrade makes a new **revision** of the release. `helm get values site` shows the values that you gave it.
+    trace: { object: pods, labels: app.kubernetes.io/instance=site }
+
+  - title: One more value
+    text: |
+      `--set` gives a value without a file. After your answer, this runs:
+
+      `helm upgrade site lab/web --version 1.1.0 --set image.tag=1.28`
+    question:
+      ask: How many pods does the release have then?
+      choices:
+        - text: Two, as before
+          why: An upgrade with new values forgets the earlier ones. `--reuse-values` would keep them.
+        - text: One
+          right: true
+          why: The upgrade starts from the defaults of the chart, and adds only the values of this command.
+      outcome: |
+        helm upgrade site lab/web --version 1.1.0 --set image.tag=1.28 --wait > /dev/null
+        helm get values site
+    explanation: Your message is gone, too. So keep your values in a file, and name it in every upgrade.
+    trace: { object: deployment/site-web }
+
+  - title: Go back
+    text: |
+      Helm keeps each revision, with its values and its manifests:
+
+      ```sh
+      helm history site
+      ```
+
+      Return to the revision that had your values. The command is `helm rollback`.
+    goals:
+      - title: A new revision has two pods with your message again
+        all:
+          - object: secrets
+            labels: owner=helm,name=site,status=deployed
+            where: "int(object.metadata.labels.version) >= 4"
+          - object: configmap/site-web
+            where: "object.data['index.html'].startsWith('Hello from my values')"
+          - object: deployment/site-web
+            has: { spec: { replicas: 2 }, status: { updatedReplicas: 2, readyReplicas: 2 } }
+    hints:
+      - when: { object: deployment/site-web, has: { spec: { replicas: 1, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
+        say: That revision had only the defaults, or you have rolled back only the Deployment. Find the right one with `helm get values site --revision 2`.
+        mistake: helm rollback site 1
+      - say: Run `helm rollback site 2`.
+    solution: helm rollback site 2
+    explanation: A rollback is a new revision with the content of an old one. It restores all objects of the release, and `kubectl rollout undo` only the pods of one Deployment.
+    trace: { object: pods, labels: app.kubernetes.io/instance=site }
+
+  - title: Where the history is
+    question:
+      ask: A colleague has access to this cluster. Does `helm history site` work on their computer?
+      choices:
+        - text: No, the history is on your computer
+          why: Your computer has only the list of repositories.
+        - text: Yes, the history is in the cluster
+          right: true
+          why: Helm stores each revision as a Secret in the namespace of the release.
+      outcome: kubectl get secrets -l owner=helm
+    text: The release has four revisions now.
+    explanation: So a release belongs to a namespace. `helm list` shows those of one namespace, and `helm list -A` all.
+
+  - title: Remove it
+    text: Remove the release with all its objects. `helm -h` names the command.
+    goals:
+      - title: The objects of the release are gone
+        all:
+          - { object: deployment/site-web, count: 0 }
+          - { object: service/site-web, count: 0 }
+          - { object: configmap/site-web, count: 0 }
+      - title: Helm has no installed release site
+        object: secrets
+        labels: owner=helm,name=site,status=deployed
+        count: 0
+    hints:
+      - when: { all: [{ object: deployment/site-web, count: 0 }, { object: secrets, labels: "owner=helm,status=deployed" }] }
+        say: Helm does not watch its objects, so it still lists the release. Run `helm uninstall site`.
+        mistake: kubectl delete deployment site-web
+      - say: Run `helm uninstall site`.
+    solution: helm uninstall site
+    explanation: Helm deleted the objects of the last revision, and the history. It never deletes the CRDs of a chart's `crds` folder, or the claims that a StatefulSet has made.
+review:
+  - A chart is a package of templates and default values. A release is one installation of it.
+  - An upgrade with new values forgets the earlier ones, so keep them in a file.
+  - Each revision is a Secret in the cluster, and a rollback makes a new one.
