@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
+import { measureCharts } from './bench/charts.mjs';
 import { measureCustom } from './bench/custom.mjs';
 import { measureDrawing, measureHiddenView } from './bench/drawing.mjs';
 import { measureLinks } from './bench/links.mjs';
@@ -31,6 +32,7 @@ Measures this version of kubelab, and prints a table.
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
+                  charts      rendering a Helm chart beside a real helm, and at ten times the size
                   drawing     the layout of the Application picture: 30 to 3,000 cards
                   hidden      the cluster's work while its view is hidden, beside that while it is shown
                   paint       the first paint of the cluster view, in Chromium
@@ -68,6 +70,7 @@ const parts = {
   etcd: () => measureEtcd({ quick, say }),
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),
+  charts: () => measureCharts({ quick, say }),
   drawing: () => measureDrawing({ quick, say }),
   hidden: () => measureHiddenView({ quick, say, other }),
   growth: () => measureGrowth({ say }),

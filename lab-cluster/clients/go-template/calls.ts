@@ -39,6 +39,7 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
   const pipedTrace = tracer?.last;
   const inputs: Traced[] | undefined = tracer === undefined ? undefined : [];
   const values: unknown[] = [];
+  let steps = 1;
   for (let at = 0; at < count; at++) {
     const operand = operands[at];
     const value = operand === undefined ? piped : (args[at] as Expression)(frame);
@@ -47,6 +48,7 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
     const converted = type === 'any' ? (value ?? null) : operand?.is === 'constant' ? constantAs(type, value) : valueAs(type, value);
     if (converted === undefined && type !== 'reflect.Value') failType(frame, site, { at, type, value, input: inputs?.at(-1) });
     values.push(converted);
+    steps += stepsFor(value);
   }
   let result: Value;
   try {
@@ -59,8 +61,13 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
   }
   if (typeof result === 'string' && result.length > MAX_TEXT_LENGTH)
     frame.stop(`the simulation limits a text to ${MAX_TEXT_LENGTH} characters`, { action: site.action, culprit: site.command });
-  frame.spend(1 + (typeof result === 'string' ? result.length >> 7 : isList(result) ? result.length >> 4 : 0), site.action, site.command);
+  frame.spend(steps + stepsFor(result), site.action, site.command);
   return result;
+}
+
+/** Most functions read the whole of a long text or list. */
+function stepsFor(value: Value): number {
+  return typeof value === 'string' ? value.length >> 7 : isList(value) ? value.length >> 6 : 0;
 }
 
 /** Undefined if the type does not fit. */

@@ -102,6 +102,8 @@ function compileTemplateCall(call: TemplateCall, scope: Scope): Step {
     } catch (error) {
       if (error instanceof ExecError) error.through.push(frame.site(call));
       else if (error instanceof CallError) frame.stop(error.message, { action: call, culprit: call });
+      else if (error instanceof RangeError)
+        frame.stop('the simulation limits how deep blocks and calls nest', { action: call, culprit: call });
       throw error;
     }
     frame.spend(1, call, call);

@@ -12,6 +12,8 @@ export interface ChartTemplate extends TemplateSource {
   readonly basePath: string;
   /** All templates of one chart share it, so one of them can leave something there for the next. */
   readonly dot: GoMap;
+  /** What the dot had as `Values` at first. */
+  readonly values: GoMap;
 }
 
 /** In the order in which Helm parses and runs them: the deepest first, so that a parent's definitions replace those of a subchart. */
@@ -30,7 +32,15 @@ export function templatesOf(root: Chart, values: GoMap, release: ReleaseFacts, c
     for (const file of chart.templates) {
       const name = `${folder}/${file.name}`;
       if (chart.metadata.type !== 'library' || isPartial(name))
-        templates.set(name, { name, text: file.text, file, basePath: `${folder}/templates`, dot, depth: name.split('/').length });
+        templates.set(name, {
+          name,
+          text: file.text,
+          file,
+          basePath: `${folder}/templates`,
+          dot,
+          values: Values,
+          depth: name.split('/').length,
+        });
     }
     return dot;
   };

@@ -21,15 +21,11 @@ export interface EngineOptions extends Pick<ChartOptions, 'random' | 'nowMs' | '
   readonly warn: (message: string) => void;
 }
 
-export interface Output extends Traced {
-  readonly value: string;
-  readonly template: ChartTemplate;
-}
+export type Output = Traced & { readonly value: string };
 
-export interface EngineResult {
-  readonly outputs: ReadonlyMap<string, Output>;
-  /** In Helm's order. Helm stops at the first. */
-  readonly errors: readonly { readonly template: ChartTemplate; readonly error: ParseError | ExecError }[];
+export interface TemplateFailure {
+  readonly template: ChartTemplate;
+  readonly error: ParseError | ExecError;
 }
 
 const VALUES_TYPE = 'common.Values';
@@ -38,37 +34,41 @@ const ROOT_NAME = 'gotpl';
 
 const parsed = new TextCache<ParsedTemplate>(16_000_000);
 
-export function runTemplates(templates: readonly ChartTemplate[], options: EngineOptions): EngineResult {
-  const { tracer } = options;
-  const functions = { ...createHelmFunctions(options), ...checkFunctions(options), ...callFunctions(() => set, tracer) };
-  const set: TemplateSet = new TemplateSet({ functions, missingKey: 'zero', methodOf, tracer, cache: parsed });
-  const outputs = new Map<string, Output>();
-  const errors: EngineResult['errors'][number][] = [];
-  const attempt = (template: ChartTemplate, act: () => void): void => {
-    try {
-      act();
-    } catch (error) {
-      if (!(error instanceof ParseError || error instanceof ExecError)) throw error;
-      errors.push({ template, error });
+export class ChartEngine {
+  /** The templates that write something, in Helm's order. None if one has a syntax error. */
+  readonly runnable: readonly ChartTemplate[];
+  readonly syntaxErrors: TemplateFailure[] = [];
+  readonly #set: TemplateSet;
+
+  constructor(templates: readonly ChartTemplate[], options: EngineOptions) {
+    const { tracer } = options;
+    const functions = { ...createHelmFunctions(options), ...checkFunctions(options), ...callFunctions(() => this.#set, tracer) };
+    this.#set = new TemplateSet({ functions, missingKey: 'zero', methodOf, tracer, cache: parsed });
+    for (const template of templates) {
+      try {
+        this.#set.add(template);
+      } catch (error) {
+        if (!(error instanceof ParseError)) throw error;
+        this.syntaxErrors.push({ template, error });
+      }
     }
-  };
-  for (const template of templates) attempt(template, () => set.add(template));
-  if (errors.length > 0) return { outputs, errors };
-  for (const template of templates) {
-    if (isPartial(template.name)) continue;
-    attempt(template, () => {
-      const text = runFile(set, template);
-      outputs.set(template.name, { ...withoutNoValue({ value: text, trace: tracer?.last }), template });
-    });
-    if (errors.some(({ error }) => error instanceof ExecError && error.isLimit)) break;
+    this.runnable = this.syntaxErrors.length > 0 ? [] : templates.filter(({ name }) => !isPartial(name));
   }
-  return { outputs, errors };
+
+  run(template: ChartTemplate): Output | ExecError {
+    try {
+      return withoutNoValue({ value: runFile(this.#set, template), trace: this.#set.tracer?.last });
+    } catch (error) {
+      if (error instanceof ExecError) return error;
+      throw error;
+    }
+  }
 }
 
 /** A subchart's values have their named type only while its own templates run. Its parent sees a plain map. */
-function runFile(set: TemplateSet, { name, basePath, dot }: ChartTemplate): string {
+function runFile(set: TemplateSet, { name, basePath, dot, values }: ChartTemplate): string {
   dot.set('Template', typed(VALUES_TYPE, new Map(Object.entries({ Name: name, BasePath: basePath }))));
-  const maps = [dot, dot.get('Values')].filter(isMap).map((map) => typed(VALUES_TYPE, map));
+  const maps = [dot, values].map((map) => typed(VALUES_TYPE, map));
   try {
     const template = set.find(name);
     return template === undefined ? '' : set.execute(template, dot);
@@ -77,7 +77,7 @@ function runFile(set: TemplateSet, { name, basePath, dot }: ChartTemplate): stri
   }
 }
 
-function withoutNoValue(output: Traced & { readonly value: string }): Traced & { readonly value: string } {
+function withoutNoValue(output: Output): Output {
   if (!output.value.includes(NO_VALUE)) return output;
   return { value: output.value.replaceAll(NO_VALUE, ''), trace: { is: 'call', name: NO_VALUE, site: undefined, inputs: [output] } };
 }

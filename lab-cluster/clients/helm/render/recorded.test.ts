@@ -12,7 +12,7 @@ import { renderTexts, type Texts, withChartFiles } from './testing.ts';
 
 const VALUES = '{big: 1000000, half: 0.5, port: 80, word: héllo, none: "", list: [a, null, 3], map: {b: 2, a: {c: x}, "10": t, "9": f}}';
 const { HELM } = process.env;
-const timeoutMs = HELM === undefined ? undefined : 600_000;
+const RECORDING_MS = 600_000;
 
 function ourAnswer(texts: Texts): string {
   try {
@@ -44,13 +44,13 @@ function answer(texts: Texts): string {
   return (HELM === undefined ? ourAnswer(texts) : realAnswer(HELM, texts)).trim();
 }
 
-it('runs and rejects templates as helm does', { timeout: timeoutMs }, () =>
+it('runs and rejects templates as helm does', { timeout: RECORDING_MS }, () =>
   expectCaseFile(path.join(import.meta.dirname, 'testdata/templates.txt'), (line) => [
     answer({ 'values.yaml': VALUES, 'templates/a.yaml': `#${line.replaceAll('↵', '\n')}` }).replace(/^---\n# Source: .*\n#/, ''),
   ]),
 );
 
-it('loads, combines and sorts charts as helm does', { timeout: timeoutMs }, () =>
+it('loads, combines and sorts charts as helm does', { timeout: RECORDING_MS }, () =>
   expectCaseFile(path.join(import.meta.dirname, 'testdata/charts.txt'), (line) => [
     answer(parse(line) as Texts).replaceAll('---\n# Source:', '---'),
   ]),

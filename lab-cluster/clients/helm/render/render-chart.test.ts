@@ -59,6 +59,11 @@ it('leaves the values of the chart unchanged when a template sets one', () => {
   expect([renderTexts(texts), renderTexts(texts)].map(({ documents }) => documents[0]?.text)).toEqual(['k: 2', 'k: 2']);
 });
 
+it('lets a template replace the values by a plain map, which dig accepts', () => {
+  const texts = { 'templates/b.yaml': '{{ $_ := set $ "Values" (dict "k" 1) }}', 'templates/a.yaml': 'a: {{ dig "k" 0 .Values }}' };
+  expect(renderTexts(texts).documents[0]?.text).toBe('a: 1');
+});
+
 it.each([
   ['an include of itself', '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', 'limits templates to a depth of 300 calls'],
   ['a tpl of itself', '{{ tpl "{{ tpl . . }}" "{{ tpl . . }}" }}', 'limits templates to a depth of 300 calls'],

@@ -1,4 +1,5 @@
 // Renders a chart as `helm template` and `helm install` do: checks it, combines its values, runs its templates and sorts the documents.
+import { ExecError } from '../../go-template/frame.ts';
 import type { GoMap } from '../../go-template/values.ts';
 import type { Place, RenderingFailure } from '../../rendering/rendering.ts';
 import { type Chart, ChartError, fileOf, placeIn } from '../chart/chart.ts';
@@ -10,12 +11,13 @@ import type { UserValues } from '../values/user-values.ts';
 import { keyOfPath, placeOfValue } from '../values/value-places.ts';
 import { copyOf, ValuesError } from '../values/values-file.ts';
 import { DEFAULT_CAPABILITIES, plainKubeVersion } from './capabilities.ts';
-import { templatesOf } from './chart-templates.ts';
+import { type ChartTemplate, templatesOf } from './chart-templates.ts';
 import { chartValuesOf, checkDependencies, resolveDependencies } from './dependencies.ts';
 import { sortDocuments } from './documents.ts';
-import { type EngineOptions, type EngineResult, runTemplates } from './engine.ts';
+import { ChartEngine, type EngineOptions, type Output, type TemplateFailure } from './engine.ts';
 import { ChartOrigins } from './origins/chart-origins.ts';
 import { recorded } from './origins/recorded-inputs.ts';
+import { TracedRuns } from './origins/traced-runs.ts';
 import { ValueTracer } from './origins/value-tracer.ts';
 import type { ChartDocument, ChartOptions, ChartRendering } from './render-types.ts';
 import { helmMessageOf } from './template-errors.ts';
@@ -101,24 +103,25 @@ function rendered(
   options: ChartOptions & EngineOptions,
   placeOf: ChartRendering['placeOfValue'],
 ): Partial<ChartRendering> {
-  const run = (own: GoMap, engine: EngineOptions): EngineResult =>
-    runTemplates(templatesOf(chart, own, options.release, options.capabilities ?? DEFAULT_CAPABILITIES), engine);
+  const engineOf = (own: GoMap, more: Partial<EngineOptions>): ChartEngine =>
+    new ChartEngine(templatesOf(chart, own, options.release, options.capabilities ?? DEFAULT_CAPABILITIES), { ...options, ...more });
   const inputs = recorded(options);
-  const { outputs, errors } = run(copyOf(values), { ...options, ...inputs.first });
-  const origins = new ChartOrigins(placeOf, () => {
+  const { outputs, errors } = runAll(engineOf(copyOf(values), inputs.first));
+  const runs = new TracedRuns(() => {
     const own = copyOf(values);
     const tracer = new ValueTracer(own);
-    return { ...run(own, { ...options, ...inputs.again(), warn: () => undefined, tracer }), tracer };
+    return { engine: engineOf(own, { ...inputs.again(), warn: () => undefined, tracer }), tracer };
   });
+  const origins = new ChartOrigins(placeOf, runs);
   const isNotes = (name: string): boolean => name.endsWith('NOTES.txt');
   const ownNotes = `${chart.metadata.name}/templates/NOTES.txt`;
   const manifests = [...outputs]
     .filter(([name]) => !isNotes(name))
-    .map(([name, { value, template }]) => ({
+    .map(([name, { value, trace, template }]) => ({
       template: name,
       source: template.file.path,
       text: value,
-      originOf: (start: number, end: number) => origins.ofOutput(template, start, end),
+      originOf: (start: number, end: number) => origins.ofOutput(template, { value, trace }, { start, end }),
     }));
   const { documents, hooks, failures } = sortDocuments(manifests, options.warn);
   const templateFailures = errors.map(({ template, error }) => ({
@@ -136,6 +139,23 @@ function rendered(
     outputs: new Map([...outputs].map(([name, { value }]) => [name, value])),
     failures: [...templateFailures, ...failures],
   };
+}
+
+interface Results {
+  readonly outputs: ReadonlyMap<string, Output & { readonly template: ChartTemplate }>;
+  readonly errors: readonly TemplateFailure[];
+}
+
+function runAll(engine: ChartEngine): Results {
+  const outputs = new Map<string, Output & { readonly template: ChartTemplate }>();
+  const errors = [...engine.syntaxErrors];
+  for (const template of engine.runnable) {
+    const result = engine.run(template);
+    if (result instanceof ExecError) errors.push({ template, error: result });
+    else outputs.set(template.name, { ...result, template });
+    if (result instanceof ExecError && result.isLimit) break;
+  }
+  return { outputs, errors };
 }
 
 function crdsOf(chart: Chart, folder: string): readonly ChartDocument[] {

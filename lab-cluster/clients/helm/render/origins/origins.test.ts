@@ -114,6 +114,11 @@ describe('the origin of output', () => {
     expect(originOfWord('', '5Gi', subchart)).toBe('{{ .Values.size }} [db.size=5Gi]');
   });
 
+  it('follows a value that an earlier template has set', () => {
+    const earlier = { 'templates/b.yaml': '{{ $_ := set .Values "copy" .Values.image.tag }}' };
+    expect(originOfWord('a: {{ .Values.copy }}', 'v1', earlier)).toBe('{{ .Values.copy }} [image.tag=v1]');
+  });
+
   it('counts a byte order mark in the places of a template', () => {
     expect(originOfWord('\ufeffa: plain', 'plain')).toBe('plain');
   });
