@@ -62,7 +62,7 @@ function matchLength(input: Bytes, from: number, at: number, end: number): numbe
 }
 
 /** The last symbol whose range begins at or below the value. */
-function symbolOf(bases: readonly number[], value: number): number {
+export function symbolOf(bases: readonly number[], value: number): number {
   let low = 0;
   let high = bases.length - 1;
   while (low < high) {
@@ -73,7 +73,7 @@ function symbolOf(bases: readonly number[], value: number): number {
   return low;
 }
 
-class BitWriter {
+export class BitWriter {
   readonly #codes: number[] = [];
   #bits = 0;
   #count = 0;

@@ -2,6 +2,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { compress, decompress } from './gzip-format.ts';
+import { LAST_BLOCK, tightBlocks } from './tight-deflate.ts';
 
 const samples: Readonly<Record<string, string>> = {
   nothing: '',
@@ -18,6 +19,12 @@ function join(parts: Iterable<string>): string {
 describe.each(Object.entries(samples))('%s', (_, content) => {
   test('is compressed so that others can read it', () => {
     expect(gunzipSync(Buffer.from(join(compress(content)), 'latin1')).toString('latin1')).toBe(content);
+  });
+
+  test('is compressed in tight parts that others can read, and about as well as by others', () => {
+    const packed = join(compress(`{${content}`, [tightBlocks('{'), tightBlocks(content), LAST_BLOCK]));
+    expect(gunzipSync(Buffer.from(packed, 'latin1')).toString('latin1')).toBe(`{${content}`);
+    expect(packed.length).toBeLessThan(gzipSync(Buffer.from(content, 'latin1'), { level: 9 }).length * 1.1 + 200);
   });
 
   test.each([0, 1, 9])('is read from data that others compressed at level %i', (level) => {

@@ -11,9 +11,10 @@ const HAS_EXTRA = 4;
 const HAS_NAME = 8;
 const HAS_COMMENT = 16;
 
-export function* compress(content: Bytes): Generator<Bytes, void> {
+/** `deflated` is the content in the format DEFLATE. */
+export function* compress(content: Bytes, deflated: Iterable<Bytes> = deflate(content)): Generator<Bytes, void> {
   yield `${GZIP_START}\x08\0\0\0\0\0\0\x03`;
-  yield* deflate(content);
+  yield* deflated;
   yield littleEndian(crc32(content)) + littleEndian(content.length % 2 ** 32);
 }
 

@@ -5,8 +5,9 @@ import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { compress, decompress, GZIP_START } from '../../../unix/compress/gzip-format.ts';
 import { DamagedData } from '../../../unix/compress/inflate.ts';
+import { LAST_BLOCK, tightBlocks } from '../../../unix/compress/tight-deflate.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
-import type { Release } from './release-types.ts';
+import type { Release, StoredChart } from './release-types.ts';
 
 export const SYSTEM_LABELS: readonly string[] = ['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt'];
 
@@ -32,8 +33,21 @@ export function secretOf({ labels, ...release }: Release, stamp: Release['labels
       labels: { ...userLabels(labels), ...stamp, name, owner: 'helm', status: info.status, version: String(version) },
     },
     type: 'helm.sh/release.v1',
-    data: { release: base64OfLatin(base64OfLatin([...compress(toBytes(JSON.stringify(release)))].join(''))) },
+    data: { release: base64OfLatin(base64OfLatin(packed(release))) },
   };
+}
+
+/** A command stores a revision several times, and only its small parts change in between. */
+const packedCharts = new WeakMap<StoredChart, { readonly text: string; readonly blocks: string }>();
+
+/** The large charts that fit into a Secret with the real helm must fit here, too. So this needs more than the gzip of containers. */
+function packed({ name, info, chart, config, manifest, ...rest }: Omit<Release, 'labels'>): string {
+  const fieldsOf = (part: object): string => toBytes(JSON.stringify(part).slice(1, -1));
+  const [head, text, tail] = [`{${fieldsOf({ name, info })},`, fieldsOf({ chart, config, manifest }), `,${fieldsOf(rest)}}`];
+  const known = packedCharts.get(chart);
+  const blocks = known?.text === text ? known.blocks : tightBlocks(text);
+  packedCharts.set(chart, { text, blocks });
+  return [...compress(head + text + tail, [tightBlocks(head), blocks, tightBlocks(tail), LAST_BLOCK])].join('');
 }
 
 /** Undefined if the Secret holds no release. Helm skips such a Secret, too. */

@@ -48,10 +48,10 @@ export function* rollBack(
   };
   if (options.isDryRun) return;
   client.beginEpisode(`helm rollback ${name}`, documentCount(release));
-  yield* pruneHistory(client, history, options.maxHistory);
+  const kept = yield* pruneHistory(client, history, options.maxHistory);
   yield* createRelease(client, release);
   yield* change(client, current, release, options);
-  yield* supersedeDeployed(client, history);
+  yield* supersedeDeployed(client, kept);
   release.info.status = 'deployed';
   yield* updateRelease(client, release);
 }

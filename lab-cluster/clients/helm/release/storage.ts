@@ -83,12 +83,13 @@ export function* deleteRelease(client: ReleaseClient, release: Release): Task<vo
   yield* client.request({ method: 'DELETE', path: pathOf(client, release) });
 }
 
-/** Makes room for one more revision. The deployed revision always stays. */
-export function* pruneHistory(client: ReleaseClient, history: readonly Release[], maxHistory = 0): Task<void> {
-  if (maxHistory <= 0) return;
+/** Makes room for one more revision, and returns those that remain. The deployed revision always stays. */
+export function* pruneHistory(client: ReleaseClient, history: readonly Release[], maxHistory = 0): Task<readonly Release[]> {
   const deployed = history.findLast(({ info }) => info.status === 'deployed');
-  const surplus = Math.max(0, history.length - (maxHistory - 1));
-  for (const release of history.filter((one) => one !== deployed).slice(0, surplus)) yield* deleteRelease(client, release);
+  const surplus = maxHistory <= 0 ? 0 : Math.max(0, history.length - (maxHistory - 1));
+  const oldest = new Set(history.filter((one) => one !== deployed).slice(0, surplus));
+  for (const release of oldest) yield* deleteRelease(client, release);
+  return history.filter((release) => !oldest.has(release));
 }
 
 /** Only one revision may be deployed. */

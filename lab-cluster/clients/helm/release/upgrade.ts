@@ -47,14 +47,14 @@ export function* upgrade(client: ReleaseClient, name: string, input: ChartInput,
     return release;
   }
   client.beginEpisode(`helm upgrade ${name}`, plan.to.length);
-  yield* pruneHistory(client, history, options.maxHistory);
+  const kept = yield* pruneHistory(client, history, options.maxHistory);
   yield* createRelease(client, release);
   const created: ReleaseObject[] = [];
   const problem = yield* problemOf(deploy(client, plan, created, options));
   if (problem !== undefined) yield* failUpgrade(client, release, { problem, created }, options);
   current.info.status = 'superseded';
   // A short history may have lost a current revision that had failed.
-  if ((yield* historyOf(client, name)).some(({ version }) => version === current.version)) yield* recordRelease(client, current);
+  if (kept.includes(current)) yield* recordRelease(client, current);
   Object.assign(release.info, { status: 'deployed', description: options.description || 'Upgrade complete' });
   yield* updateRelease(client, release);
   return release;
