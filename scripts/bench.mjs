@@ -3,6 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
 import { measureCharts } from './bench/charts.mjs';
+import { measureChartTyping } from './bench/chart-typing.mjs';
 import { measureCustom } from './bench/custom.mjs';
 import { measureDrawing, measureHiddenView } from './bench/drawing.mjs';
 import { measureLinks } from './bench/links.mjs';
@@ -43,6 +44,7 @@ Measures this version of kubelab, and prints a table.
                   data        writes with --data
                   sizes       bundles and packages
                   warnings    warnings about applications: while typing, and in kubelab check
+                  typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
   --quick         smaller sizes and shorter times
@@ -80,6 +82,7 @@ const parts = {
   data: () => measureSavedWrites({ quick, say, before }),
   sizes: () => measureSizes({ other }),
   warnings: () => measureWarnings(),
+  typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),

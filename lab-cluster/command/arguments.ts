@@ -2,15 +2,15 @@
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
+import { CHART_FLAGS, type SourceArguments, sourceArguments } from './chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
 import { type SessionArguments, sessionArguments } from './session-arguments.ts';
 import { expandPath, expandPattern } from './user-paths.ts';
 
-export interface RunArguments {
+export interface RunArguments extends SourceArguments {
   readonly command: 'run';
-  readonly files: readonly string[];
   readonly until: string | undefined;
   /** The node that loses its power. */
   readonly fail: string | undefined;
@@ -71,9 +71,8 @@ export interface ShellArguments extends NewCluster {
   readonly images: string | undefined;
 }
 
-export interface CheckArguments {
+export interface CheckArguments extends SourceArguments {
   readonly command: 'check';
-  readonly files: readonly string[];
   readonly format: 'text' | 'json';
   /** Whether templates and custom resources without a definition make the command fail. */
   readonly unchecked: 'note' | 'error';
@@ -109,8 +108,20 @@ interface Wrong {
 }
 
 const VALUE_FLAGS = {
-  run: new Set(['--until', '--fail', '--seed', '--nodes', '--max-nodes', '--etcd-members', '--preset', '--runtime', '--images', '--trace']),
-  check: new Set(['--format', '--unchecked', '--ignore', '--images', '--kubeconfig', '--context']),
+  run: new Set([
+    '--until',
+    '--fail',
+    '--seed',
+    '--nodes',
+    '--max-nodes',
+    '--etcd-members',
+    '--preset',
+    '--runtime',
+    '--images',
+    '--trace',
+    ...CHART_FLAGS,
+  ]),
+  check: new Set(['--format', '--unchecked', '--ignore', '--images', '--kubeconfig', '--context', ...CHART_FLAGS]),
   shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images']),
   draw: DRAW_FLAGS,
   grade: new Set(['--submission', '--junit']),
@@ -201,8 +212,10 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const takesPatterns = command === 'check' || command === 'draw' || command === 'run' || command === 'lesson';
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
   const values = withPathsExpanded(command, line.values);
-  if (command === 'check') return checkArguments(files, values);
-  if (command === 'draw') return drawArguments(files, values);
+  const sources = sourceArguments(files, values, line);
+  if (typeof sources === 'string') return sources;
+  if (command === 'check') return checkArguments(sources, values);
+  if (command === 'draw') return drawArguments(sources, values);
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
   if (command === 'lesson') return lessonArguments(files);
@@ -225,7 +238,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
   const common = { seed, nodes, runtime };
   if (command === 'shell') return shellArguments(files, values, common);
-  return command === 'run' ? runArguments(files, values, common) : serveArguments(files, values, common);
+  return command === 'run' ? runArguments(sources, values, common) : serveArguments(files, values, common);
 }
 
 /** What a command needs to create a cluster. */
@@ -235,14 +248,14 @@ interface NewCluster {
   readonly runtime: RuntimeName;
 }
 
-function runArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
-  if (files.length === 0) return 'name at least one manifest file, or - for standard input';
+function runArguments(sources: SourceArguments, values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
+  if (sources.files.length === 0) return 'name at least one manifest file, or - for standard input';
   const fail = values.get('--fail');
   const number = /^node-([1-9]\d*)$/.exec(fail ?? 'node-1')?.[1];
   if (number === undefined || Number(number) > nodes) return `--fail takes a node of the cluster, node-1 to node-${nodes}, not "${fail}"`;
   return {
     command: 'run',
-    files,
+    ...sources,
     until: values.get('--until'),
     fail,
     seed,
@@ -263,16 +276,16 @@ function shellArguments([script, other]: readonly string[], values: Values, clus
   return { command: 'shell', script, ...cluster, preset, files: values.get('--files'), images: values.get('--images') };
 }
 
-function checkArguments(files: readonly string[], values: Values): Parsed {
+function checkArguments(sources: SourceArguments, values: Values): Parsed {
   const format = values.get('--format') ?? 'text';
-  if (files.length === 0) return 'name at least one file or folder';
+  if (sources.files.length === 0) return 'name at least one file or folder';
   if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
   const unchecked = values.get('--unchecked') ?? 'error';
   if (unchecked !== 'note' && unchecked !== 'error') return `--unchecked takes note or error, not "${unchecked}"`;
   const ignored = values.get('--ignore')?.match(/[^\s,]+/g) ?? [];
   return {
     command: 'check',
-    files,
+    ...sources,
     format,
     unchecked,
     isStrict: values.has('--strict'),

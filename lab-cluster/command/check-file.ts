@@ -20,9 +20,11 @@ export interface Finding {
   readonly message: string;
   /** Titles of the editor's quick fixes. */
   readonly fixes: readonly string[];
-  /** Only a warning about the application has a name and an outcome. */
+  /** A warning that can be switched off has a name. One about the application also has an outcome. */
   readonly name?: string;
   readonly outcome?: Problem['outcome'];
+  /** In a chart or an overlay: the other places that have a part in the faulty field. */
+  readonly related?: readonly Pick<Finding, 'file' | 'line' | 'column' | 'message'>[];
 }
 
 export interface Source {
@@ -74,7 +76,8 @@ export function createLocator({ file, text }: Source): (problem: Problem) => Fin
   };
 }
 
-export function lineOf({ file, line, column, severity, message, fixes, name }: Finding): string {
+export function lineOf({ file, line, column, severity, message, fixes, name, related = [] }: Finding): string {
+  const others = related.map((other) => `\n  ${other.file}:${other.line}:${other.column}: ${other.message}`).join('');
   const offered = fixes.map((title) => `\n  quick fix: ${title}`).join('');
-  return `${file}:${line}:${column}: ${severity}: ${message}${name === undefined ? '' : ` [${name}]`}${offered}`;
+  return `${file}:${line}:${column}: ${severity}: ${message}${name === undefined ? '' : ` [${name}]`}${others}${offered}`;
 }

@@ -19,7 +19,11 @@ export function catalogueOf(folder: string | undefined, output: Output): ImageCa
   }
 }
 
-export function readSources(files: readonly string[]): { readonly sources: readonly Source[]; readonly errors: readonly string[] } {
+/** `isSkipped` is asked about the files that were found in a folder. */
+export function readSources(
+  files: readonly string[],
+  isSkipped: (file: string) => boolean,
+): { readonly sources: readonly Source[]; readonly errors: readonly string[] } {
   const sources: Source[] = [];
   const errors: string[] = [];
   const attempt = <T>(file: string, read: (file: string) => T): T | undefined => {
@@ -34,6 +38,7 @@ export function readSources(files: readonly string[]): { readonly sources: reado
   let characters = 0;
   for (const named of new Set(files)) {
     for (const file of attempt(named, () => manifestFiles(named, refuse)) ?? []) {
+      if (file !== named && isSkipped(file)) continue;
       const text = attempt(file, readText);
       // Most JSON files in a folder belong to other tools.
       if (text === undefined || (file !== named && /\.json$/i.test(file) && !/"(?:apiVersion|kind)"/.test(text))) continue;

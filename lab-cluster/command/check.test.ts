@@ -22,7 +22,7 @@ beforeAll(() => {
   save('windows.yaml', Buffer.from(`\ufeff${misspelt.replaceAll('\n', '\r\n')}`, 'utf16le'));
   save('notes.txt', misspelt);
   save('node_modules/other.yaml', misspelt);
-  save('overlay/kustomization.yaml', 'patches:\n  - path: replicas.yaml\n');
+  save('overlay/kustomization.yaml', 'kind: Component\npatches:\n  - path: replicas.yaml\n');
   save('overlay/replicas.yaml', 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 5\n');
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -133,14 +133,19 @@ describe('input that is not checked', () => {
       expect(run(...words)).toMatchObject({ code: 1, err: expect.stringContaining('has no Kubernetes object to check') });
   });
 
-  test('files of other tools get a note, and --unchecked note also allows templates', () => {
-    const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: a\n', 'chart/templates/a.yaml': template };
-    const made = folderWith({ ...chart, 'good.yaml': good, 'compose.yaml': compose, 'ci.yaml': 'jobs: {}\n', 'package.json': '{}' });
+  test('files of other tools get a note, and --unchecked note also allows templates outside a chart', () => {
+    const made = folderWith({
+      'template.yaml': template,
+      'good.yaml': good,
+      'compose.yaml': compose,
+      'ci.yaml': 'jobs: {}\n',
+      'package.json': '{}',
+    });
     const { code, out } = run(made, '--unchecked', 'note');
-    expect([code, out.match(/information: .* not checked/g)?.length]).toEqual([0, 4]);
+    expect([code, out.match(/information: .* not checked/g)?.length]).toEqual([0, 3]);
     expect(run(made)).toMatchObject({ code: 1, err: expect.stringContaining('allow this with --unchecked note') });
     const withGood = (name: string): number => run(path.join(made, name), path.join(made, 'good.yaml')).code;
-    expect(['compose.yaml', 'ci.yaml', 'chart/templates/a.yaml'].map(withGood)).toEqual([0, 1, 1]);
+    expect(['compose.yaml', 'ci.yaml', 'template.yaml'].map(withGood)).toEqual([0, 1, 1]);
   });
 
   test('JSON files in a folder are checked', () => {

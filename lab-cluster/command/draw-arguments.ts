@@ -1,10 +1,10 @@
 // The arguments of `kubelab draw`.
 import type { Level } from '../clients/drawing/layout-types.ts';
 import type { Values } from '../features/cluster-commands/command-line.ts';
+import { CHART_FLAGS, type SourceArguments } from './chart-arguments.ts';
 
-export interface DrawArguments {
+export interface DrawArguments extends SourceArguments {
   readonly command: 'draw';
-  readonly files: readonly string[];
   /** Undefined: standard output. */
   readonly output: string | undefined;
   /** Undefined: the picture chooses it. */
@@ -18,7 +18,7 @@ export interface DrawArguments {
   readonly images: string | undefined;
 }
 
-export const DRAW_FLAGS = new Set(['--output', '-o', '--level', '--theme', '--namespace', '-n', '--size', '--ignore', '--images']);
+export const DRAW_FLAGS = new Set(['--output', '-o', '--level', '--theme', '--size', '--ignore', '--images', ...CHART_FLAGS]);
 
 const LEVELS: readonly Level[] = ['names', 'pods', 'labels'];
 const THEMES = ['auto', 'light', 'dark'] as const;
@@ -26,7 +26,7 @@ const MIN_PIXELS = 200;
 const MAX_PIXELS = 10_000;
 
 /** Returns a sentence if an argument is wrong. */
-export function drawArguments(files: readonly string[], values: Values): DrawArguments | string {
+export function drawArguments({ files, chart, namespace = 'default' }: SourceArguments, values: Values): DrawArguments | string {
   if (files.length === 0) return 'name at least one file or folder';
   const output = values.get('--output') ?? values.get('-o') ?? '-';
   if (output !== '-' && !/\.svg$/i.test(output)) return `--output takes a file whose name ends with .svg, not "${output}"`;
@@ -34,8 +34,6 @@ export function drawArguments(files: readonly string[], values: Values): DrawArg
   if (level === undefined && values.has('--level')) return `--level takes names, pods or labels, not "${values.get('--level')}"`;
   const theme = THEMES.find((each) => each === (values.get('--theme') ?? 'auto'));
   if (theme === undefined) return `--theme takes auto, light or dark, not "${values.get('--theme')}"`;
-  const namespace = values.get('--namespace') ?? values.get('-n') ?? 'default';
-  if (!/^[a-z\d](?:[-a-z\d]{0,61}[a-z\d])?$/.test(namespace)) return `--namespace takes the name of a namespace, not "${namespace}"`;
   const [width = 0, height = 0] =
     /^(\d+)x(\d+)$/
       .exec(values.get('--size') ?? '')
@@ -46,6 +44,7 @@ export function drawArguments(files: readonly string[], values: Values): DrawArg
   return {
     command: 'draw',
     files,
+    chart,
     output: output === '-' ? undefined : output,
     level,
     theme,

@@ -93,11 +93,11 @@ test('builds an overlay with a base outside its folder, and names what the kusto
   });
   const { code, out, err } = kubelab('@/prod');
   expect([code, out.includes('>db<')]).toEqual([0, false]);
-  expect(out).toContain('>base/front.yaml, line 6<');
+  expect(out).toContain('>prod/patch.yaml, line 4<');
   expect(err).toEqual(['warning: the kustomization beside @/prod/forgotten.yaml does not name it, so it is not drawn']);
   expect(kubelab('@/remote/kustomization.yaml')).toMatchObject({
     code: 1,
-    err: [expect.stringMatching(/^@\/remote: error: kubelab cannot build/), expect.anything()],
+    err: [expect.stringMatching(/^@\/remote\/kustomization.yaml:1:22: error: .*example.com/), expect.anything()],
   });
 });
 

@@ -6,13 +6,16 @@ import { svgFile } from '../clients/drawing/svg-file.ts';
 import { type DrawnObjects, drawnObjects, MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
 import { filesDiagram } from '../clients/manifests/picture/files-diagram.ts';
 import { commonFolderOf } from '../clients/manifests/warnings/folders.ts';
+import { Kustomizations } from '../clients/manifests/warnings/kustomizations.ts';
 import { unknownNameHint } from '../clients/manifests/warnings/switches.ts';
+import type { ManifestFile } from '../clients/manifests/warnings/written-document.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { createLocator, lineOf } from './check-file.ts';
 import { catalogueOf } from './check-sources.ts';
 import type { DrawArguments } from './draw-arguments.ts';
 import { type DrawSources, readDrawSources } from './draw-sources.ts';
+import { problemLine, problemsOf } from './source-findings.ts';
 
 /** Two versions of an application repeat all their objects. */
 const MAX_REPEATED = 3;
@@ -28,19 +31,26 @@ export function draw(args: DrawArguments, output: Output): 0 | 1 {
   for (const hint of ignored.flatMap((name) => unknownNameHint(name) ?? [])) output.err(`warning: --ignore: ${hint}`);
   const images = catalogueOf(args.images, output);
   if (images === undefined) return 1;
-  const sources = readDrawSources(args.files);
+  const sources = readDrawSources(args);
   if (sources.errors.length > 0) return fail(...sources.errors);
-  const { files } = sources;
+  const rendered = new Map(sources.rendered.map((each) => [each.rendered.source.path, each.rendered.file()]));
+  const files = new Map<string, ManifestFile>([...rendered, ...sources.files]);
   if (args.output !== undefined && isInput(args.output, sources))
     return fail(`"${args.output}" is one of the files to draw. Choose another`);
-  const drawn = drawnObjects({ ...sources, namespace });
+  const drawn = drawnObjects({
+    files,
+    kustomizations: new Kustomizations(new Map()),
+    folders: [],
+    loose: [...rendered.keys(), ...sources.loose],
+    namespace,
+  });
   const { length } = drawn.objects;
   const errors = errorLines(drawn, sources);
   for (const line of [...errors, ...warningLines(drawn, sources), ...namespaceHint(drawn, namespace)]) output.err(line);
   if (length === 0) return fail('the files have no valid Kubernetes object to draw');
   if (length > MAX_DRAWN_OBJECTS)
     return fail(`the files have ${length} objects, and the limit is ${MAX_DRAWN_OBJECTS}. Draw them in parts`);
-  const diagram = filesDiagram(drawn, { files, nameOf: createNamer(drawn.files, sources), namespace, ignored, images });
+  const diagram = filesDiagram(drawn, { files, nameOf: createNamer(sources), namespace, ignored, images });
   if (diagram.cards.length === 0) return fail('the files have no workload, Service or other object that the picture shows');
   const title = `${titleOf(args.files)}${errors.length > 0 ? ' (incomplete: some manifests could not be read)' : ''}`;
   const svg = svgFile(diagram, { title, theme, folded: [], ...(level && { level }), ...size });
@@ -58,7 +68,7 @@ export function draw(args: DrawArguments, output: Output): 0 | 1 {
 }
 
 /** Links, and systems that ignore case, give one file several names. */
-function isInput(file: string, { files }: DrawSources): boolean {
+function isInput(file: string, { files, rendered }: DrawSources): boolean {
   const identityOf = (name: string): string | undefined => {
     try {
       const { dev, ino } = statSync(name, { bigint: true });
@@ -68,11 +78,12 @@ function isInput(file: string, { files }: DrawSources): boolean {
     }
   };
   const identity = identityOf(file);
-  return identity !== undefined && [...files.values()].some(({ source }) => identityOf(source.file) === identity);
+  const inputs = [...files.keys(), ...rendered.flatMap((each) => each.rendered.paths)];
+  return identity !== undefined && inputs.some((input) => identityOf(input) === identity);
 }
 
 /** The errors that `kubelab check` prints, and templates. A custom resource needs no definition to be drawn. */
-function errorLines({ files: used, incomplete }: DrawnObjects, { files }: DrawSources): readonly string[] {
+function errorLines({ files: used }: DrawnObjects, { files, rendered }: DrawSources): readonly string[] {
   const inFiles = used.flatMap((key) => {
     const file = files.get(key);
     const problems = file
@@ -84,10 +95,10 @@ function errorLines({ files: used, incomplete }: DrawnObjects, { files }: DrawSo
       return lineOf({ ...finding, severity: 'error', message, fixes: [] });
     });
   });
-  const ofKustomizations = incomplete.map(
-    (folder) => `${shown(folder)}: error: kubelab cannot build all of this kustomization. Try: kustomize build FOLDER | kubelab draw -`,
-  );
-  return [...inFiles, ...ofKustomizations];
+  const inSources = problemsOf(rendered, { purpose: 'command' })
+    .filter(({ problem: { severity, code } }) => severity === 'error' || code === 'helm' || code === 'kustomize')
+    .map(({ source, problem }) => problemLine({ source, problem: { ...problem, severity: 'error' } }));
+  return [...inFiles, ...inSources];
 }
 
 function warningLines({ replaced }: DrawnObjects, { files, unlisted }: DrawSources): readonly string[] {
@@ -122,8 +133,9 @@ function shown(key: string): string {
 }
 
 /** The picture may be published, so its notes name files from their common folder, and no folder above it. */
-function createNamer(keys: readonly string[], { files }: DrawSources): (key: string) => string {
-  const { length } = commonFolderOf(keys);
+function createNamer({ files, loose, rendered }: DrawSources): (key: string) => string {
+  const parts = rendered.flatMap((each) => each.rendered.paths.filter((key) => each.files.bytes(key) !== undefined));
+  const { length } = commonFolderOf([...loose, ...parts]);
   return (key) => (files.get(key)?.source.file === '-' ? 'standard input' : key.slice(length).replace(/^\//, ''));
 }
 

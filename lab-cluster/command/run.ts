@@ -5,25 +5,20 @@ import {
   type Cluster,
   createCluster,
   historyLimits,
+  ImageCatalogue,
   type ImageDefinition,
-  type KubeObject,
   failureLines,
   outsidePorts,
   runSteps,
   spanLines,
 } from '../index.ts';
-import { counted } from '../base/text/phrases.ts';
-import { applyManifests, type Outcome } from '../clients/kubectl/apply.ts';
-import { type ReadObjects, readObjects } from '../clients/kubectl/read-objects.ts';
-import { RestMapper } from '../clients/kubectl/resources.ts';
 import type { Output, Tone } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
-import { ClusterApi } from './cluster-api.ts';
 import { type Until, parseCondition } from './condition.ts';
-import { errorCode } from '../host/node/disk/error-code.ts';
 import { readImageFolder } from './image-folder.ts';
-import { readText } from '../clients/manifests/manifest-file.node.ts';
+import { Applier } from './run-apply.ts';
+import { readRunInputs } from './run-inputs.ts';
 import { RunScreen } from './run-screen.ts';
 import { outsideLines } from './service-lines.ts';
 import { bootToIdle } from './start-cluster.ts';
@@ -42,9 +37,10 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     output.err(`error: ${until}`);
     return 1;
   }
-  const manifests = readManifests(args.files, output);
-  if (manifests === undefined) return 1;
-  if (manifests.every(({ objects }) => objects.length === 0)) {
+  const inputs = readRunInputs(args, output);
+  if (inputs === undefined) return 1;
+  const manifests = inputs.filter((input) => 'objects' in input);
+  if (manifests.length === inputs.length && manifests.every(({ objects }) => objects.length === 0)) {
     for (const { source, text, errors } of manifests) for (const line of [...errors, ...syntaxLines(source, text)]) output.err(line);
     if (manifests.every(({ errors }) => errors.length === 0)) output.err('error: no objects passed to apply');
     return 1;
@@ -76,7 +72,8 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const screen = terminal && new RunScreen(terminal);
   const say = (line: string, tone?: Tone): void => (screen === undefined ? output.out(line) : screen.say(line, tone));
   say(`cluster ready at ${seconds(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`, 'faint');
-  const { ok: applied, objects } = await applyAll(cluster, manifests, { ...output, out: say }, screen ? MAX_LISTED : Infinity);
+  const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
+  const { ok: applied, objects } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = runToEnd(cluster, until);
   const end = outcome(cluster, until, reached);
   const failure = reached && args.fail !== undefined ? failNode(cluster, args.fail) : [];
@@ -104,57 +101,6 @@ function ownImages({ images }: RunArguments, output: Output): readonly ImageDefi
     output.err(`error: ${textOf(error)}`);
     return undefined;
   }
-}
-
-interface ManifestFile extends ReadObjects {
-  readonly source: string;
-  readonly text: string;
-}
-
-function readManifests(files: readonly string[], output: Output): ManifestFile[] | undefined {
-  const read: ManifestFile[] = [];
-  for (const source of files) {
-    let text: string;
-    try {
-      text = readText(source);
-    } catch (error) {
-      const isMissing = errorCode(error) === 'ENOENT';
-      output.err(`error: the path "${source}" ${isMissing ? 'does not exist' : `cannot be read: ${textOf(error)}`}`);
-      return undefined;
-    }
-    read.push({ source, text, ...readObjects(text, source === '-' ? 'STDIN' : source) });
-  }
-  return read;
-}
-
-interface Applied {
-  readonly ok: boolean;
-  /** The objects as the server returned them. */
-  readonly objects: readonly KubeObject[];
-}
-
-async function applyAll(cluster: Cluster, files: readonly ManifestFile[], output: Output, mostListed: number): Promise<Applied> {
-  const api = new ClusterApi(cluster);
-  const mapper = new RestMapper(api);
-  const stored: KubeObject[] = [];
-  let ok = true;
-  for (const { source, text, objects, errors } of files) {
-    output.out(`$ kubectl apply -f ${source}`);
-    for (const line of errors) output.err(line);
-    const isUnreadable = objects.length === 0 && errors.length > 0;
-    const outcomes = isUnreadable ? [] : await applyManifests(api, mapper, objects, { source, namespace: 'default' });
-    // An outcome with more lines has a warning.
-    const isPlain = ({ change, lines }: Outcome): boolean => outcomes.length > mostListed && change === 'created' && lines.length === 1;
-    if (outcomes.some(isPlain)) output.out(`${counted(outcomes.filter(isPlain).length, 'object')} created`);
-    for (const outcome of outcomes) {
-      if (outcome.after !== undefined) stored.push(outcome.after);
-      if (!isPlain(outcome)) for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
-    }
-    if (errors.length === 0 && outcomes.every((outcome) => outcome.ok)) continue;
-    ok = false;
-    for (const line of syntaxLines(source, text)) output.err(line);
-  }
-  return { ok, objects: stored };
 }
 
 function runToEnd(cluster: Cluster, until: Until | undefined): boolean {

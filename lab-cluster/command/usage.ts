@@ -8,7 +8,7 @@ export const MAX_NODES = 1900;
 
 export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
 
-  kubelab run FILE…            applies manifests to a new cluster and prints what each component did
+  kubelab run FILE…            applies manifests, a chart or an overlay to a new cluster and prints what each component did
   kubelab serve                runs a cluster for kubectl, helm, other clients and your browser
   kubelab shell [SCRIPT]       opens the simulated terminal on a new cluster, or runs a script in it
   kubelab why KIND/NAME        says why an object of that cluster is not as you want it
@@ -22,7 +22,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab save FILE            saves that cluster with its history as a session file
   kubelab replay FILE          runs a session file again and prints the hash of its history
   kubelab etcd snapshot …      prints the status of a snapshot of etcd, or restores it for kubelab serve
-  kubelab check FILE…          prints the errors in manifests, without a cluster
+  kubelab check FILE…          prints the errors in manifests, charts and overlays, without a cluster
   kubelab draw FILE…           draws the application in manifests as an SVG picture, with its broken links
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
@@ -32,9 +32,12 @@ const PRESET_LINES = presets.map(({ name, summary }) => `                       
 
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
   [--runtime NAME] [--etcd-members N] [--images DIR] [--trace FILE] [--all]
+  [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
 FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for standard input.
+It can also be a Helm chart (its folder, Chart.yaml or .tgz), which is installed as a release, a kustomize overlay, or a folder
+that has any of these.
 
   --until CONDITION  run until the condition holds; fail if it does not within 10 simulated minutes:
                        deployment/web:ready            all pods of the workload are updated and ready
@@ -56,6 +59,10 @@ ${PRESET_LINES}
   --trace FILE       write every step to FILE as JSON
   --all              print every step with what it saw, decided and wrote. Without it, a terminal gets only the steps that
                      matter, in colour unless NO_COLOR is set. A pipe or a file always gets all
+  --values FILE      values on top of the chart's own; short: -f FILE. Repeat it for several files
+  --set KEY=VALUE    a value on top of those, as in helm. Repeat it for several values
+  --release NAME     the name of the release (default: that of the chart's folder)
+  --namespace NAME   the namespace of the release and of objects that name none; short: -n NAME. It is created if needed
 
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
@@ -131,36 +138,42 @@ Another release starts the file's stored state instead, and says so.
 Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
 
 const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked error|note] [--strict] [--ignore NAMES] [--images DIR]
-  [--kubeconfig FILE] [--context NAME]
+  [--kubeconfig FILE] [--context NAME] [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
 
 Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. It also warns about what is valid
 but will fail, may fail or can hang, such as a selector that matches no pod. Nothing is started.
 
   FILE               a file of at most 32 MB, - for standard input, a pattern such as *.yaml, or a folder: all .yaml, .yml and
-                     .json files in it and below, at most 10,000 (node_modules and .git are left out)
+                     .json files in it and below, at most 10,000 (node_modules and .git are left out). A Helm chart (its
+                     folder, one of its files, or a .tgz) and a kustomize overlay are rendered, also inside a folder
   --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
-                     json: a list of {file, line, column, severity, message, fixes}. Those warnings also have name and outcome
-  --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates, and
-                     custom resources whose definition is in none of the files
+                     json: a list of {file, line, column, severity, message, fixes}. Those warnings also have name and outcome.
+                     A problem of a chart or an overlay can have related, a list of {file, line, column, message}
+  --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates outside
+                     a chart, bases from the internet, and custom resources whose definition is in none of the files
   --strict           warnings count as errors
   --ignore NAMES     switches these warnings off, with commas between them. In a file: # kubelab-ignore: NAME
   --images DIR       a folder of image files that describe your own images
   --kubeconfig FILE  also uses the objects of the cluster from "kubelab serve" that this file leads to
   --context NAME     the same for this context of your kubeconfig. Without these two flags, no cluster is contacted
+  --values FILE      values on top of the chart's own; short: -f FILE. Repeat it for several files
+  --set KEY=VALUE    a value on top of those, as in helm. Repeat it for several values
+  --release NAME     the name of the release (default: that of the chart's folder)
+  --namespace NAME   the namespace of the release; short: -n NAME (default: default)
 
-The files that you name form one application, and so do the files of each subfolder and of each kustomization.
-In a patch that a kustomization.yaml names, only the given fields are checked.
+The files that you name form one application, and so do the files of each subfolder, each chart and each overlay.
+A problem of a chart or an overlay is reported at the value, template, patch or resource where you can repair it.
 
 Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
 with 0. Warnings count only with --strict.`;
 
 const DRAW_USAGE = `kubelab draw FILE… [--output FILE] [--level names|pods|labels] [--theme auto|light|dark] [--namespace NAME]
-  [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR]
+  [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR] [--values FILE] [--set KEY=VALUE] [--release NAME]
 
 Draws the application in manifests: what it consists of, what calls what, and which links are broken, with file and line.
 Nothing is started. All files form one picture, of at most ${MAX_DRAWN_OBJECTS} objects.
 
-  FILE                 a file, - for standard input, a pattern or a folder, as for "kubelab check". A kustomization is built
+  FILE                 a file, - for standard input, a pattern, a folder, a chart or an overlay, as for "kubelab check"
   --output FILE        write the picture to this .svg file; short: -o FILE (default: standard output)
   --level LEVEL        names: one row for each workload. pods: with its pods. labels: with their labels and the selectors
   --theme THEME        auto (default) follows the light or dark setting of the reader's browser
@@ -168,6 +181,9 @@ Nothing is started. All files form one picture, of at most ${MAX_DRAWN_OBJECTS} 
   --size WIDTHxHEIGHT  the room to arrange the picture for, in pixels. A picture that needs more gets more
   --ignore NAMES       leaves out these problems, with commas between them. In a file: # kubelab-ignore: NAME
   --images DIR         a folder of image files that describe your own images
+  --values FILE        values on top of the chart's own; short: -f FILE. Repeat it for several files
+  --set KEY=VALUE      a value on top of those, as in helm. Repeat it for several values
+  --release NAME       the name of the release (default: that of the chart's folder)
 
 Exits with 1 if there is no picture, or if it leaves out a manifest that is invalid or cannot be read. Otherwise it exits with 0,
 also if the picture shows problems.`;

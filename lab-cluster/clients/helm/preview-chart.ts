@@ -101,7 +101,7 @@ function previewed(chart: Chart, user: UserValues, rendering: ChartRendering): P
     parts,
     isComplete: parts.every((part) => hasAll(part.chart)),
     values: () => (values ??= plainOf(mergeMaps(withDefaults(tree, user.values), rendering.values))),
-    placeOfValue: (path) => placeOfValue(tree, user, path),
+    placeOfValue: (path) => placeOfValue(tree, user, path) ?? rendering.placeOfValue(path),
     placeInFile,
   };
 }

@@ -16,7 +16,7 @@ export interface Blame {
 }
 
 /** Checks another text of a rendered document. It shows which change would repair a problem. */
-export type Recheck = (text: string) => readonly Problem[];
+export type Recheck = (text: string) => readonly Pick<Problem, 'code' | 'severity'>[];
 
 /** A field can depend on dozens of values, as a checksum does. */
 const MAX_RELATED_VALUES = 6;

@@ -9,12 +9,12 @@ import { finished, type ManifestReader } from '../manifests/manifest-reader.ts';
 import type { CheckObject, Problem } from '../manifests/manifest-types.ts';
 import { drawnObjects } from '../manifests/picture/drawn-objects.ts';
 import { filesDiagram } from '../manifests/picture/files-diagram.ts';
-import { readManifest } from '../manifests/read-manifest.ts';
+
 import { movedProblem } from '../manifests/reading-change.ts';
 import { refusedProblems } from '../manifests/refused-problems.ts';
 import { FileWarnings } from '../manifests/warnings/file-warnings.ts';
 import { Kustomizations } from '../manifests/warnings/kustomizations.ts';
-import { switchOffLine } from '../manifests/warnings/switches.ts';
+import { CHART_WARNINGS, switchOffLine } from '../manifests/warnings/switches.ts';
 import type { ManifestFile, PlacedDocument, WrittenPart } from '../manifests/warnings/written-document.ts';
 import type { Place, RenderedDocument, Rendering } from '../rendering/rendering.ts';
 import { completionsInTemplate } from './chart/completions.ts';
@@ -75,7 +75,11 @@ export class CheckedSource implements Types.RenderedSource {
     const { failures, unknown } = this.rendering;
     const { problems } = yield* this.#reading();
     const catalogFor = reader.catalogFor(this.#key, this.text());
-    const inObjects = yield* this.#placer.place(problems, (text) => readManifest(text, check, 'rendered', catalogFor, 'command').problems);
+    const inObjects = yield* this.#placer.place(problems, (text) => {
+      const read = readDocument(text);
+      if (!read.ok) return [{ code: 'yaml', severity: 'error' }];
+      return check(read.value, catalogFor).map(({ field, severity }) => ({ code: field, severity }));
+    });
     // The error of the document itself has a better place than Helm's.
     const isExplained = problems.some(({ code, severity }) => severity === 'error' && (code === 'yaml' || code === 'file'));
     const stopping = failures.filter(({ message }) => !(isExplained && message.includes('YAML parse error')));
@@ -86,7 +90,10 @@ export class CheckedSource implements Types.RenderedSource {
     ];
     // Without all objects, a whole link would look broken.
     const warnings = stopping.length > 0 ? [] : yield* this.#warnings(options);
-    const all = withoutRepeats([...(chart === undefined ? errors : withNameProblems(chart, errors)), ...warnings]);
+    const isOn = (problem: Types.SourceProblem): boolean =>
+      !CHART_WARNINGS.includes(problem.code) ||
+      !(options.ignored?.includes(problem.code) === true || this.#placer.isOff(problem.code, problem));
+    const all = withoutRepeats([...(chart === undefined ? errors : withNameProblems(chart, errors).filter(isOn)), ...warnings]);
     return all.toSorted((a, b) => (a.path === b.path ? a.start - b.start : a.path < b.path ? -1 : 1));
   }
 

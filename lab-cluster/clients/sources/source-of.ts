@@ -119,7 +119,7 @@ function chartWith(path: string, chart: string, files: SourceFiles): ChartSource
 function chartBeside(path: string, files: SourceFiles): ChartSource | undefined {
   if (!/values/i.test(nameOf(path))) return undefined;
   const folder = folderOf(path);
-  const charts = (files.names(folder) ?? []).slice(0, MAX_VISITED).filter((name) => isChart(`${folder}/${name}`, files));
+  const charts = (files.names(folder || '/') ?? []).slice(0, MAX_VISITED).filter((name) => isChart(`${folder}/${name}`, files));
   return charts.length === 1 ? { type: 'chart', path: `${folder}/${charts[0]}`, valueFiles: [path] } : undefined;
 }
 

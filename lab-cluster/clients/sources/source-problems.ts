@@ -53,10 +53,12 @@ export class ProblemPlacer {
       const layout = this.#layoutProblem(all, recheck());
       if (layout !== undefined) placed.push(layout.problem);
       for (const { problem, spot } of all) {
-        if (layout?.explains(problem) === true) continue;
-        const again = recheck();
+        const isRepeated =
+          problem.message.endsWith('invalid label selector') && all.some((other) => other.problem.code.startsWith(`${problem.code}.`));
+        if (isRepeated || layout?.explains(problem) === true) continue;
+        const again = problem.code === 'yaml' ? undefined : recheck();
         const isRepaired = again && ((text: string) => !again(text).some(({ code }) => code === problem.code || code === 'yaml'));
-        const blame = this.blame({ spot, isRepaired, isAboutKey: problem.message.includes('unknown field') });
+        const blame = this.blame({ spot, isRepaired, message: problem.message });
         placed.push(
           this.#problemAt(blame, { ...problem, fixes: blame.fixes ?? this.#movedFixes(problem, spot, blame.place) }, spot.document),
         );
@@ -74,20 +76,26 @@ export class ProblemPlacer {
   }
 
   blame(question: Question): Blame {
-    const { chart } = this.#rendered;
+    const { chart, files } = this.#rendered;
     const { document, start, end } = question.spot;
-    return chart === undefined ? writerOf(document.originOf(start, end)) : blameField(chart, question);
+    if (chart !== undefined) return blameField(chart, question);
+    // The origin of a key is its whole entry.
+    const origin = document.originOf(start, end);
+    const isAtStart = textAt(files, origin.place).startsWith(`${document.text.slice(start, end)}:`);
+    return isAtStart ? { origin, place: { ...origin.place, end: origin.place.start + end - start } } : writerOf(origin);
   }
 
   /** The first line of the blamed text. What is inside a packed subchart moves to its entry in Chart.yaml. */
   sourceOf(blame: Blame): FieldSource {
     const { source, files } = this.#rendered;
-    const related = relatedPlaces(blame).filter((place) => !isPacked(place));
+
     const place = isPacked(blame.place) && !isPacked(source) ? this.#entry(blame.place.path) : blame.place;
     const text = fileText(files, place);
     const { start, end } = firstLine(text, place);
     const range = end > start ? { start, end: start + Math.max(1, text.slice(start, end).trimEnd().length) } : lineAround(text, start);
-    return { path: place.path, ...range, related };
+    const line = lineAround(text, start);
+    const isInLine = (other: Place): boolean => other.path === place.path && line.start <= other.start && other.start < line.end;
+    return { path: place.path, ...range, related: relatedPlaces(blame).filter((other) => !isPacked(other) && !isInLine(other)) };
   }
 
   /** Whether a comment at one of the places switches this warning off. */
@@ -113,8 +121,7 @@ export class ProblemPlacer {
       errors.find(({ problem }) => problem.message.includes('unknown field')) ??
       errors.find(({ problem }) => MISPLACED.test(problem.message));
     if (chart === undefined || recheck === undefined || first === undefined) return undefined;
-    const problems = errors.map(({ problem }) => problem);
-    const blame = blameLayout(chart, first.spot, problems, recheck);
+    const blame = blameLayout(chart, first.spot, recheck);
     if (blame === undefined || blame.remaining.includes(first.problem.code)) return undefined;
     // The advice for plain files would name lines and repairs that the template does not have.
     const words = blame.note === undefined ? undefined : /yaml: (.*?)\)?$/.exec(first.problem.message)?.[1];

@@ -6,6 +6,8 @@ export type Values = ReadonlyMap<string, string>;
 export interface CommandLine {
   readonly words: readonly string[];
   readonly values: Values;
+  /** Every flag with its value, in order. `values` has only the last value of each. */
+  readonly given: readonly (readonly [flag: string, value: string])[];
 }
 
 /** Returns a sentence if a flag is unknown or has no value. A switch that is given has an empty value. */
@@ -15,7 +17,7 @@ export function readCommandLine(
   switches: readonly string[] = [],
 ): CommandLine | string {
   const words: string[] = [];
-  const values = new Map<string, string>();
+  const given: [string, string][] = [];
   const syntax: FlagSyntax<string> = {
     style: 'words',
     find: (written) => (flags.has(written) || switches.includes(written) ? written : undefined),
@@ -29,9 +31,9 @@ export function readCommandLine(
     const { flag, value } = token;
     if (value !== undefined && switches.includes(flag)) return `${flag} takes no value`;
     if (value === '') return `flag needs an argument: ${flag}`;
-    values.set(flag, value ?? '');
+    given.push([flag, value ?? '']);
   }
-  return { words, values };
+  return { words, values: new Map(given), given };
 }
 
 export function wholeNumber(text: string): number | undefined {

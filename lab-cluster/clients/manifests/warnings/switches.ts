@@ -10,6 +10,9 @@ const MARK = 'kubelab-ignore';
 /** A reason may follow the names, after ` -- ` or in brackets. */
 const COMMENT = /kubelab-ignore(-[\w-]*)?(?::|(?=\s|$))((?:[\s,]*\w[\w-]*)*)/;
 
+/** The warnings about the names in a chart. They are no mistakes of an application, and are switched off in the same way. */
+export const CHART_WARNINGS: readonly string[] = ['misspelt-name', 'unread-value'];
+
 export interface Switch {
   readonly name: string;
   /** A warning that begins in this range is off. */
@@ -67,7 +70,7 @@ export function switchOffLine(text: string, offset: number, name: string): TextC
 }
 
 function isMistakeName(name: string): boolean {
-  return Object.hasOwn(mistakeNames, name);
+  return Object.hasOwn(mistakeNames, name) || CHART_WARNINGS.includes(name);
 }
 
 function unknownName(name: string, start: number): Problem {

@@ -1,5 +1,6 @@
 // Decides whether a value or the template is responsible for a rendered field. In doubt it repairs one of them, and checks again.
 import { printPath } from '../../../api/shared/schema/field-path.ts';
+import { isEqual } from '../../kubectl/values.ts';
 import type { FieldPath } from '../../manifests/field-ranges.ts';
 import type { Fix } from '../../manifests/manifest-types.ts';
 import type { Origin, Place } from '../../rendering/rendering.ts';
@@ -11,8 +12,8 @@ import { type FoundValue, isScalar, valueOfField, valuesBelow } from './value-se
 
 export interface Question {
   readonly spot: Spot;
-  /** The name of the field is wrong, whatever its value is. */
-  readonly isAboutKey?: boolean;
+  /** Absent if the field has no problem. */
+  readonly message?: string;
   /** Whether another text of the document is free of the problem. Absent if only a cluster or a whole application can tell. */
   readonly isRepaired?: ((text: string) => boolean) | undefined;
 }
@@ -29,8 +30,8 @@ export function blameField(chart: ChartModel, question: Question): Blame {
   const found = whole ?? named;
   if (found !== undefined) return valueBlame(chart, found.path, origin, field.isOnKey ? 'key' : 'value');
   const inText = blameInText(chart, spot, origin, candidates);
-  if (inText !== undefined || question.isAboutKey === true) return inText ?? writerOf(origin);
-  return (field.value === null ? blameEmpty(chart, origin) : blameContent(chart, spot, field)) ?? writerOf(origin);
+  if (inText !== undefined || question.message?.includes('unknown field') === true) return inText ?? writerOf(origin);
+  return (field.value === null ? blameEmpty(chart, origin) : blameContent(chart, question, field)) ?? writerOf(origin);
 }
 
 /** Falls back to the template if the user cannot open a file that sets the value. */
@@ -117,13 +118,16 @@ function blameEmpty(chart: ChartModel, origin: Origin): Blame | undefined {
   return unset && { ...writerOf(origin), note: `The value ${printPath(unset)} is not set.` };
 }
 
-/** The template has the key, and one value is all of its content. */
-function blameContent(chart: ChartModel, { document }: Spot, field: RenderedField): Blame | undefined {
-  const start = field.valueRange?.start;
-  if (start === undefined) return undefined;
+/** The template has the key. One value is all of its content, or the message quotes a value in it. */
+function blameContent(chart: ChartModel, { spot: { document }, message = '' }: Question, field: RenderedField): Blame | undefined {
+  const { valueRange, value } = field;
+  if (valueRange === undefined) return undefined;
+  const quoted = Object.values(value ?? {}).find((part) => typeof part === 'string' && part !== '' && message.includes(`:"${part}"`));
+  const start = valueRange.start + Math.max(0, document.text.slice(valueRange.start, valueRange.end).indexOf(String(quoted)));
   const origin = document.originOf(start, start + 1);
-  const found = valueOfField(candidatesOf(chart, origin), field);
-  return found && valueBlame(chart, found.path, origin);
+  const paths = origin.values.map(({ key }) => pathOfKey(key)).flatMap((path) => path.map((_, up) => path.slice(0, path.length - up)));
+  const path = paths.find((each) => isEqual(chart.valueAt(each), quoted ?? value));
+  return path && valueBlame(chart, path, origin);
 }
 
 /** A value can be a text with lines of YAML, which the template indents. */

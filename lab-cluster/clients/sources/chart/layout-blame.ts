@@ -1,7 +1,8 @@
 // Finds the action or line of a template that puts its text into the wrong column. The parser reports only where it gives up, so this
 // tries other columns and checks the document again.
+import { printPath } from '../../../api/shared/schema/field-path.ts';
 import type { Range } from '../../manifests/field-ranges.ts';
-import type { Problem } from '../../manifests/manifest-types.ts';
+
 import type { Origin, Place, RenderedDocument } from '../../rendering/rendering.ts';
 import { type Blame, type Recheck, writerOf } from '../blame.ts';
 import { changed, fileText, isSamePlace, lineAround, textAt } from '../places.ts';
@@ -34,14 +35,16 @@ const MAX_BLOCKS = 4;
 const SHIFTS = [2, -2, 4, -4, 1, -1, 6, -6, 8, -8];
 const INDENT = /\b(n?)indent\s+(\d+)(?![^]*\bn?indent\s)/d;
 
-/** `errors` are all errors of the document, and `spot` is that of the first one. */
-export function blameLayout(chart: ChartModel, spot: Spot, errors: readonly Problem[], recheck: Recheck): LayoutBlame | undefined {
-  const isUnreadable = errors.some(({ code }) => code === 'yaml');
+/** `spot` is that of the document's first error. */
+export function blameLayout(chart: ChartModel, spot: Spot, recheck: Recheck): LayoutBlame | undefined {
+  const errorsIn = (text: string): readonly string[] => recheck(text).flatMap(({ severity, code }) => (severity === 'error' ? [code] : []));
+  const errors = errorsIn(spot.document.text);
+  const isUnreadable = errors.includes('yaml');
   const layout = new Layout(chart, spot);
-  const known = new Set(errors.map(({ code }) => code));
+  const known = new Set(errors);
   let best: LayoutBlame | undefined;
-  for (const { text, ...blame } of isUnreadable ? layout.allAttempts() : layout.blockAttempts()) {
-    const remaining = recheck(text).flatMap(({ severity, code }) => (severity === 'error' ? [code] : []));
+  for (const { text, ...blame } of isUnreadable ? layout.allAttempts() : layout.actionAttempts(0)) {
+    const remaining = errorsIn(text);
     const isBetter = isUnreadable
       ? !remaining.includes('yaml')
       : remaining.length < errors.length && remaining.every((code) => known.has(code));
@@ -75,19 +78,21 @@ class Layout {
   }
 
   *allAttempts(): Generator<Attempt> {
-    yield* this.#joinedLines();
     yield* this.#quotedValue();
-    yield* this.blockAttempts();
+    yield* this.actionAttempts(MAX_LINES_ABOVE);
     for (const index of [0, -1, -2, 1].map((distance) => this.#faulty + distance)) {
       const line = this.#lines[index];
       const origin = line && this.#originAt(line.start);
       if (origin === undefined || isAction(this.#chart, origin.place)) continue;
-      for (const shift of SHIFTS.slice(0, 6)) yield { ...writerOf(origin), text: this.#shifted(index, index, shift) };
+      const place = { ...origin.place, ...lineAround(fileText(this.#chart.files, origin.place), origin.place.start) };
+      for (const shift of SHIFTS.slice(0, 6)) yield { place, origin, text: this.#shifted(index, index, shift) };
     }
   }
 
-  *blockAttempts(): Generator<Attempt> {
-    for (const { action, first, last } of this.#blocks()) {
+  /** The parser may fail far below the faulty text, while the API server names a field in it. */
+  *actionAttempts(linesAbove: number): Generator<Attempt> {
+    yield* this.#joinedLines();
+    for (const { action, first, last } of this.#blocks(linesAbove)) {
       const match = INDENT.exec(textAt(this.#chart.files, action));
       const [line, above] = [this.#lines[first], this.#lines[first - 1]];
       if (match === null || line === undefined) continue;
@@ -118,11 +123,17 @@ class Layout {
       const origin = line && this.#originAt(line.start);
       const value = origin?.values.findLast(({ place }) => place !== undefined);
       if (origin === undefined || value === undefined) continue;
-      if ([origin.place, ...origin.through].some((place) => INDENT.test(textAt(this.#chart.files, place))))
-        return {
-          note: `The type of ${value.key} does not fit the lines around it.`,
-          ...valueBlame(this.#chart, pathOfKey(value.key), origin),
-        };
+      if (![origin.place, ...origin.through].some((place) => INDENT.test(textAt(this.#chart.files, place)))) continue;
+      // The line has an item or a key of the value that was printed.
+      const inner = pathOfKey(value.key);
+      const text = this.#document.text.slice(line?.start, line?.end);
+      const end = text.startsWith('- ')
+        ? inner.findLastIndex((step) => typeof step === 'number')
+        : text.startsWith(`${inner.at(-1)}:`)
+          ? inner.length - 1
+          : 0;
+      const path = end > 0 ? inner.slice(0, end) : inner;
+      return { note: `The type of ${printPath(path)} does not fit the lines around it.`, ...valueBlame(this.#chart, path, origin) };
     }
     return undefined;
   }
@@ -140,21 +151,31 @@ class Layout {
   *#joinedLines(): Generator<Attempt> {
     const { text } = this.#document;
     for (const line of [this.#lines[this.#faulty], this.#lines[this.#faulty - 1]]) {
-      for (let at = (line?.start ?? 0) + 1; line !== undefined && at < Math.min(line.end, line.start + 200); at++) {
+      if (line === undefined || this.#isWrittenAsOne(line)) continue;
+      for (let at = line.start + 1; at < Math.min(line.end, line.start + 200); at++) {
         const [before, after] = [this.#originAt(at - 1).place, this.#originAt(at).place];
         const written = fileText(this.#chart.files, after);
         const gap = /-\}\}\s*\n( *)$/.exec(written.slice(Math.max(0, after.start - 100), after.start));
         if (gap === null || isSamePlace(before, after)) continue;
         const dash = after.start - gap[0].length;
+        const start = written.lastIndexOf('{{', dash);
+        if (written.slice(start, dash).includes('define ')) continue;
         yield {
           text: `${text.slice(0, at)}\n${gap[1]}${text.slice(at)}`,
-          place: { path: after.path, start: written.lastIndexOf('{{', dash), end: dash + 3 },
+          place: { path: after.path, start, end: dash + 3 },
           origin: this.#originAt(at),
           note: 'The dash in -}} joins the next line to the one before it.',
           fixes: [{ title: 'Remove the dash', changes: [{ start: dash, end: dash + 1, text: '' }] }],
         };
       }
     }
+  }
+
+  #isWrittenAsOne(line: Line): boolean {
+    const [first, last] = [this.#originAt(line.start).place, this.#originAt(line.end - 1).place];
+    return (
+      first.path === last.path && first.start <= last.start && last.start <= lineAround(fileText(this.#chart.files, first), first.start).end
+    );
   }
 
   *#quotedValue(): Generator<Attempt> {
@@ -170,9 +191,9 @@ class Layout {
   }
 
   /** The nearest first. A key without content is reported in the line above its block. */
-  #blocks(): readonly Block[] {
+  #blocks(linesAbove: number): readonly Block[] {
     const blocks: Block[] = [];
-    const near = [0, -1, 1, ...Array.from({ length: MAX_LINES_ABOVE }, (_, distance) => -2 - distance)];
+    const near = [0, -1, 1, ...Array.from({ length: linesAbove }, (_, distance) => -2 - distance)];
     for (const index of near.map((distance) => this.#faulty + distance)) {
       const line = this.#lines[index];
       const origin = line && this.#originAt(line.end - 1);

@@ -12,6 +12,7 @@ import { isTypo } from './typos.ts';
 export interface MisspeltName extends Place {
   /** What is wrong, as a sentence. */
   readonly message: string;
+  readonly written: string;
   readonly meant: string;
   /** The name may be right, so it only explains a failure at this place. */
   readonly isDoubtful: boolean;
@@ -56,7 +57,7 @@ function misspeltValue(chart: ChartModel, template: Template, reference: Referen
     const isBeside = template.text.slice(line.start, line.end).split(/\W+/).includes(meant);
     const isDoubtful = (read?.count ?? 0) > 1 || isBeside || isDocumented(template, step);
     const message = `No values file sets ${steps.slice(1, index + 1).join('.')}.`;
-    return [{ path: template.path, start: range.start, end: range.end, message, meant, isDoubtful }];
+    return [{ path: template.path, start: range.start, end: range.end, message, written: step, meant, isDoubtful }];
   }
   return [];
 }
@@ -79,7 +80,17 @@ function misspeltField({ path }: Template, reference: Reference): readonly Missp
   const meant = range === undefined || fields.includes(step) ? undefined : fields.find((field) => isTypo(step, field));
   if (range === undefined || meant === undefined) return [];
   // A named template may get a map with keys such as `value` or `chart`.
-  return [{ path, start: range.start, end: range.end, message: `.${parent} has no field ${step}.`, meant, isDoubtful: parent === '' }];
+  return [
+    {
+      path,
+      start: range.start,
+      end: range.end,
+      message: `${parent === '' ? 'The root' : `.${parent}`} has no field ${step}.`,
+      written: step,
+      meant,
+      isDoubtful: parent === '',
+    },
+  ];
 }
 
 function misspeltCalls({ path, outline }: Template, defined: ReadonlySet<string>): readonly MisspeltName[] {
@@ -89,6 +100,6 @@ function misspeltCalls({ path, outline }: Template, defined: ReadonlySet<string>
     const typo = [...defined].find((each) => isTypo(name, each));
     const meant = typo ?? nearestName(name, [...defined]);
     const message = `No template has the name ${JSON.stringify(name)}.`;
-    return meant === undefined ? [] : [{ path, start, end, message, meant, isDoubtful: typo === undefined }];
+    return meant === undefined ? [] : [{ path, start, end, message, written: name, meant, isDoubtful: typo === undefined }];
   });
 }

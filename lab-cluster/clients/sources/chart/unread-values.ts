@@ -56,11 +56,16 @@ function unreadIn(map: JsonMap, path: readonly string[], read: readonly ReadKey[
     const below = [...read.flatMap((each) => each.below.get(name) ?? []), ...(isSubchart ? [chart.readKeys] : [])];
     if (below.length > 0) return isMap(value) ? unreadIn(value, key, below, search) : [];
     const others = read.flatMap((each) => [...each.below.keys()]).filter((other) => !Object.hasOwn(map, other));
-    const meant = others.find((other) => isTypo(name, other)) ?? (isDefaults ? undefined : nearestName(name, others));
+    const meant = others.find((other) => isTypo(name, other)) ?? (isDefaults ? undefined : similarName(name, others));
     // The defaults may have keys for a parent chart, which switches its subcharts on and shares its globals with them.
     if (isDefaults && meant === undefined && (key[0] === 'global' || key.join() === 'enabled')) return [];
     return [{ key, meant, message: `No template reads ${printPath(key)}, so it has no effect.` }];
   });
+}
+
+/** Users also write the name of the field that a value sets, such as `replicas` for `replicaCount`. */
+function similarName(name: string, others: readonly string[]): string | undefined {
+  return nearestName(name, others) ?? others.find((other) => name.length > 4 && other.startsWith(name.slice(0, -1)));
 }
 
 /** Where a template passes a whole map on, only the defaults show which keys it expects. */

@@ -1,0 +1,38 @@
+// The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart.
+import type { CommandLine, Values } from '../features/cluster-commands/command-line.ts';
+import { expandPath } from './user-paths.ts';
+
+export interface ChartArguments {
+  readonly valueFiles: readonly string[];
+  readonly set: readonly string[];
+  /** Undefined: the name of the chart's folder. */
+  readonly release: string | undefined;
+}
+
+export interface SourceArguments {
+  readonly files: readonly string[];
+  /** Undefined without these flags. */
+  readonly chart: ChartArguments | undefined;
+  /** Undefined: `default`. */
+  readonly namespace: string | undefined;
+}
+
+export const CHART_FLAGS = ['--values', '-f', '--set', '--release', '--namespace', '-n'];
+
+const MAX_RELEASE_LENGTH = 53;
+const LABEL = '[a-z\\d](?:[-a-z\\d]{0,61}[a-z\\d])?';
+
+/** Returns a sentence if an argument is wrong. Throws if a path cannot be expanded. */
+export function sourceArguments(files: readonly string[], values: Values, { given }: CommandLine): SourceArguments | string {
+  const all = (...flags: readonly string[]): readonly string[] => given.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
+  const valueFiles = all('--values', '-f').flatMap((list) => list.split(',').map((file) => expandPath(file)));
+  const set = all('--set');
+  const release = values.get('--release');
+  if (release !== undefined && (release.length > MAX_RELEASE_LENGTH || !new RegExp(`^${LABEL}(?:\\.${LABEL})*$`).test(release)))
+    return `--release takes a name of at most ${MAX_RELEASE_LENGTH} lower-case letters, digits and dashes, not "${release}"`;
+  const namespace = values.get('--namespace') ?? values.get('-n');
+  if (namespace !== undefined && !new RegExp(`^${LABEL}$`).test(namespace))
+    return `--namespace takes the name of a namespace, not "${namespace}"`;
+  const hasFlags = valueFiles.length > 0 || set.length > 0 || release !== undefined;
+  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace };
+}

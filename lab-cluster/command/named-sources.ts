@@ -1,0 +1,124 @@
+// Finds the charts and overlays that the arguments of `kubelab run`, `check` and `draw` name or contain, and renders them.
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import path from 'node:path';
+import type { Definitions } from '../clients/manifests/definitions.ts';
+import { roleOfFile } from '../clients/manifests/manifest-file.node.ts';
+import { foldersAbove } from '../clients/manifests/warnings/folders.ts';
+import type { SourceFiles } from '../clients/rendering/rendering.ts';
+import { diskFiles } from '../clients/sources/disk-files.node.ts';
+import { loadSources } from '../clients/sources/load-sources.ts';
+import { basesOf, isComponent, sourceAt, sourceOf } from '../clients/sources/source-of.ts';
+import type { RenderedSource, Source } from '../clients/sources/source-types.ts';
+import { checkManifest } from '../index.ts';
+import type { SourceArguments } from './chart-arguments.ts';
+import { keyOf } from './check-warnings.ts';
+import { manifestFiles } from './manifest-folder.ts';
+
+export interface NamedSource {
+  /** The argument that led to it. */
+  readonly named: string;
+  readonly rendered: RenderedSource;
+  readonly files: SourceFiles;
+}
+
+export interface NamedSources {
+  readonly sources: readonly NamedSource[];
+  /** The arguments that can also have plain manifests: folders, and files that are no part of a source. */
+  readonly plain: readonly string[];
+  /** With one of them, the command must fail. */
+  readonly errors: readonly string[];
+}
+
+/** Without a chart or an overlay, it loads none of the code that renders them. */
+export function renderNamed(args: SourceArguments, definitions: Definitions): NamedSources {
+  const { chart, namespace } = args;
+  const disk = diskFiles();
+  const named = [...new Set(args.files)].map((each) => ({ each, sources: sourcesIn(each, disk) }));
+  const plain = named.filter(({ each, sources }) => sources.length === 0 || isFolder(each)).map(({ each }) => each);
+  const all = named.flatMap(({ each, sources }) => sources.map((source) => ({ named: each, source })));
+  const found = all.filter(
+    ({ source }, index) => all.findIndex((other) => JSON.stringify(other.source) === JSON.stringify(source)) === index,
+  );
+  const errors = flagErrors(args, new Set(found.flatMap(({ source }) => (source.type === 'chart' ? [source.path] : []))).size);
+  if (found.length === 0 || errors.length > 0) return { sources: [], plain: errors.length > 0 ? [] : plain, errors };
+  const reader = new (loadSources().SourceReader)(checkManifest, definitions);
+  const valueFiles = chart?.valueFiles.map(keyOf) ?? [];
+  const links = new Set<string>();
+  const sources = found.map(({ named: argument, source }) => {
+    const files = withoutLinksOut(disk, isFolder(argument) ? keyOf(argument) : source.path, valueFiles, links);
+    const chosen = source.type === 'chart' ? { ...source, valueFiles: [...source.valueFiles, ...valueFiles] } : source;
+    return { named: argument, files, rendered: reader.render(chosen, files, { release: chart?.release, set: chart?.set, namespace }) };
+  });
+  return { sources, plain, errors: [...links].map((link) => `"${shownPath(link, '.')}" is a link out of its folder, so it is not read`) };
+}
+
+/** A path in the style of the argument that led to it. */
+export function shownPath(key: string, named: string): string {
+  return path.isAbsolute(named) ? path.resolve(key) : path.relative('', key) || '.';
+}
+
+/** Whether a file is in the folder of one of the charts. */
+export function isInChart(file: string, sources: readonly NamedSource[]): boolean {
+  return sources.some(({ rendered: { source } }) => source.type === 'chart' && keyOf(file).startsWith(`${source.path}/`));
+}
+
+export function isFolder(named: string): boolean {
+  return named !== '-' && existsSync(named) && statSync(named).isDirectory();
+}
+
+function flagErrors({ chart }: SourceArguments, charts: number): string[] {
+  if (chart === undefined) return [];
+  const flags = '--values, --set and --release';
+  if (charts === 0) return [`${flags} are for a Helm chart, and the arguments have none`];
+  if (charts > 1) return [`${flags} are for one chart, and the arguments have ${charts}. Name one of them`];
+  const disk = diskFiles();
+  return chart.valueFiles
+    .filter((file) => disk.text(keyOf(file)) === undefined)
+    .map((file) => `--values: "${file}" is no file that can be read`);
+}
+
+function sourcesIn(named: string, files: SourceFiles): readonly Source[] {
+  if (named === '-' || !existsSync(named)) return [];
+  const key = keyOf(named);
+  const own = sourceAt(key, files);
+  if (own?.type === 'chart' || (own !== undefined && !isFolder(named))) return [own];
+  if (!isFolder(named)) {
+    const role = roleOfFile(named);
+    const isPart = role === 'configuration' || (role === 'template' && files.text(key)?.includes('{{') === true);
+    const source = isPart ? sourceOf(key, files) : undefined;
+    return source?.type === 'chart' ? [source] : [];
+  }
+  const below = [own, ...listed(named).map((file) => sourceAt(keyOf(file), files))].flatMap((source) => source ?? []);
+  const charts = new Set(below.flatMap((source) => (source.type === 'chart' ? [source.path] : [])));
+  const bases = new Set(below.flatMap((source) => (source.type === 'overlay' ? basesOf(source, files) : [])));
+  const isOnlyPart = ({ type, path: folder }: Source): boolean =>
+    type === 'overlay'
+      ? bases.has(folder) || isComponent(folder, files)
+      : /^type: *["']?library/m.test(files.text(`${folder}/Chart.yaml`) ?? '');
+  return below.filter((source) => !foldersAbove(source.path).some((folder) => charts.has(folder)) && !isOnlyPart(source));
+}
+
+/** The reading of the folder's plain files reports its errors. */
+function listed(folder: string): readonly string[] {
+  try {
+    return manifestFiles(folder);
+  } catch {
+    return [];
+  }
+}
+
+/** The folder may come from someone else, so a link must stay inside it. A base outside it must contain its own links. */
+function withoutLinksOut(files: SourceFiles, top: string, chosen: readonly string[], links: Set<string>): SourceFiles {
+  const isAllowed = (key: string): boolean => {
+    if (key === top || chosen.includes(key) || !existsSync(key)) return true;
+    const folder = key.startsWith(`${top}/`) ? top : path.dirname(key);
+    const isInside = path.join(realpathSync(key), path.sep).startsWith(path.join(realpathSync(folder), path.sep));
+    if (!isInside) links.add(key);
+    return isInside;
+  };
+  return {
+    text: (key) => (isAllowed(key) ? files.text(key) : undefined),
+    bytes: (key) => (isAllowed(key) ? files.bytes(key) : undefined),
+    names: (key) => (isAllowed(key) ? files.names(key) : undefined),
+  };
+}

@@ -1,0 +1,150 @@
+// Applies the inputs of `kubelab run`: manifests and overlays as kubectl does, and a chart as a release of Helm.
+import { counted } from '../base/text/phrases.ts';
+import { loadHelm } from '../clients/helm/load-helm.ts';
+import { applyManifests, type Outcome } from '../clients/kubectl/apply.ts';
+import { readObjects } from '../clients/kubectl/read-objects.ts';
+import { RestMapper, storedResources } from '../clients/kubectl/resources.ts';
+import { CHART_WARNINGS } from '../clients/manifests/warnings/switches.ts';
+import { releaseNameOf } from '../clients/sources/source-of.ts';
+import type { ChartSource, SourceProblem } from '../clients/sources/source-types.ts';
+import type { Output } from '../host/node/terminal-output.ts';
+import type { Cluster, ImageCatalogue, KubeObject } from '../index.ts';
+import type { SourceArguments } from './chart-arguments.ts';
+import { syntaxLines } from './check-file.ts';
+import { ClusterApi } from './cluster-api.ts';
+import { type NamedSource, shownPath } from './named-sources.ts';
+import type { ManifestInput, RunInput } from './run-inputs.ts';
+import { problemLine, problemsOf } from './source-findings.ts';
+
+export interface Applied {
+  readonly ok: boolean;
+  /** The objects as the server returned them. */
+  readonly objects: readonly KubeObject[];
+}
+
+interface Result {
+  readonly ok: boolean;
+  readonly outcomes: readonly Outcome[];
+}
+
+interface Options {
+  readonly output: Output;
+  /** An input with more objects gets one line for all that were created. */
+  readonly maxListed: number;
+  readonly images: ImageCatalogue;
+}
+
+export class Applier {
+  readonly #cluster: Cluster;
+  readonly #api: ClusterApi;
+  readonly #mapper: RestMapper;
+  readonly #args: SourceArguments;
+  readonly #namespace: string;
+  readonly #output: Output;
+  readonly #maxListed: number;
+  readonly #images: ImageCatalogue;
+
+  constructor(cluster: Cluster, args: SourceArguments, { output, maxListed, images }: Options) {
+    this.#cluster = cluster;
+    this.#api = new ClusterApi(cluster);
+    this.#mapper = new RestMapper(this.#api);
+    this.#args = args;
+    this.#namespace = args.namespace ?? 'default';
+    this.#output = output;
+    this.#maxListed = maxListed;
+    this.#images = images;
+  }
+
+  async applyAll(inputs: readonly RunInput[]): Promise<Applied> {
+    const results: Result[] = [];
+    if (this.#cluster.objectAt(`namespaces/${this.#namespace}`) === undefined) {
+      this.#output.out(`$ kubectl create namespace ${this.#namespace}`);
+      await this.#apply([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.#namespace } }], '--namespace');
+    }
+    for (const input of inputs) results.push(await ('rendered' in input ? this.#applySource(input) : this.#applyFile(input)));
+    const objects = results.flatMap(({ outcomes }) => outcomes.flatMap(({ after }) => after ?? []));
+    return { ok: results.every(({ ok }) => ok), objects };
+  }
+
+  get #namespaceFlag(): string {
+    return this.#args.namespace === undefined ? '' : ` -n ${this.#namespace}`;
+  }
+
+  async #applyFile({ source, text, objects, errors }: ManifestInput): Promise<Result> {
+    this.#output.out(`$ kubectl apply -f ${source}${this.#namespaceFlag}`);
+    for (const line of errors) this.#output.err(line);
+    const outcomes = objects.length === 0 && errors.length > 0 ? [] : await this.#apply(objects, source);
+    const ok = errors.length === 0 && outcomes.every((outcome) => outcome.ok);
+    if (!ok) for (const line of syntaxLines(source, text)) this.#output.err(line);
+    return { ok, outcomes };
+  }
+
+  async #applySource(input: NamedSource): Promise<Result> {
+    const { source } = input.rendered;
+    const shown = shownPath(source.path, input.named);
+    const result = await (source.type === 'chart' ? this.#install(input, source, shown) : this.#applyOverlay(input, shown));
+    for (const line of this.#placeLines(input, result)) this.#output.err(line);
+    return result;
+  }
+
+  async #applyOverlay({ rendered }: NamedSource, shown: string): Promise<Result> {
+    this.#output.out(`$ kubectl apply -k ${shown}${this.#namespaceFlag}`);
+    const outcomes = await this.#apply(readObjects(rendered.text(), shown).objects, shown);
+    return { ok: outcomes.every(({ ok }) => ok), outcomes };
+  }
+
+  async #install({ files, named }: NamedSource, source: ChartSource, shown: string): Promise<Result> {
+    const cluster = this.#cluster;
+    const { release: name = releaseNameOf(source), set = [] } = this.#args.chart ?? {};
+    const { path: chart, valueFiles } = source;
+    // The text of `--set` may have a password.
+    const flags = [...valueFiles.map((file) => ` -f ${shownPath(file, named)}`), set.length > 0 ? ' --set …' : '', this.#namespaceFlag];
+    this.#output.out(`$ helm upgrade --install ${name} ${shown}${flags.join('')}`);
+    const api = {
+      request: this.#api.request.bind(this.#api),
+      dateMs: () => cluster.dateMs,
+      pause: (ms: number) => Promise.resolve(void cluster.runUntil(cluster.nowUs + ms * 1000)),
+    };
+    const { ok, lines, outcomes } = await loadHelm().installOrUpgrade(api, files, {
+      name,
+      namespace: this.#namespace,
+      chart,
+      valueFiles,
+      set,
+    });
+    for (const line of lines) (ok ? this.#output.out : this.#output.err)(line);
+    return { ok, outcomes };
+  }
+
+  async #apply(objects: readonly unknown[], source: string): Promise<readonly Outcome[]> {
+    const output = this.#output;
+    const outcomes = await applyManifests(this.#api, this.#mapper, objects, { source, namespace: this.#namespace });
+    // An outcome with more lines has a warning.
+    const isPlain = ({ change, lines }: Outcome): boolean =>
+      outcomes.length > this.#maxListed && change === 'created' && lines.length === 1;
+    if (outcomes.some(isPlain)) output.out(`${counted(outcomes.filter(isPlain).length, 'object')} created`);
+    for (const outcome of outcomes) if (!isPlain(outcome)) for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
+    return outcomes;
+  }
+
+  /** Where the user wrote what was refused, what will fail, and what is misspelt. */
+  #placeLines(source: NamedSource, { ok, outcomes }: Result): readonly string[] {
+    const isShown = ({ severity, outcome, code }: SourceProblem): boolean =>
+      severity === 'error' ? !ok : outcome === 'fails' || (severity === 'warning' && CHART_WARNINGS.includes(code));
+    const found = problemsOf([source], { purpose: 'command', images: this.#images }).filter(({ problem }) => isShown(problem));
+    const { kinds } = this.#cluster.parts.store.catalog;
+    const refused = outcomes.flatMap(({ ref, status }) => {
+      const kind =
+        storedResources.find(({ plural }) => plural === ref?.plural)?.kind ??
+        kinds.find(({ collection }) => collection === ref?.plural)?.kind;
+      return ref === undefined || status === undefined || kind === undefined ? [] : source.rendered.refused({ ...ref, kind }, status);
+    });
+    // An object that cannot be decoded is refused as a whole, and the checks have found its field.
+    const hasErrors = found.some(({ problem }) => problem.severity === 'error');
+    const others = refused.filter(
+      ({ path, start, code }) =>
+        !(hasErrors && code === '') && !found.some(({ problem }) => problem.path === path && problem.start === start),
+    );
+    return [...found, ...others.map((problem) => ({ source, problem }))].map(problemLine);
+  }
+}

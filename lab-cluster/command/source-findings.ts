@@ -1,0 +1,66 @@
+// Gives the problems of a chart or an overlay their files and lines, for `kubelab check`, `run` and `draw`.
+import { grouped } from '../clients/application/surroundings.ts';
+import { listed } from '../base/text/phrases.ts';
+import { finished } from '../clients/manifests/manifest-reader.ts';
+import { lineAt } from '../clients/manifests/picture/excerpt.ts';
+import { CHART_WARNINGS } from '../clients/manifests/warnings/switches.ts';
+import type { Place } from '../clients/rendering/rendering.ts';
+import { isPacked } from '../clients/sources/places.ts';
+import { valueFilesOf } from '../clients/sources/source-of.ts';
+import type { ProblemOptions, SourceProblem } from '../clients/sources/source-types.ts';
+import { type Finding, lineOf } from './check-file.ts';
+import { type NamedSource, shownPath } from './named-sources.ts';
+
+export interface FoundProblem {
+  readonly source: NamedSource;
+  readonly problem: SourceProblem;
+}
+
+/** Overlays that share a base share its problems. Each counts once, and names its overlays unless all of them have it. */
+export function problemsOf(sources: readonly NamedSource[], options: ProblemOptions): readonly FoundProblem[] {
+  const all = sources.flatMap((source) => finished(source.rendered.problems(options)).map((problem) => ({ source, problem })));
+  const groups = grouped(all, ({ problem: { path, start, code, outcome, message } }) => [`${path} ${start} ${outcome ? code : message}`]);
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const { source, problem } = first;
+    const users = sources.filter(({ rendered }) => rendered.source.type === 'overlay' && rendered.paths.includes(problem.path));
+    const names = [first, ...others].map((each) => shownPath(each.source.rendered.source.path, each.source.named));
+    return names.length >= users.length ? first : { source, problem: { ...problem, message: `In ${listed(names)}: ${problem.message}` } };
+  });
+}
+
+export function findingOf({ source, problem }: FoundProblem): Finding {
+  const { severity, message, fixes, code, outcome, related } = problem;
+  return {
+    ...positionOf(source, problem),
+    severity,
+    message,
+    fixes: fixes.map(({ title }) => title),
+    ...(outcome && { name: code, outcome }),
+    ...(CHART_WARNINGS.includes(code) && { name: code }),
+    ...(related.length > 0 && { related: related.map((place) => ({ ...positionOf(source, place), message: place.message })) }),
+  };
+}
+
+/** `run` and `draw` cannot apply a quick fix, and print none. */
+export function problemLine(found: FoundProblem): string {
+  return lineOf({ ...findingOf(found), fixes: [] });
+}
+
+/** A chart's other values files may exclude each other, so the user chooses among them. */
+export function unusedValueFiles(sources: readonly NamedSource[]): readonly Finding[] {
+  const used = new Set(sources.flatMap(({ rendered: { source } }) => (source.type === 'chart' ? source.valueFiles : [])));
+  const message = 'These values are not checked. Name this file, or add it with --values.';
+  return sources.flatMap(({ named, files, rendered: { source } }) => {
+    const others = source.type === 'chart' && source.valueFiles.length === 0 ? valueFilesOf(source.path, files) : [];
+    return others
+      .filter((file) => !used.has(file))
+      .map((file): Finding => ({ file: shownPath(file, named), line: 1, column: 1, severity: 'information', message, fixes: [] }));
+  });
+}
+
+function positionOf({ files, named }: NamedSource, place: Place): Pick<Finding, 'file' | 'line' | 'column'> {
+  const text = isPacked(place) ? '' : (files.text(place.path) ?? '');
+  const column = place.start - text.slice(0, place.start).lastIndexOf('\n');
+  return { file: shownPath(place.path, named), line: lineAt(text, place.start), column };
+}

@@ -1,0 +1,23 @@
+// Checks that a user without a chart or an overlay loads none of their code. The build cuts the imports of each loader.
+import { expect, test } from 'vitest';
+import { importsOf, typescriptSources } from './sources.ts';
+
+const PROGRAMS = [
+  'extension/main.ts',
+  'extension/editor/manifest-worker.ts',
+  'lab-cluster/host/node/worker.ts',
+  'lab-cluster/command/program.ts',
+];
+const LAZY = /^lab-cluster\/clients\/(?:helm\/|go-template\/|sources\/(?:chart\/|source-reader|checked-source))/;
+const LOADER = /\/load-[\w-]+\.ts$/;
+
+test('no program imports Helm or the checks of charts, except through a loader', () => {
+  const sources = new Map(typescriptSources().map((source) => [source.file, source]));
+  const reached = new Set(PROGRAMS);
+  for (const file of reached) {
+    const source = LOADER.test(file) ? undefined : sources.get(file);
+    for (const { target, isTypeOnly } of source === undefined ? [] : importsOf(source)) if (!isTypeOnly) reached.add(target);
+  }
+  expect([...reached].filter((file) => LAZY.test(file))).toEqual(['lab-cluster/clients/helm/load-helm.ts']);
+  expect(reached).toContain('lab-cluster/clients/sources/load-sources.ts');
+});
