@@ -4,7 +4,7 @@ import { MAX_TEXT_LENGTH } from './limits.ts';
 import { type Culprit, lastEvaluated, type Operand, type Range } from './syntax.ts';
 import { CallError, type ParameterType, type TemplateFunction } from './template-function.ts';
 import type { Traced } from './trace.ts';
-import { Int64, isList, isMap, typeOf } from './values.ts';
+import { Int64, isList, isMap, nilIfEmpty, typeOf } from './values.ts';
 
 export type Expression = (frame: Frame) => Value;
 
@@ -86,7 +86,7 @@ function valueAs(type: ParameterType, value: Value): unknown {
     case 'float64':
       return typeof value === 'number' ? value : undefined;
     case 'map':
-      if (value === undefined) return new Map();
+      if (value === undefined) return nilIfEmpty(new Map());
       return isMap(value) && (value.goType?.startsWith('map[') !== true || value.goType === TYPE_NAMES.map) ? value : undefined;
     case 'list':
     case '[]string':

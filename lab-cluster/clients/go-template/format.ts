@@ -134,7 +134,7 @@ function mapText(map: GoMap, format: Format): string {
 
 function objectText({ parts: { text, underlying, fields, type } }: GoObject, format: Format): string {
   if (text !== undefined && 'vsqxX'.includes(format.verb)) return valueText(text(), format);
-  if (underlying !== undefined) return valueText(underlying, format);
+  if (underlying !== undefined) return valueText(underlying, format).replace(/^(%!.\()int=/, `$1${type}=`);
   const hasNames = format.verb === 'v' && /[+#]/.test(format.flags);
   const parts = [...(fields ?? [])].map(([name, field]) => (hasNames ? `${name}:` : '') + valueText(field, format));
   return `${type.startsWith('*') ? '&' : ''}{${parts.join(' ')}}`;

@@ -57,6 +57,18 @@ export function typed<T extends GoList | GoMap>(goType: string, value: T): T {
   return value;
 }
 
+const nilValues = new WeakSet<object>();
+
+/** Marks an empty list or map as Go's nil, which JSON and YAML write as `null`. */
+export function nilIfEmpty<T extends GoList | Map<string, GoValue>>(value: T): T {
+  if ((isList(value) ? value.length : value.size) === 0) nilValues.add(value);
+  return value;
+}
+
+export function isNil(value: object): boolean {
+  return nilValues.has(value);
+}
+
 export function isList(value: GoValue | undefined): value is GoList {
   return Array.isArray(value);
 }

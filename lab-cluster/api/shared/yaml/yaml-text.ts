@@ -47,25 +47,26 @@ function scalar(value: unknown, indent: number, column: number): string {
   return typeof value === 'number' ? numberText(value) : String(value);
 }
 
-/** Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. */
-export function compareKeys(left: string, right: string): number {
-  let same = 0;
-  while (same < left.length && left[same] === right[same]) same++;
-  if (/^[A-Za-z]{2}$/.test(left.charAt(same) + right.charAt(same))) return left < right ? -1 : 1;
-  const [first, second] = [Array.from(left), Array.from(right)];
-  for (let at = 0; at < first.length && at < second.length; at++) {
-    const [one, other] = [first[at] as string, second[at] as string];
-    if (one === other) continue;
-    const [isLetter, isOtherLetter] = [/\p{L}/u.test(one), /\p{L}/u.test(other)];
-    if (isLetter && isOtherLetter) return one < other ? -1 : 1;
-    if (isLetter || isOtherLetter) return isOtherLetter ? -1 : 1;
-    const [number, otherNumber] = [numberAt(left, at), numberAt(right, at)];
-    if (number !== otherNumber) return number - otherNumber;
-    return one < other ? -1 : 1;
-  }
-  return first.length - second.length;
+/**
+ * Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. Version 3 puts them first
+ * if they follow a digit.
+ */
+export function compareKeys(left: string, right: string, version: 2 | 3 = 2): number {
+  let at = 0;
+  while (at < left.length && left[at] === right[at]) at++;
+  if (at === left.length || at === right.length) return left.length - right.length;
+  const [one, other] = [left.charAt(at), right.charAt(at)];
+  const [isLetter, isOtherLetter] = [/\p{L}/u.test(one), /\p{L}/u.test(other)];
+  if (isLetter && isOtherLetter) return one < other ? -1 : 1;
+  if (isLetter || isOtherLetter) return isOtherLetter === (version === 3 && /\d/.test(left.charAt(at - 1))) ? 1 : -1;
+  // A zero inside a number counts.
+  let before = at - 1;
+  while (left[before] === '0') before--;
+  const lead = (one === '0' || other === '0') && /\d/.test(left.charAt(before)) ? '1' : '0';
+  const [digits, otherDigits] = [digitsAt(left, at), digitsAt(right, at)];
+  return Number(lead + digits) - Number(lead + otherDigits) || digits.length - otherDigits.length || (one < other ? -1 : 1);
 }
 
-function numberAt(text: string, at: number): number {
-  return Number(/^\d*/.exec(text.slice(at))?.[0] ?? '0');
+function digitsAt(text: string, at: number): string {
+  return /^\d*/.exec(text.slice(at))?.[0] ?? '';
 }

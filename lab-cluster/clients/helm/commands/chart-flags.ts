@@ -7,6 +7,7 @@ import type { FlagValues } from '../../kubectl/cli/flags.ts';
 import type { Chart } from '../chart/chart.ts';
 import type { HelmContext } from '../cli/context.ts';
 import type { HelmFlag, HelmFlags } from '../cli/flags.ts';
+import { logLine } from '../release/release-client.ts';
 import { updateDependencies } from '../repository/fetch-dependencies.ts';
 import { archiveNameOf, chartsAt, fetchProblem, findChart, LAB_REPOSITORY, unreachableText } from '../repository/lab-repository.ts';
 import { exists, readLocalChart } from '../repository/local-charts.ts';
@@ -88,10 +89,9 @@ export function* downloadChart(ctx: HelmContext, reference: string, { devel, rep
   if (typeof chart === 'string')
     return fail(`chart ${quoted(reference)}${range && ` version ${quoted(range)}`} not found in ${repo} repository`);
   const { name, version: selected } = chart.metadata;
-  if (range !== '' && range !== selected && !/[<>=!^~*xX|]| - /.test(range))
-    yield* ctx.complain(
-      `level=WARN msg="unable to find exact version requested; falling back to closest available version" chart=${name} requested=${range} selected=${selected}\n`,
-    );
+  const fallback = 'unable to find exact version requested; falling back to closest available version';
+  if (range !== '' && range !== selected)
+    yield* ctx.complain(`${logLine('WARN', fallback, { chart: name, requested: range, selected })}\n`);
   return chart;
 }
 

@@ -10,6 +10,7 @@ import {
   integerOf,
   isList,
   isMap,
+  isNil,
   kindOf,
   typed,
   typeOf,
@@ -19,7 +20,6 @@ import {
 export const NIL_POINTER = 'runtime error: invalid memory address or nil pointer dereference';
 
 const MIN_INT64 = -(2n ** 63n);
-const nilValues = new WeakSet<object>();
 
 export function stringOf(value: GoValue): string {
   if (typeof value === 'string') return value;
@@ -34,16 +34,6 @@ export function stringsOf(value: GoValue): string[] {
 
 export function stringList(items: readonly string[]): GoList {
   return typed<GoList>('[]string', [...items]);
-}
-
-/** Marks an empty list or map as Go's nil, which JSON and YAML write as `null`. */
-export function nilIfEmpty<T extends GoList | Map<string, GoValue>>(value: T): T {
-  if ((isList(value) ? value.length : value.size) === 0) nilValues.add(value);
-  return value;
-}
-
-export function isNil(value: object): boolean {
-  return nilValues.has(value);
 }
 
 /** Zero for anything that is no number. */

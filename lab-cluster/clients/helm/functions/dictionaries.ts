@@ -2,8 +2,8 @@
 // Simplified: `keys` and `values` are sorted by key. Go's order is random.
 import { MAX_LIST_LENGTH } from '../../go-template/limits.ts';
 import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
-import { type GoList, type GoMap, type GoValue, isList, isMap, sortedKeys, typeOf } from '../../go-template/values.ts';
-import { isNil, stringList, stringOf } from './convert.ts';
+import { type GoList, type GoMap, type GoValue, isList, isMap, isNil, sortedKeys, typeOf } from '../../go-template/values.ts';
+import { stringList, stringOf } from './convert.ts';
 import { isEmpty } from './defaults.ts';
 import { withMustNames } from './must.ts';
 

@@ -1,10 +1,9 @@
 // The functions that write and read YAML, JSON and TOML. Most of them hide errors: they return nothing, or the error as data.
 import { jsonProblem } from '../../../api/shared/go/json-problem.ts';
 import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
-import type { GoList, GoMap, GoValue } from '../../go-template/values.ts';
+import { type GoList, type GoMap, type GoValue, nilIfEmpty } from '../../go-template/values.ts';
 import { jsonValueOf } from '../values/set-flags.ts';
 import { type Decoded, decodeYaml, mismatchOf } from '../values/values-file.ts';
-import { nilIfEmpty } from './convert.ts';
 import { jsonOf, UnsupportedValue } from './json-text.ts';
 import { readToml } from './toml-reader.ts';
 import { tomlOf } from './toml-text.ts';
@@ -19,16 +18,16 @@ const toPrettyJson = (value: GoValue): string => jsonOf(value, { indent: '  ' })
 const toRawJson = defineFunction(['any'], (value) => jsonOf(value, { html: 'raw' }));
 
 export const formatFunctions: TemplateFunctions = {
-  toYaml: hidingErrors(toYaml),
-  mustToYaml: defineFunction(['any'], toYaml),
-  toYamlPretty: hidingErrors((value) => yamlOf(value, 'pretty').slice(0, -1)),
-  toJson: hidingErrors(toJson),
+  toYaml: encoding(toYaml),
+  mustToYaml: encoding(toYaml, (message) => failCall(`error marshaling into JSON: ${message}`)),
+  toYamlPretty: encoding((value) => yamlOf(value, 'pretty').slice(0, -1)),
+  toJson: encoding(toJson),
   mustToJson: defineFunction(['any'], toJson),
-  toPrettyJson: hidingErrors(toPrettyJson),
+  toPrettyJson: encoding(toPrettyJson),
   mustToPrettyJson: defineFunction(['any'], toPrettyJson),
   toRawJson,
   mustToRawJson: toRawJson,
-  toToml: hidingErrors(tomlOf, (message) => message),
+  toToml: encoding(tomlOf, (message) => message),
   mustToToml: defineFunction(['any'], tomlOf),
   fromYaml: defineFunction(['string'], (text) => asMap(decodeYaml(text, MAP), () => new Map())),
   fromYamlArray: defineFunction(['string'], (text) => asList(decodeYaml(text, LIST), () => [])),
@@ -41,7 +40,7 @@ export const formatFunctions: TemplateFunctions = {
   fromToml: defineFunction(['string'], readToml),
 };
 
-function hidingErrors(write: (value: GoValue) => string, instead: (message: string) => string = () => ''): TemplateFunction {
+function encoding(write: (value: GoValue) => string, instead: (message: string) => string = () => ''): TemplateFunction {
   return defineFunction(['any'], (value) => {
     try {
       return write(value);

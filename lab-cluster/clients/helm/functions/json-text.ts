@@ -4,8 +4,7 @@ import { base64Of } from '../../../base/text/base64.ts';
 import { textOf } from '../../go-template/format.ts';
 import { checkTextLength } from '../../go-template/limits.ts';
 import { CallError } from '../../go-template/template-function.ts';
-import { GoObject, type GoValue, Int64, isList, isMap, sortedKeys, typeOf } from '../../go-template/values.ts';
-import { isNil } from './convert.ts';
+import { GoObject, type GoValue, Int64, isList, isMap, isNil, sortedKeys, typeOf } from '../../go-template/values.ts';
 
 /** A value that Go's encoders refuse. The functions without `must` hide this error. */
 export class UnsupportedValue extends CallError {}

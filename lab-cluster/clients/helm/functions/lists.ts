@@ -1,8 +1,8 @@
 // Sprig's functions for lists. None of them changes its argument.
 import { checkListLength } from '../../go-template/limits.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
-import { type GoList, type GoValue, isList, typed } from '../../go-template/values.ts';
-import { int64Of, isDeepEqual, itemsOf, nilIfEmpty } from './convert.ts';
+import { type GoList, type GoValue, isList, nilIfEmpty, typed } from '../../go-template/values.ts';
+import { int64Of, isDeepEqual, itemsOf } from './convert.ts';
 import { isEmpty } from './defaults.ts';
 import { withMustNames } from './must.ts';
 

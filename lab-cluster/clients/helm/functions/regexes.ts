@@ -4,7 +4,8 @@ import { goRegex } from '../../../api/cel/regex.ts';
 import { checkTextLength } from '../../go-template/limits.ts';
 import { quoted } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
-import { nilIfEmpty, stringList } from './convert.ts';
+import { nilIfEmpty } from '../../go-template/values.ts';
+import { stringList } from './convert.ts';
 
 type Compile = (pattern: string) => RE2JS;
 

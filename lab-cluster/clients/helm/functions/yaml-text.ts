@@ -12,6 +12,7 @@ type Style = 'plain' | 'pretty';
 /** A text that no rule of YAML touches. `false` is the longest word with a meaning. */
 const SIMPLE = /^[A-Za-z/][\w./-]{5,}$/;
 const MAX_SIMPLE_KEY = 128;
+const TAB_MARK = '\ue000';
 
 /** Ends with a line break. */
 export function yamlOf(value: GoValue, style: Style = 'plain'): string {
@@ -43,7 +44,8 @@ class YamlWriter {
     let text = '';
     const add = (part: string): void => checkTextLength((text += text === '' ? part : newline + part).length);
     if ('size' in value)
-      for (const key of [...value.keys()].sort(compareKeys)) add(this.#entry(key, value.get(key) ?? null, indent, depth + 1));
+      for (const key of [...value.keys()].sort((one, other) => compareKeys(one, other, this.#style === 'pretty' ? 3 : 2)))
+        add(this.#entry(key, value.get(key) ?? null, indent, depth + 1));
     else for (const item of value) add(`- ${this.node(this.content(item, depth + 1), indent + 2, indent + 2, depth + 1)}`);
     return text || ('size' in value ? '{}' : '[]');
   }
@@ -62,7 +64,11 @@ class YamlWriter {
   #text(text: string, indent: number, column: number, isKey: boolean): string {
     if (SIMPLE.test(text)) return text;
     const valid = text.replace(/[\udc80-\udcff]/gu, '\ufffd');
-    return yamlScalar(valid, { indent, column: this.#style === 'pretty' ? -Infinity : column, isKey });
+    if (this.#style === 'plain') return yamlScalar(valid, { indent, column, isKey });
+    const place = { indent, column: -Infinity, isKey };
+    // go-yaml 3 allows tabs in a block.
+    const block = valid.includes('\t') && !valid.includes(TAB_MARK) ? yamlScalar(valid.replaceAll('\t', TAB_MARK), place) : '';
+    return block.startsWith('|') ? block.replaceAll(TAB_MARK, '\t') : yamlScalar(valid, place);
   }
 
   #number(value: number): string {

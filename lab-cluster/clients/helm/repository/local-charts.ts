@@ -8,6 +8,7 @@ import type { Chart, ChartFile } from '../chart/chart.ts';
 import { loadChart } from '../chart/load-chart.ts';
 import type { HelmContext } from '../cli/context.ts';
 import { cleanPath } from '../functions/paths.ts';
+import { logLine } from '../release/release-client.ts';
 
 export function exists(ctx: HelmContext, path: string): boolean {
   return ctx.process.files.facts(toBytes(path)).ok;
@@ -27,7 +28,7 @@ export function* readLocalChart(ctx: HelmContext, path: string): Task<Chart> {
   if (!exists(ctx, path)) fail(`stat ${path}: no such file or directory`);
   const loaded = loadChart(ctx.files, ctx.absolute(path));
   if (!loaded.ok) return fail(loaded.failure.message);
-  for (const warning of loaded.warnings) yield* ctx.complain(`level=INFO msg=${JSON.stringify(warning)}\n`);
+  for (const warning of loaded.warnings) yield* ctx.complain(`${logLine('INFO', warning)}\n`);
   return loaded.chart;
 }
 

@@ -64,7 +64,7 @@ function addDefaults(chart: ChartValues, values: GoMap, prefix: string, options:
     const given = values.get(key);
     if (given === undefined) {
       if (keepsNull) values.set(key, value);
-      else if (value !== null) values.set(key, withoutNulls(value));
+      else if (value !== null) values.set(key, isMap(value) ? withoutNulls(value) : value);
     } else if (given === null && !keepsNull) values.delete(key);
     else if (isMap(given) && isMap(value)) {
       // A null for a subchart must survive until that subchart's defaults are added.
@@ -90,11 +90,10 @@ function addGlobals(inner: GoMap, outer: GoMap, prefix: string, { warn }: Coales
   inner.set('global', own);
 }
 
-function withoutNulls<T extends GoValue>(value: T): T {
-  if (!isMap(value)) return value;
+function withoutNulls(value: GoMap): GoMap {
   for (const [key, part] of value) {
     if (part === null) value.delete(key);
-    else withoutNulls(part);
+    else if (isMap(part)) withoutNulls(part);
   }
   return value;
 }

@@ -86,7 +86,7 @@ export function copyOf<T extends GoValue>(value: T): T {
   if (isList(value)) copy = value.map(copyOf);
   else {
     copy = new Map();
-    for (const [key, part] of value) copy.set(key, copyOf(part));
+    for (const [key, part] of value as GoMap) copy.set(key, copyOf(part));
   }
   if (value.goType !== undefined) copy.goType = value.goType;
   return copy as T;

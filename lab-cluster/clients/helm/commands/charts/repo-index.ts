@@ -1,5 +1,5 @@
 // `helm repo index`: writes the index.yaml that turns a folder of packed charts into a repository. Models pkg/repo/v1/index.go.
-import { jsonText } from '../../../../api/shared/go/go-values.ts';
+import { structJsonText } from '../../../../api/shared/go/go-values.ts';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
@@ -38,22 +38,20 @@ export const repoIndex = defineHelmCommand({
       const loaded = name.endsWith('.tgz') ? loadChart(ctx.files, `${folder}/${name}`) : undefined;
       if (loaded?.ok !== true) return [];
       const digest = hexOf(digestOf('sha256', readBytes(ctx.process, `${folder}/${name}`)));
-      return [
-        {
-          ...loaded.chart.metadata,
-          created: generated,
-          digest,
-          urls: [flags.url === '' ? name : `${flags.url.replace(/\/$/, '')}/${name}`],
-        },
-      ];
+      const urls = [flags.url === '' ? name : `${flags.url.replace(/\/$/, '')}/${name}`];
+      return [{ ...loaded.chart.metadata, urls, created: generated, digest }];
     });
     const earlier = earlierEntries(ctx, flags.merge).filter(
       (old) => !packed.some(({ name, version }) => name === old.name && version === old.version),
     );
     const entries = new Map<string, Entry[]>();
     for (const entry of [...packed, ...earlier].sort(newestFirst)) entries.set(entry.name, [...(entries.get(entry.name) ?? []), entry]);
-    const index = { apiVersion: 'v1', entries: Object.fromEntries(entries), generated };
-    ctx.writeFile(`${folder}/index.yaml`, flags.json ? jsonText(index, 2) : yamlText(index));
+    const index = {
+      apiVersion: 'v1',
+      generated,
+      entries: Object.fromEntries([...entries].sort(([one], [other]) => (one < other ? -1 : 1))),
+    };
+    ctx.writeFile(`${folder}/index.yaml`, flags.json ? structJsonText(index, 2) : yamlText(index));
   },
 });
 

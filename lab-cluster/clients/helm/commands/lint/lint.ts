@@ -4,9 +4,9 @@ import { fileOf } from '../../chart/chart.ts';
 import { loadChart } from '../../chart/load-chart.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import type { HelmContext } from '../../cli/context.ts';
-import { DEFAULT_CAPABILITIES } from '../../render/capabilities.ts';
-import type { Capabilities } from '../../render/render-types.ts';
+import { logLine } from '../../release/release-client.ts';
 import { exists, isFolder, joinPath } from '../../repository/local-charts.ts';
+import { capabilitiesOfFlags } from '../releases/template.ts';
 import { valueFlags, valuesOfFlags } from '../value-flags.ts';
 import { lintChart, type LintedChart } from './lint-chart.ts';
 
@@ -29,7 +29,7 @@ export const lint = defineHelmCommand({
   },
   *run(ctx, { args, flags }) {
     const options = {
-      capabilities: capabilitiesOf(flags['kube-version']),
+      capabilities: capabilitiesOfFlags({ ...flags, 'api-versions': [] }),
       release: { name: 'test-release', namespace: ctx.kube.namespace },
       values: yield* valuesOfFlags(ctx, flags),
       random: ctx.process.system.rng,
@@ -38,7 +38,7 @@ export const lint = defineHelmCommand({
     };
     const paths = [...args, ...(flags['with-subcharts'] ? args.flatMap((path) => subchartPaths(ctx, path, 0)) : [])];
     let [text, logged, failed] = ['', '', 0];
-    const log = (line: string): void => void (logged += `${line.startsWith('level=') ? line : `level=INFO msg=${JSON.stringify(line)}`}\n`);
+    const log = (line: string): void => void (logged += `${line.startsWith('level=') ? line : logLine('INFO', line)}\n`);
     for (const path of paths) {
       const chart = open(ctx, path);
       const all = typeof chart === 'string' ? [] : lintChart(chart, options, log);
@@ -55,12 +55,6 @@ export const lint = defineHelmCommand({
     if (failed > 0) fail(summary);
   },
 });
-
-function capabilitiesOf(typed: string): Capabilities {
-  if (typed === '') return DEFAULT_CAPABILITIES;
-  if (!/^v?\d+\.\d+/.test(typed)) fail(`invalid kube version '${typed}': could not parse "${typed}" as version`);
-  return { ...DEFAULT_CAPABILITIES, kubeVersion: typed.replace(/^v?/, 'v') };
-}
 
 /** Returns Helm's error if there is nothing to check. */
 function open(ctx: HelmContext, typed: string): LintedChart | string {

@@ -79,7 +79,10 @@ helm template shop ./web --show-only templates/service.yaml`,
   },
 });
 
-function capabilitiesOfFlags({ 'kube-version': typed, 'api-versions': more }: Flags): Capabilities {
+export function capabilitiesOfFlags({
+  'kube-version': typed,
+  'api-versions': more,
+}: Pick<Flags, 'kube-version' | 'api-versions'>): Capabilities {
   if (typed !== '' && !/^\s*v?(0|[1-9]\d*)(\.\d+)+/.test(typed))
     fail(`invalid kube version '${typed}': could not parse ${JSON.stringify(typed)} as version`);
   const kubeVersion = typed === '' ? DEFAULT_CAPABILITIES.kubeVersion : typed.replace(/^\s*v?/, 'v');

@@ -29,7 +29,10 @@ class VersionObject extends GoObject {
   }
 }
 
-// Simplified: the numbers of a version are of the type int, not uint64.
+function uint64(value: bigint): GoObject {
+  return new GoObject({ type: 'uint64', kind: 'uint64', underlying: value });
+}
+
 function methodsOf(version: Version): TemplateFunctions {
   const { major, minor, patch, prerelease, metadata, original } = version;
   const constant = (value: GoValue): TemplateFunction => defineFunction([], () => value);
@@ -38,9 +41,9 @@ function methodsOf(version: Version): TemplateFunctions {
   const next = (numbers: readonly bigint[]): TemplateFunction =>
     defineFunction([], () => new VersionObject(versionOf((original.startsWith('v') ? 'v' : '') + numbers.join('.')), 'semver.Version'));
   return {
-    Major: constant(major),
-    Minor: constant(minor),
-    Patch: constant(patch),
+    Major: constant(uint64(major)),
+    Minor: constant(uint64(minor)),
+    Patch: constant(uint64(patch)),
     Prerelease: constant(prerelease),
     Metadata: constant(metadata),
     Original: constant(original),

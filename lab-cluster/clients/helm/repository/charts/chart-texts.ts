@@ -78,8 +78,9 @@ spec:
     - name: wget
       image: busybox
       command:
-        - wget
-        - -O-
-        - http://{{ include "${chart}.fullname" . }}:{{ .Values.service.port }}
+        - sh
+        - -c
+        # A Service needs a moment to learn about a pod that has just become ready.
+        - sleep 2 && wget -qO- http://{{ include "${chart}.fullname" . }}:{{ .Values.service.port }}
 `;
 }

@@ -69,6 +69,15 @@ export function scalarProblems(schema: GoMap, value: GoValue): readonly string[]
   ];
 }
 
+export function duplicateProblems(list: readonly GoValue[]): readonly string[] {
+  const firstAt = new Map<string, number>();
+  for (const [at, identity] of list.map(identityOf).entries()) {
+    if (firstAt.has(identity)) return [`items at ${firstAt.get(identity)} and ${at} are equal`];
+    firstAt.set(identity, at);
+  }
+  return [];
+}
+
 export function matches(pattern: string, text: string): boolean {
   const regex = goRegex(pattern);
   return typeof regex !== 'string' && regex.test(text);

@@ -1,10 +1,11 @@
 // Reads a values.schema.json: its draft, its references, and whether it is a valid schema at all.
-// Simplified: of the rules for schemas themselves, only the types of keywords and the syntax of patterns are checked.
+// Simplified: of the rules for schemas themselves, only the types of keywords, `required`, `enum` and patterns are checked.
 import { goRegex } from '../../../../api/cel/regex.ts';
 import { jsonProblem } from '../../../../api/shared/go/json-problem.ts';
 import { quoted } from '../../../go-template/strings.ts';
 import { type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';
 import { jsonValueOf, type ValuePath } from '../set-flags.ts';
+import { duplicateProblems } from './scalar-rules.ts';
 import { BrokenSchema, errorLines, JSON_TYPES, jsonTypeOf, SCHEMA_URL, type SchemaError, singleQuoted } from './schema-errors.ts';
 
 export interface SchemaDocument {
@@ -81,6 +82,10 @@ function keywordErrors(keyword: string, value: GoValue, path: ValuePath, draft: 
   if (keyword === 'items' && draft === 2020 && isList(value)) return [{ path, message: 'got array, want boolean or object' }];
   if (wanted !== undefined && found !== wanted && !(wanted === 'integer' && Number.isInteger(value)))
     return [{ path, message: `got ${found}, want ${wanted}` }];
+  if (isList(value) && (keyword === 'required' || (keyword === 'enum' && draft < 2019))) {
+    const isTooShort = value.length === 0 && (keyword === 'enum' || draft === 4);
+    return (isTooShort ? ['minItems: got 0, want 1'] : duplicateProblems(value)).map((message) => ({ path, message }));
+  }
   const patterns = keyword === 'pattern' ? [value as string] : keyword === 'patternProperties' ? [...(value as GoMap).keys()] : [];
   return patterns.flatMap((pattern) => {
     const regex = goRegex(pattern);

@@ -1,4 +1,5 @@
 // What the check of a JSON schema finds, and how Helm prints it. Models santhosh-tekuri/jsonschema 6.
+import { goFloat } from '../../../../api/shared/go/go-float.ts';
 import { textOf } from '../../../go-template/format.ts';
 import { quoted } from '../../../go-template/strings.ts';
 import { type GoValue, integerOf, isList, isMap } from '../../../go-template/values.ts';
@@ -10,6 +11,8 @@ export interface SchemaError {
   readonly causes?: readonly SchemaError[];
   /** The keys below `path` that are wrong, if the message names some. */
   readonly keys?: readonly string[];
+  /** A group of errors behind a `$ref` keeps its heading. */
+  readonly isReferred?: boolean;
 }
 
 /** Makes the whole schema unusable. */
@@ -20,6 +23,8 @@ export const SCHEMA_URL = 'file:///values.schema.json';
 export const GROUP = 'validation failed';
 /** In the order of messages. */
 export const JSON_TYPES = ['null', 'boolean', 'number', 'integer', 'string', 'array', 'object'];
+
+const RAISED = '⁰¹²³⁴⁵⁶⁷⁸⁹⁻';
 
 export function errorLines(errors: readonly SchemaError[], margin = ''): string {
   return errors
@@ -42,9 +47,12 @@ export function shown(value: GoValue): string {
   return typeof value === 'string' ? singleQuoted(value) : typeof value === 'number' ? String(value) : textOf(value);
 }
 
-/** With commas between thousands. */
+/** With commas between thousands, and from a million on with a power of ten. */
 export function numberText(value: number): string {
-  return String(value).replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
+  const [digits = '', exponent] = goFloat(value).split('e');
+  if (exponent !== undefined)
+    return `${digits}×10${exponent.replace('+', '').replace(/./g, (sign) => RAISED.charAt('0123456789-'.indexOf(sign)))}`;
+  return digits.replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
 }
 
 export function numberOf(value: GoValue | undefined): number | undefined {

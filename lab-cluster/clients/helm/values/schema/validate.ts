@@ -1,9 +1,9 @@
 // Checks a value against a JSON schema, with the errors of Helm 4 in its order. Helm's order of a map's keys is random; ours is sorted.
 import { type GoList, type GoMap, type GoValue, isList, isMap, sortedKeys } from '../../../go-template/values.ts';
 import type { ValuePath } from '../set-flags.ts';
-import { firstProblem, matches, scalarProblems, sizeProblems } from './scalar-rules.ts';
+import { duplicateProblems, firstProblem, matches, scalarProblems, sizeProblems } from './scalar-rules.ts';
 import type { SchemaDocument } from './schema-document.ts';
-import { BrokenSchema, GROUP, identityOf, SCHEMA_URL, type SchemaError, singleQuoted } from './schema-errors.ts';
+import { BrokenSchema, GROUP, SCHEMA_URL, type SchemaError, singleQuoted } from './schema-errors.ts';
 
 /** One schema at one value. */
 interface Visit {
@@ -25,7 +25,7 @@ export function validate(document: SchemaDocument, value: GoValue): readonly Sch
 }
 
 function ungrouped(error: SchemaError | undefined): readonly SchemaError[] {
-  return error === undefined ? [] : error.message === GROUP ? (error.causes ?? []) : [error];
+  return error === undefined ? [] : error.message === GROUP && error.isReferred !== true ? (error.causes ?? []) : [error];
 }
 
 function listed(names: readonly GoValue[]): string {
@@ -58,7 +58,8 @@ class Validator {
     const isOnlyReference = draft < 2019 && schema.has('$ref');
     const message = isOnlyReference ? undefined : firstProblem(schema, value, draft);
     if (message !== undefined) return { path, message };
-    this.#add(visit, this.check(targets.get(schema), value, path, visit));
+    const referred = this.check(targets.get(schema), value, path, visit);
+    this.#add(visit, referred && { ...referred, isReferred: true });
     if (!isOnlyReference) {
       if (isMap(value)) this.#object(visit, value);
       else if (isList(value)) this.#array(visit, value);
@@ -119,16 +120,14 @@ class Validator {
     const { schema, path } = visit;
     const { draft } = this.#document;
     this.#say(visit, sizeProblems(schema, 'Items', list.length));
-    if (schema.get('uniqueItems') === true) {
-      const firstAt = new Map<string, number>();
-      const identities = list.map(identityOf);
-      const twice = identities.findIndex((identity, at) => firstAt.has(identity) || !firstAt.set(identity, at));
-      if (twice >= 0) this.#say(visit, [`items at ${firstAt.get(identities[twice] ?? '')} and ${twice} are equal`]);
-    }
+    if (schema.get('uniqueItems') === true) this.#say(visit, duplicateProblems(list));
     const items = schema.get('items');
     const start = draft === 2020 ? schema.get('prefixItems') : items;
-    const others = isList(items) ? schema.get('additionalItems') : items;
+    const surplus = isList(items) && schema.get('additionalItems') === false ? list.length - items.length : 0;
+    const others = surplus > 0 ? undefined : isList(items) ? schema.get('additionalItems') : items;
+    // Simplified: in its messages, Helm counts the items after `start` from 0 again.
     for (const [index, item] of list.entries()) this.#part(visit, (isList(start) ? start[index] : undefined) ?? others, index, item);
+    if (surplus > 0) this.#say(visit, [`last ${surplus} additionalItem(s) not allowed`]);
     if (!schema.has('contains') || draft === 4) return;
     const results = list.map((item, index) => this.check(schema.get('contains'), item, [...path, index], undefined));
     const causes = results.filter((error) => error !== undefined);
