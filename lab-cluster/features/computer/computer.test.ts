@@ -91,6 +91,7 @@ test('kubelab control-plane adds a node, and says why it refuses a change', () =
   );
   expect(output('kubelab why etcd')).toContain('etcd-3 is a follower');
   expect(output('ssh control-plane-4 ls /etc/kubernetes/manifests')).toContain('etcd.yaml');
+  expect(output('ssh control-plane "helm create web; helm install web ./web" >/dev/null; helm list --short')).toBe('web\n');
 });
 
 test('a watch gets changes, ends with the API server, and closes when its program is killed', () => {

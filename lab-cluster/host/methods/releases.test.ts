@@ -9,7 +9,7 @@ const shop = { ...name, chart: '/shop', valueFiles: [], files };
 const changes = ({ outcomes }: { readonly outcomes: readonly { readonly lines: readonly string[] }[] }): readonly string[] =>
   outcomes.flatMap(({ lines }) => lines);
 
-test('compares, installs, upgrades and uninstalls a release, each as one episode', async () => {
+test('compares, installs, upgrades and uninstalls a release, each as one episode that a rewind repeats', async () => {
   const lab = new HostedLab();
   await lab.call('start', { seed: 1, workers: 1 }, 1);
   expect(changes(await lab.ask('installRelease', { ...shop, dryRun: true }))).toEqual([
@@ -42,8 +42,15 @@ test('compares, installs, upgrades and uninstalls a release, each as one episode
   expect(await lab.ask('releases', null)).toMatchObject([
     { ...name, revision: 3, status: 'deployed', chart: 'shop', values: { replicas: 2 } },
   ]);
+  await lab.platform.advance(1000);
+  const { timeUs } = await lab.ask('pause', null);
+  await lab.ask('resume', null);
+  await lab.platform.advance(1000);
   expect(changes(await lab.ask('uninstallRelease', name))).toEqual(['deployment.apps/web deleted']);
 
   const titles = (await lab.ask('episodes', { limit: 10 })).map(({ title }) => title).filter((title) => !title.startsWith('dry-run'));
   expect(titles).toEqual(['helm uninstall web', 'helm upgrade web', 'helm upgrade web', 'helm install web']);
+
+  await lab.ask('rewind', { timeUs });
+  expect(await lab.ask('releases', null)).toMatchObject([{ revision: 3, status: 'deployed' }]);
 });

@@ -7,6 +7,7 @@ import { caught, fail } from '../../kubectl/cli/errors.ts';
 import { parseFlags } from '../../kubectl/cli/flags.ts';
 import type { ClusterLink } from '../../kubectl/cluster-link.ts';
 import { useOwnKubeconfig } from '../../kubectl/config/kubeconfig.ts';
+import { refuseIfAbsent } from '../commands/absent.ts';
 import { helmCommands } from '../commands/registry.ts';
 import { allFlags, checkArgumentCount, findHelmCommand, type HelmCommand } from './command.ts';
 import { complete } from './completion.ts';
@@ -37,6 +38,7 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   const { command } = found;
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];
   if (command === root && typed !== undefined) {
+    refuseIfAbsent(typed);
     const meant = suggestions(root, typed).map((name) => `\t${name}\n`);
     fail(
       `unknown command "${typed}" for "helm"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}\nRun 'helm --help' for usage.`,

@@ -1,6 +1,7 @@
 // Decides whether an object is ready, in the words that helm's errors quote. Pure.
 // Models the kstatus of fluxcd/cli-utils, and Helm's readers for Jobs and Pods.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { Fields } from '../../kubectl/describe/fields.ts';
 
 export interface Readiness {
@@ -130,7 +131,7 @@ function pod(object: Fields, dateMs: number): Readiness | undefined {
     return failed(`Containers in CrashLoop state: ${crashing.map((one) => one.text('name')).join(',')}`);
   }
   if (condition(object, 'PodScheduled', 'False')?.text('reason') !== 'Unschedulable') return inProgress('Pod is in the Pending phase');
-  const isLate = dateMs - Date.parse(object.text('metadata.creationTimestamp')) > SCHEDULING_MS;
+  const isLate = dateMs - parseDateMs(object.text('metadata.creationTimestamp')) > SCHEDULING_MS;
   return isLate ? failed('Pod could not be scheduled') : inProgress('Pod has not been scheduled');
 }
 

@@ -1,4 +1,4 @@
-// `helm install`.
+// `helm install`: makes a new release from a chart.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { install as installRelease } from '../../release/install.ts';

@@ -2,6 +2,7 @@
 import { RE2JS, RE2JSException } from 're2js';
 import { parseLabelSelector } from '../../../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../../../api/shared/selectors/selector.ts';
+import { parseDateMs } from '../../../../base/sim/parse-date.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import type { FlagValues } from '../../../kubectl/cli/flags.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
@@ -90,7 +91,7 @@ function chosen(all: readonly Release[], flags: FlagValues<typeof listFlags>): r
   const pattern = compiled(flags.filter);
   const selector = parseLabelSelector(flags.selector);
   if (!selector.ok) return fail(selector.problem);
-  const key = ({ name, info }: Release): string | number => (flags.date ? Math.floor(Date.parse(info.last_deployed ?? '') / 1000) : name);
+  const key = ({ name, info }: Release): string | number => (flags.date ? Math.floor(parseDateMs(info.last_deployed ?? '') / 1000) : name);
   const sorted = (states.join() === 'superseded' ? all : newestOf(all))
     .filter(({ info }) => states.length === 0 || states.some((state) => state === info.status.replace(/-.*/, '')))
     .filter(({ name, labels }) => pattern.matcher(name).find() && matchesRequirements(selector.value, labels))

@@ -1,4 +1,4 @@
-// `helm rollback`.
+// `helm rollback`: makes a new revision from an earlier one.
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { rollBack } from '../../release/rollback.ts';

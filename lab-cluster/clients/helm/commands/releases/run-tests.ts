@@ -1,4 +1,4 @@
-// `helm test`.
+// `helm test`: runs the hooks of a release that are tests.
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { hooksOf, podLog, startHooks } from '../../release/hooks.ts';

@@ -1,4 +1,4 @@
-// `helm status`.
+// `helm status`: prints a release with the present state of its objects.
 import { selectorText } from '../../../../api/shared/selectors/selector.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { asTable, TABLE_ACCEPT, tableCells } from '../../../kubectl/print/server-table.ts';

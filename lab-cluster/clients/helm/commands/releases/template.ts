@@ -1,4 +1,4 @@
-// `helm template`.
+// `helm template`: prints the objects of a chart, and installs nothing.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import type { FlagValues } from '../../../kubectl/cli/flags.ts';

@@ -1,4 +1,4 @@
-// `helm uninstall`.
+// `helm uninstall`: deletes the objects and the history of releases.
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { historyOf, readRelease } from '../../release/storage.ts';

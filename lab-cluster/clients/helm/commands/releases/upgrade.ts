@@ -1,4 +1,4 @@
-// `helm upgrade`.
+// `helm upgrade`: makes the next revision of a release, or with `--install` the first.
 import { defineHelmCommand } from '../../cli/command.ts';
 import { install } from '../../release/install.ts';
 import { prefixed } from '../../release/release-client.ts';
