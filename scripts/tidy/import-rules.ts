@@ -90,6 +90,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // For dry runs, kubectl applies patches as the server does. It reads URLs from the simulated internet.
   'lab-cluster/clients/kubectl': component(
     'unix',
+    'clients/go-template',
     'clients/rendering',
     'clients/helm/load-helm.ts',
     'components/apiserver/patch',

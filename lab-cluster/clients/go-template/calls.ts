@@ -2,7 +2,7 @@
 import { ExecError, type Frame, type Value } from './frame.ts';
 import { MAX_TEXT_LENGTH } from './limits.ts';
 import { type Culprit, lastEvaluated, type Operand, type Range } from './syntax.ts';
-import { CallError, type ParameterType, type TemplateFunction } from './template-function.ts';
+import { CallError, type TemplateFunction } from './template-function.ts';
 import type { Traced } from './trace.ts';
 import { Int64, isList, isMap, nilIfEmpty, typeOf } from './values.ts';
 
@@ -71,7 +71,7 @@ function stepsFor(value: Value): number {
 }
 
 /** Undefined if the type does not fit. */
-function valueAs(type: ParameterType, value: Value): unknown {
+function valueAs(type: string, value: Value): unknown {
   switch (type) {
     case 'reflect.Value':
       return value;
@@ -97,7 +97,7 @@ function valueAs(type: ParameterType, value: Value): unknown {
 }
 
 /** A literal number has no type of its own. */
-function constantAs(type: ParameterType, value: Value): unknown {
+function constantAs(type: string, value: Value): unknown {
   if (typeof value !== 'number' && typeof value !== 'bigint') return valueAs(type, value ?? undefined);
   if (type === 'reflect.Value') return value;
   if (type === 'float64') return Number(value);
@@ -113,7 +113,7 @@ function failCount(frame: Frame, { name, action, callee, args, isPiped }: CallSi
 
 interface WrongArgument {
   readonly at: number;
-  readonly type: ParameterType;
+  readonly type: string;
   readonly value: Value;
   readonly input: Traced | undefined;
 }

@@ -11,6 +11,9 @@ export interface Format {
 
 export const PLAIN: Format = { verb: 'v', flags: '', width: 0, precision: undefined };
 
+/** JavaScript prints no more digits after the point. */
+const MAX_DIGITS = 100;
+
 const BASES: Readonly<Record<string, readonly [number, string]>> = {
   v: [10, ''],
   d: [10, ''],
@@ -82,14 +85,14 @@ function shortest(size: number, precision: number | undefined): string {
 }
 
 function withExponent(size: number, precision: number | undefined): string {
-  return size.toExponential(precision === undefined ? undefined : Math.min(precision, 100)).replace(/e([-+])(\d)$/, 'e$10$2');
+  return size.toExponential(precision === undefined ? undefined : Math.min(precision, MAX_DIGITS)).replace(/e([-+])(\d)$/, 'e$10$2');
 }
 
 /** Go rounds an exact half to the even digit, and JavaScript rounds it up. */
 function fixed(size: number, precision: number): string {
   if (size >= 1e21) return BigInt(size).toString() + (precision > 0 ? `.${'0'.repeat(precision)}` : '');
-  if (precision >= 100) return size.toFixed(100) + '0'.repeat(precision - 100);
-  const exact = size.toFixed(100);
+  if (precision >= MAX_DIGITS) return size.toFixed(MAX_DIGITS) + '0'.repeat(precision - MAX_DIGITS);
+  const exact = size.toFixed(MAX_DIGITS);
   const end = exact.indexOf('.') + 1 + precision;
   const down = exact.slice(0, precision === 0 ? end - 1 : end);
   return /^50*$/.test(exact.slice(end)) && /[02468]$/.test(down) ? down : size.toFixed(precision);

@@ -146,7 +146,8 @@ class Parser {
     if (token.type !== 'string') this.#unexpected(token, context);
     const name = stringOfLiteral(token.text) ?? this.#fail('invalid syntax');
     const hasPipeline = word === 'block' || (word === 'template' && this.#peek().type !== 'close');
-    const pipeline = hasPipeline ? this.#pipeline(context) : void this.#close(context);
+    const pipeline = hasPipeline ? this.#pipeline(context) : undefined;
+    if (!hasPipeline) this.#close(context);
     const opening = { start, end: this.#actionEnd };
     if (word !== 'template') this.#definition(name, context, opening);
     return word === 'define' ? undefined : { is: 'template', at: token.start, name, pipeline, ...opening };

@@ -53,7 +53,10 @@ function compileBlock(body: Body, { variables, slots }: Scope): Step {
 function compileStatement(statement: Statement, scope: Scope): Step {
   switch (statement.is) {
     case 'text':
-      return (frame) => void frame.write(statement.text, statement);
+      return (frame) => {
+        frame.write(statement.text, statement);
+        return undefined;
+      };
     case 'break':
     case 'continue':
       return () => statement.is;

@@ -1,5 +1,5 @@
 // A function that a template can call. The engine checks the number and the types of its arguments, as Go does.
-import type { GoList, GoMap, GoObject, GoValue } from './values.ts';
+import type { GoFunction, GoList, GoMap, GoObject, GoValue } from './values.ts';
 
 /** What a function receives for each type of parameter. */
 interface Arguments {
@@ -21,7 +21,7 @@ interface Arguments {
 }
 
 /** A name with a dot, such as `time.Time`, is the type of a `GoObject`. */
-export type ParameterType = keyof Arguments | `${string}.${string}`;
+type ParameterType = keyof Arguments | `${string}.${string}`;
 
 type ArgumentOf<Type> = Type extends keyof Arguments ? Arguments[Type] : GoObject;
 
@@ -31,23 +31,17 @@ type ArgumentsOf<Types extends readonly string[]> = Types extends readonly [infe
     : [ArgumentOf<First>, ...ArgumentsOf<Others>]
   : [];
 
-export interface TemplateFunction {
-  readonly parameters: readonly ParameterType[];
-  /** The type of any further arguments. */
-  readonly rest: ParameterType | undefined;
-  /** Only the builtins return undefined, which is Go's invalid value. */
-  readonly call: (...args: never[]) => GoValue | undefined;
-}
+export type TemplateFunction = GoFunction;
 
 export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 
 /** `defineFunction(['int', 'string'], (count, text) => …)`. The last type can be variadic, as in `'...any'`. */
-export function defineFunction<const Types extends readonly (keyof Arguments | `${string}.${string}`)[]>(
+export function defineFunction<const Types extends readonly ParameterType[]>(
   types: Types,
   call: (...args: ArgumentsOf<Types>) => GoValue | undefined,
 ): TemplateFunction {
   const last = types.at(-1);
-  const rest = last?.startsWith('...') === true ? (last.slice(3) as ParameterType) : undefined;
+  const rest = last?.startsWith('...') === true ? last.slice(3) : undefined;
   return { parameters: rest === undefined ? types : types.slice(0, -1), rest, call: call as TemplateFunction['call'] };
 }
 

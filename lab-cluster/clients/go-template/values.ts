@@ -1,5 +1,4 @@
 // The values that Go templates compute with, and the names of their types.
-import type { TemplateFunction } from './template-function.ts';
 
 /**
  * `null` is nil, `number` is float64 (every number of a values file), `bigint` is int (a literal, `len`, `int`), `Int64` is int64
@@ -26,6 +25,15 @@ export class Int64 {
   }
 }
 
+/** `defineFunction` makes one. */
+export interface GoFunction {
+  readonly parameters: readonly string[];
+  /** The type of any further arguments. */
+  readonly rest: string | undefined;
+  /** Undefined is Go's invalid value. */
+  readonly call: (...args: never[]) => GoValue | undefined;
+}
+
 export interface GoObjectParts {
   /** As `%T` prints it, such as `*semver.Version`. */
   readonly type: string;
@@ -33,7 +41,7 @@ export interface GoObjectParts {
   readonly kind?: string;
   /** The exported fields, in their order. */
   readonly fields?: ReadonlyMap<string, GoValue>;
-  readonly methods?: Readonly<Record<string, TemplateFunction>>;
+  readonly methods?: Readonly<Record<string, GoFunction>>;
   /** Its method `String`. Without it, `%v` prints the fields. */
   readonly text?: () => string;
   /** What `toJson` and `toYaml` write. Without it, they write the fields. */

@@ -49,7 +49,7 @@ mkdirSync(cache, { recursive: true });
 const charts = readdirSync(root).filter(
   (name) => existsSync(`${root}/${name}/Chart.yaml`) && (flags.only?.split(',').includes(name) ?? true),
 );
-const counts = { cases: 0, same: 0, sameText: 0, refused: 0, sameError: 0, sameCharts: 0 };
+const counts = { cases: 0, same: 0, sameText: 0, random: 0, refused: 0, sameError: 0, sameCharts: 0 };
 for (const name of charts) {
   const folder = `${root}/${name}`;
   const loaded = loadChart(diskFiles(), folder);
@@ -61,7 +61,9 @@ for (const name of charts) {
 }
 rmSync(home, { recursive: true, force: true });
 console.log(`\nhelm ${version.stdout.trim()}: ${counts.sameCharts} of ${charts.length} charts agree in all their cases`);
-console.log(`${counts.same} of ${counts.cases} cases agree; ${counts.sameText} of them in every character`);
+console.log(
+  `${counts.same} of ${counts.cases} cases agree; ${counts.sameText} of them in every character, and ${counts.random} apart from random values`,
+);
 console.log(`Both refuse ${counts.refused} of these, ${counts.sameError} in the same words`);
 process.exit(counts.same === counts.cases && counts.cases > 0 ? 0 : 1);
 
@@ -77,7 +79,12 @@ function compare(label: string, given: Case): boolean {
   } else if (real.error !== undefined || ours.error !== undefined)
     difference = `only ${real.error === undefined ? 'ours' : 'helm'} fails: ${(real.error ?? ours.error)?.slice(0, 600)}`;
   else if (ours.output.trim() === real.output.trim()) counts.sameText++;
-  else difference = differenceOfOutputs(ours.output, real.output, realRun(given, 2).output);
+  else {
+    const again = realRun(given, 2).output;
+    difference = differenceOfOutputs(ours.output, real.output, again);
+    if (difference === undefined && again !== real.output) counts.random++;
+    else if (difference === undefined) console.log(`${label}: the same objects in other text`);
+  }
   if (difference === undefined) counts.same++;
   else console.log(`${label}: DIFFERS: ${difference}`);
   return difference === undefined;

@@ -189,7 +189,7 @@ commands: |
   kubectl get pod solo -o jsonpath='{.status.conditions[0].lastProbeTime}'
   kubectl get pod solo -o jsonpath='{.spec[0]}' 2>&1 | head -1
   kubectl get pods -o go-template --template='{{range .items}}{{with .metadata.labels.app}}{{.}}{{else}}-{{end}} {{if and .status.podIP (not .metadata.ownerReferences)}}bare{{end}}{{println}}{{end}}'
-  kubectl get svc web -o go-template='{{index .spec.ports 5}}' # differs: errors of Go templates name no position, and print no copy of the object
+  kubectl get svc web -o go-template='{{index .spec.ports 5}}' # differs: errors of Go templates print no copy of the object
   kubectl get secret login -o yaml
   kubectl get clusterrole view -o yaml
   kubectl get events -o yaml --field-selector involvedObject.name=typo

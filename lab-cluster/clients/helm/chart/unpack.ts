@@ -12,7 +12,6 @@ export const MAX_CHART_BYTES = 100 * 1024 * 1024;
 export function unpack(archive: string, path: string, budget: { bytes: number }): readonly ChartFile[] {
   if (!archive.startsWith(GZIP_START)) throw new ChartError(archive === '' ? 'EOF' : 'gzip: invalid header');
   const parts = decompress(archive);
-  // oxlint-disable-next-line require-yield
   const reader = new TarReader(function* () {
     for (let part = parts.next(); part.done !== true; part = parts.next()) {
       budget.bytes -= part.value.length;

@@ -1,3 +1,4 @@
+// Which text of a template, and which values, a rendering names for its output and for its failures.
 import { describe, expect, it } from 'vitest';
 import type { Origin, Place } from '../../../rendering/rendering.ts';
 import { renderTexts, type Texts, withChartFiles } from '../testing.ts';
