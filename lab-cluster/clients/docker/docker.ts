@@ -7,7 +7,8 @@ import { toText } from '../../unix/bytes.ts';
 import type { Program } from '../../unix/program.ts';
 import { commands } from './commands/registry.ts';
 import { LocalContainers } from './containers/local-containers.ts';
-import { type Call, type DockerCommand, EngineError, type EngineHost, type EngineName, say, warn } from './engine.ts';
+import { type Call, type DockerCommand, say, warn } from './command.ts';
+import { EngineError, type EngineHost, type EngineName } from './engine.ts';
 import { ImageStore } from './image-store.ts';
 
 const VERSIONS = { docker: 'Docker version 28.3.3, build kubelab', podman: 'podman version 5.6.1' } as const;

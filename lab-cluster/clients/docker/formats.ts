@@ -6,7 +6,8 @@ import { ParseError } from '../go-template/parser.ts';
 import { defineFunction } from '../go-template/template-function.ts';
 import { TemplateSet } from '../go-template/template-set.ts';
 import { fromJson, Int64 } from '../go-template/values.ts';
-import { type Call, EngineError, flagValue, hasFlag, say } from './engine.ts';
+import { type Call, flagValue, hasFlag, say } from './command.ts';
+import { EngineError } from './engine.ts';
 import { printTable } from './tables.ts';
 
 type Row = Readonly<Record<string, unknown>>;

@@ -8,7 +8,8 @@ import { crio } from '../../components/node/runtime/products/cri-o.ts';
 import { docker } from '../../components/node/runtime/products/docker.ts';
 import { toText } from '../../unix/bytes.ts';
 import type { Bytes } from '../../unix/program.ts';
-import { type Call, EngineError } from './engine.ts';
+import type { Call } from './command.ts';
+import { EngineError } from './engine.ts';
 import { plainRecipe, withDigests } from './image-configuration.ts';
 
 export function referenceOf(word: string): ImageReference {

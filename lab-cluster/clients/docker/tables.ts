@@ -1,7 +1,8 @@
 // Prints the tables of docker and podman.
 import type { Task } from '../../base/sim/sim.ts';
 import { decimalSize, humanAge } from '../../components/node/commands/table.ts';
-import { type Call, nowMs, say } from './engine.ts';
+import { type Call, say } from './command.ts';
+import { nowMs } from './engine.ts';
 
 const STYLES = { docker: { width: 10, gap: 3 }, podman: { width: 12, gap: 2 } } as const;
 

@@ -18,7 +18,8 @@ import { unpackEntries } from '../../../components/node/runtime/image-layers.ts'
 import { toBytes } from '../../../unix/bytes.ts';
 import { Volume } from '../../../unix/files/volume.ts';
 import type { MountRequest } from '../../../unix/system/mount-table.ts';
-import { type Call, DAEMON, EngineError, hasFlag, nowMs, warn } from '../engine.ts';
+import { type Call, hasFlag, warn } from '../command.ts';
+import { DAEMON, EngineError, nowMs } from '../engine.ts';
 import { plainRecipe, variablesOf } from '../image-configuration.ts';
 import { fetchImage, referenceOf } from '../remote-images.ts';
 import { copyStep, type Source, sourceOfStage, tooLarge } from './copy-step.ts';

@@ -2,7 +2,8 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import type { BuiltImage } from '../../../components/node/images/built/built-image.ts';
 import type { Bytes } from '../../../unix/program.ts';
-import { type Call, digits, hasFlag, nowMs, say, warn } from '../engine.ts';
+import { type Call, hasFlag, say, warn } from '../command.ts';
+import { digits, nowMs } from '../engine.ts';
 import type { BuildError, Dockerfile, Instruction } from './dockerfile.ts';
 
 export interface Progress {

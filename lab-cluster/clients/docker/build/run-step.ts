@@ -21,7 +21,7 @@ import type { Bytes, Program } from '../../../unix/program.ts';
 import { ContainerSystem } from '../../../unix/system/container-system.ts';
 import type { MountRequest } from '../../../unix/system/mount-table.ts';
 import { onInterrupt, Relay } from '../containers/relay.ts';
-import type { Call } from '../engine.ts';
+import type { Call } from '../command.ts';
 import { type Assume, assumeCommand, pathsIn, SYSTEM_PLACES } from './assumed-commands.ts';
 import { copyForMount, notFound, type Source } from './copy-step.ts';
 import { BuildError, type Instruction } from './dockerfile.ts';

@@ -7,7 +7,8 @@ import { errorText } from '../../../unix/files/error-text.ts';
 import type { Errno } from '../../../unix/open-file.ts';
 import type { Bytes } from '../../../unix/program.ts';
 import { readAll } from '../../../unix/read-all.ts';
-import { type Call, digits, type DockerCommand, EngineError, flagValue, say } from '../engine.ts';
+import { type Call, type DockerCommand, flagValue, say } from '../command.ts';
+import { digits, EngineError } from '../engine.ts';
 import { configurationOf } from '../image-configuration.ts';
 import { unzipped } from '../unzipped.ts';
 

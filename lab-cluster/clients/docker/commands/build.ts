@@ -13,7 +13,8 @@ import { createProgress } from '../build/progress.ts';
 import { merged } from '../build/settings-step.ts';
 import { accountOf, type Stage } from '../build/stage.ts';
 import { placeholderOf } from '../containers/start-plan.ts';
-import { type Call, type DockerCommand, EngineError, flagValue, warn } from '../engine.ts';
+import { type Call, type DockerCommand, flagValue, warn } from '../command.ts';
+import { EngineError } from '../engine.ts';
 import { withDigests } from '../image-configuration.ts';
 import { referenceOf } from '../remote-images.ts';
 

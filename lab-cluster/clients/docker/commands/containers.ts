@@ -3,7 +3,8 @@ import { SERVER_ENTRY } from '../../../components/node/runtime/image-files.ts';
 import { printTo } from '../containers/attachment.ts';
 import type { LocalContainer } from '../containers/local-containers.ts';
 import { onInterrupt, Relay } from '../containers/relay.ts';
-import { type Call, DAEMON, digits, type DockerCommand, EngineError, flagValue, forOperands, hasFlag, say, warn } from '../engine.ts';
+import { type Call, type DockerCommand, flagValue, forOperands, hasFlag, say, warn } from '../command.ts';
+import { DAEMON, digits, EngineError } from '../engine.ts';
 import { printRows } from '../formats.ts';
 import { ageOf, shortened } from '../tables.ts';
 

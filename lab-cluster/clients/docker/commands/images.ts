@@ -5,7 +5,8 @@ import { allLayers } from '../../../components/node/images/built/image-documents
 import { toBytes } from '../../../unix/bytes.ts';
 import { BUILT_AT_S } from '../../../unix/files/base-image.ts';
 import { compilePattern, matches } from '../../../unix/shell/expand/pattern.ts';
-import { type Call, DAEMON, digits, type DockerCommand, EngineError, flagValue, forOperands, hasFlag, say } from '../engine.ts';
+import { type Call, type DockerCommand, flagValue, forOperands, hasFlag, say } from '../command.ts';
+import { DAEMON, digits, EngineError } from '../engine.ts';
 import { createdMs, runSettings } from '../image-configuration.ts';
 import { printRows, printValues } from '../formats.ts';
 import { ageOf, printTable, shortened, sizeOf } from '../tables.ts';

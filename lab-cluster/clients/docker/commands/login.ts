@@ -4,7 +4,8 @@ import { encodeBase64 } from '../../../base/text/base64.ts';
 import { hashPassword, PUBLIC_PROJECT, REGISTRY_HOST } from '../../../components/node/images/built/image-registry.ts';
 import { makeFolders } from '../../../components/node/make-folders.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
-import { type Call, DAEMON, type DockerCommand, EngineError, flagValue, hasFlag, say, warn } from '../engine.ts';
+import { type Call, type DockerCommand, flagValue, hasFlag, say, warn } from '../command.ts';
+import { DAEMON, EngineError } from '../engine.ts';
 import { loginFileOf, readLoginFile } from '../remote-images.ts';
 import { needCluster } from './transfers.ts';
 

@@ -1,5 +1,5 @@
 // Lists the commands of docker and podman, in the order of their help.
-import type { DockerCommand } from '../engine.ts';
+import type { DockerCommand } from '../command.ts';
 import { load, save } from './archives.ts';
 import { build } from './build.ts';
 import { logs, ps, rm, stop } from './containers.ts';

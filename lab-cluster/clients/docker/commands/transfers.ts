@@ -10,7 +10,8 @@ import {
   REGISTRY_HOST,
 } from '../../../components/node/images/built/image-registry.ts';
 import type { ImageReference } from '../../../components/node/images/image-reference.ts';
-import { type Call, digits, type DockerCommand, EngineError, hasFlag, say, warn } from '../engine.ts';
+import { type Call, type DockerCommand, hasFlag, say, warn } from '../command.ts';
+import { digits, EngineError } from '../engine.ts';
 import { configurationOf } from '../image-configuration.ts';
 import { fetchImage, loginsFor, referenceOf } from '../remote-images.ts';
 

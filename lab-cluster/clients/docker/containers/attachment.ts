@@ -5,7 +5,8 @@ import type { ContainerUnix } from '../../../components/node/runtime/container-u
 import type { Errno } from '../../../unix/open-file.ts';
 import type { Bytes, OpenFile, Process } from '../../../unix/program.ts';
 import { Terminal } from '../../../unix/system/terminal.ts';
-import { type Call, EngineError, hasFlag } from '../engine.ts';
+import { type Call, hasFlag } from '../command.ts';
+import { EngineError } from '../engine.ts';
 import { onInterrupt, Relay, type Stream } from './relay.ts';
 
 export interface AttachOrder {

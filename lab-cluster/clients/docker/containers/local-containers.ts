@@ -8,9 +8,9 @@ import { COMPUTED_ENTRY } from '../../../components/node/runtime/container-setup
 import { ContainerUnix } from '../../../components/node/runtime/container-unix.ts';
 import { OWN_PROGRAM, putProgram, SERVER_ENTRY, UNKNOWN_PROGRAM } from '../../../components/node/runtime/image-files.ts';
 import { runStartScript } from '../../../components/node/runtime/start/start-script.ts';
-import type { Bytes } from '../../../unix/program.ts';
+import type { Bytes, Process } from '../../../unix/program.ts';
 import { NetworkNamespace } from '../../../unix/sockets/network-namespace.ts';
-import { type Call, DAEMON, EngineError, nowMs } from '../engine.ts';
+import { DAEMON, EngineError, type EngineHost, type EngineName, nowMs } from '../engine.ts';
 import { bridgedNetwork, publishPort } from './bridge.ts';
 import type { Relay, Stream } from './relay.ts';
 import type { StartPlan } from './start-plan.ts';
@@ -25,6 +25,14 @@ export interface ContainerOrder {
   readonly plan: StartPlan;
   readonly ports: readonly { readonly outer: number; readonly inner: number }[];
   readonly removesItself: boolean;
+}
+
+/** The command that makes a container. */
+interface Call {
+  readonly tool: EngineName;
+  readonly host: EngineHost;
+  readonly process: Process;
+  readonly containers: LocalContainers;
 }
 
 const MAX_CONTAINERS = 100;

@@ -1,5 +1,9 @@
 // Decides whether a pod uses one of the files or variables that configure the program of an image.
-import type { ImageDefinition } from './image-definition.ts';
+
+interface Image {
+  readonly configuredBy: readonly string[];
+  readonly built?: { readonly layers: readonly unknown[] };
+}
 
 interface Given {
   readonly mounts: readonly { readonly path: string }[];
@@ -10,7 +14,7 @@ interface Given {
 const SERVICE_LINK = /^(?:tcp|udp|sctp):\/\//;
 
 /** Whether the pod passes options to the program, or has one of the files or variables that configure it. A Dockerfile may, too. */
-export function isConfigured({ configuredBy, built }: ImageDefinition, { mounts, env }: Given, options: readonly string[]): boolean {
+export function isConfigured({ configuredBy, built }: Image, { mounts, env }: Given, options: readonly string[]): boolean {
   const configures = (by: string): boolean =>
     by.startsWith('/')
       ? mounts.some(({ path }) => isWithin(path, by) || isWithin(by, path))
