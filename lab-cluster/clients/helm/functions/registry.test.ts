@@ -38,9 +38,9 @@ describe('the functions of templates', () => {
   });
 
   it('hash a password as helm 4.2 did with the same salt', () => {
-    const standard = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-    const salt = 'DEehY4gqh9BW6zkCHN9HF.'.replace(/./g, (letter) => standard.charAt(`./${standard}`.indexOf(letter)));
-    expect(bcrypt('b', Buffer.from(salt, 'base64'))).toBe('$2a$10$DEehY4gqh9BW6zkCHN9HF.Xrm7EpFzkdSnCyRlzjDQowaUOtqBFHy');
+    expect(bcrypt('b', Buffer.from('1468236ba8ac8ff0d8f3598424ffc91c', 'hex'))).toBe(
+      '$2a$10$DEehY4gqh9BW6zkCHN9HF.Xrm7EpFzkdSnCyRlzjDQowaUOtqBFHy',
+    );
   });
 
   it.each([
@@ -49,6 +49,7 @@ describe('the functions of templates', () => {
     ['randAlpha 2000000', 'limits a list'],
     ['repeat 100000000 "a"', 'limits a text'],
     ['indent 9000000 "a\\nb"', 'limits a text'],
+    ['date "2006" 99999999999999999', 'limits dates'],
     ['genPrivateKey "dsa"', 'cannot generate DSA keys'],
     ['fromToml "a = 2020-01-01"', 'cannot read line 1 of this TOML'],
     ['$map := dict }}{{ set $map "self" $map | mustToJson', 'encountered a cycle'],

@@ -14,7 +14,7 @@ describe('the charts that come with helm', () => {
       quietly helm install db lab/cache --wait
       quietly helm install nightly lab/backups --wait
       quietly helm install own ./starter --wait
-      helm test own --logs | grep 'Phase\\|wget:'
+      helm test own | grep Phase
       helm test shop --logs | grep -x Hi
       kubectl get backups
       password() { kubectl get secret db-cache -o jsonpath='{.data.password}' | base64 -d; }

@@ -28,7 +28,6 @@ export const repoIndex = defineHelmCommand({
     merge: { type: 'string', help: 'An earlier index, whose other versions stay in the new one.' },
     url: { type: 'string', help: 'The address under which the folder will be served.' },
   },
-  // oxlint-disable-next-line require-yield
   *run(ctx, { args: [typed = ''], flags }) {
     const folder = ctx.absolute(typed);
     const generated = timestampOf(ctx.dateMs);

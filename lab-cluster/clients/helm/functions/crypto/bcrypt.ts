@@ -1,13 +1,11 @@
 // Hashes a password with bcrypt ("A Future-Adaptable Password Scheme", 1999), at Go's default cost. One hash takes about 0.1 s.
-import { base64Of } from '../../../../base/text/base64.ts';
+import { base64Letters, base64Of, latinOfBase64 } from '../../../../base/text/base64.ts';
 import { toByteArray } from '../../../../base/text/byte-text.ts';
 
 const COST = 10;
 const SUBKEYS = 18;
 /** Blowfish's subkeys, followed by its four boxes. */
 const STATE_WORDS = SUBKEYS + 4 * 256;
-const STANDARD_LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const LETTERS = `./${STANDARD_LETTERS.slice(0, 62)}`;
 
 let initialState: Int32Array | undefined;
 
@@ -26,8 +24,12 @@ export function bcrypt(password: string, salt: Uint8Array): string {
   return `$2a$${COST}$${encoded(salt)}${encoded(hash)}`;
 }
 
+/** bcrypt's base64 has no padding, and its alphabet is the usual one after `.` and `/`. */
 function encoded(bytes: Uint8Array): string {
-  return base64Of(bytes).replace(/./g, (letter) => LETTERS.charAt(STANDARD_LETTERS.indexOf(letter)));
+  return base64Letters(base64Of(bytes)).replace(/./g, (letter) => {
+    const value = latinOfBase64(`${letter}A`).charCodeAt(0) >> 2;
+    return './'.charAt(value) || base64Of([(value - 2) << 2]).charAt(0);
+  });
 }
 
 function cycledWords(bytes: Uint8Array): Int32Array {

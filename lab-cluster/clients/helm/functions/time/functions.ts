@@ -8,7 +8,15 @@ import { parseTime } from './parse-time.ts';
 import { durationBetween, durationText, TimeObject, ZERO_TIME } from './time-object.ts';
 
 const HTML_DATE = '2006-01-02';
-const ROUND_UNITS = Object.entries({ y: 365n * 86_400n, mo: 30n * 86_400n, d: 86_400n, h: 3600n, m: 60n, s: 1n });
+/** The units that `durationRound` prints, with their seconds. */
+const ROUND_UNITS = [
+  ['y', 365n * 86_400n],
+  ['mo', 30n * 86_400n],
+  ['d', 86_400n],
+  ['h', 3600n],
+  ['m', 60n],
+  ['s', 1n],
+] as const;
 
 export function timeAt(dateMs: number): Time {
   return { nanos: BigInt(Math.round(dateMs * 1000)) * 1000n, zone: UTC };

@@ -1,6 +1,7 @@
 // Go's layouts of dates, such as `2006-01-02`: splits one into its fields, and prints a time with it. Models package time.
 import { TIME_ZONES } from '../../../../api/shared/time/time-zone-rules.ts';
 import { utcOffset } from '../../../../api/shared/time/wall-clock.ts';
+import { failCall } from '../../../go-template/template-function.ts';
 
 export interface Zone {
   /** Such as `CET`. Empty for an offset without a name. */
@@ -22,6 +23,7 @@ export const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturda
 const FIELD =
   /(January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|002|0[1-6]|15|2006|__2|_2(?!006)|[1-5]|PM|pm|[-Z]07(?:0000|:00:00|00|:00)?|[.,](?:0+|9+)(?!\d))/;
 const DAY_MS = 86_400_000;
+const MAX_DATE_MS = 250_000 * 366 * DAY_MS;
 
 /** Literal texts at the even indexes, and fields between them. */
 export function splitLayout(layout: string): readonly string[] {
@@ -34,7 +36,11 @@ export function secondsOf({ nanos }: Time): bigint {
 
 /** A date whose UTC fields show the wall clock of the time's zone. */
 export function wallClock(time: Time): Date {
-  return new Date((Number(secondsOf(time)) + time.zone.offsetSeconds) * 1000);
+  return new Date(checkedMs((Number(secondsOf(time)) + time.zone.offsetSeconds) * 1000));
+}
+
+export function checkedMs(dateMs: number): number {
+  return Math.abs(dateMs) < MAX_DATE_MS ? dateMs : failCall('the simulation limits dates to 250,000 years around 1970');
 }
 
 export function dayOfYear(wall: Date): number {

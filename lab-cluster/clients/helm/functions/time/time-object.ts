@@ -1,7 +1,7 @@
 // Go's time.Time and time.Duration as templates see them, with their common methods.
 import { defineFunction, type TemplateFunction, type TemplateFunctions } from '../../../go-template/template-function.ts';
 import { GoObject, type GoValue, Int64 } from '../../../go-template/values.ts';
-import { dayOfYear, formatTime, SECOND, secondsOf, type Time, UTC, wallClock } from './layout.ts';
+import { checkedMs, dayOfYear, formatTime, SECOND, secondsOf, type Time, UTC, wallClock } from './layout.ts';
 
 /** The first of January of the year 1. */
 export const ZERO_TIME: Time = { nanos: -62_135_596_800n * SECOND, zone: UTC };
@@ -60,17 +60,17 @@ function durationObject(nanos: bigint): GoObject {
 
 function methodsOf(time: Time): TemplateFunctions {
   const wall = wallClock(time);
-  const number = (value: number): TemplateFunction => constant(() => BigInt(value || 0));
+  const number = (value: number): TemplateFunction => constant(() => BigInt(value));
   const withOther = (result: (other: Time) => GoValue): TemplateFunction =>
     defineFunction(['time.Time'], (other) => result((other as TimeObject).time));
   const moved = (nanos: bigint): GoValue => new TimeObject({ ...time, nanos: time.nanos + nanos });
   const inUtc = constant(() => new TimeObject({ ...time, zone: UTC }));
   return {
     Year: number(wall.getUTCFullYear()),
-    Month: constant(() => named('time.Month', BigInt(wall.getUTCMonth() + 1 || 0), formatTime(time, 'January'))),
+    Month: constant(() => named('time.Month', BigInt(wall.getUTCMonth() + 1), formatTime(time, 'January'))),
     Day: number(wall.getUTCDate()),
     YearDay: number(dayOfYear(wall)),
-    Weekday: constant(() => named('time.Weekday', BigInt(wall.getUTCDay() || 0), formatTime(time, 'Monday'))),
+    Weekday: constant(() => named('time.Weekday', BigInt(wall.getUTCDay()), formatTime(time, 'Monday'))),
     Hour: number(wall.getUTCHours()),
     Minute: number(wall.getUTCMinutes()),
     Second: number(wall.getUTCSeconds()),
@@ -90,7 +90,7 @@ function methodsOf(time: Time): TemplateFunctions {
     Add: defineFunction(['int64'], moved),
     AddDate: defineFunction(['int', 'int', 'int'], (years, months, days) => {
       const later = new Date(wall).setUTCFullYear(wall.getUTCFullYear() + years, wall.getUTCMonth() + months, wall.getUTCDate() + days);
-      return moved(BigInt(later - wall.getTime() || 0) * 1_000_000n);
+      return moved(BigInt(checkedMs(later) - wall.getTime()) * 1_000_000n);
     }),
   };
 }
