@@ -22,7 +22,7 @@ const allowedHosts = [
   /^index\.docker\.io$/,
   /^(127\.0\.0\.1|0\.0\.0\.0|localhost)$/,
   /(^|\.)example\.(com|org|net)$/,
-  /(^|\.)(cluster\.local|invalid|test)$/,
+  /(^|\.)(cluster\.local|invalid|test|example)$/,
   // Links in the help and in the descriptions of fields that a stock kubectl has printed for the recordings.
   /^(?:physics\.nist\.gov|tools\.ietf\.org|golang\.org)$/,
   // A simulated pod, as the event of a failed probe names it.
