@@ -8,6 +8,7 @@ import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';
 import type { Manifests } from './editor/manifests.ts';
 import type { Refusals } from './editor/refusals.ts';
+import type { ClusterVerdicts } from './kube/cluster-verdicts.ts';
 import type { LiveStore } from './kube/live-store.ts';
 import type { ClusterKeeper } from './lab/cluster-keeper.ts';
 import type { ClusterStarter } from './lab/cluster-starter.ts';
@@ -19,6 +20,7 @@ import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
 import type { Question } from './notifications.ts';
 import type { Forwards } from './pods/forwards.ts';
+import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
 import type { DiffDocuments } from './views/diff-documents.ts';
@@ -45,6 +47,9 @@ export interface App {
   readonly manifests: Manifests;
   readonly warnings: WarningInputs;
   readonly refusals: Refusals;
+  /** Charts and overlays. */
+  readonly sources: SourceSupport;
+  readonly verdicts: ClusterVerdicts;
   readonly kubectl: KubectlServer;
   readonly terminals: Terminals;
   readonly forwards: Forwards;

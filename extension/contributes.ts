@@ -78,6 +78,8 @@ export function contribution(): Contribution {
   return {
     activationEvents: [
       'onLanguage:yaml',
+      // Other extensions give the templates of a chart this language.
+      'onLanguage:helm',
       `onLanguage:${lessonYaml}`,
       `onDebugResolve:${debugConfiguration.type}`,
       `onFileSystem:${liveScheme}`,

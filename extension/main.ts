@@ -33,6 +33,7 @@ import { createLog } from './log.ts';
 import { confirm, showError, showInformation } from './notifications.ts';
 import { Forwards } from './pods/forwards.ts';
 import { readSetting } from './settings.ts';
+import { SourceLoader } from './sources/source-loader.ts';
 import { Terminals } from './terminal/terminals.ts';
 import { ClusterView } from './views/cluster-view.ts';
 import { DiffDocuments } from './views/diff-documents.ts';
@@ -76,6 +77,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
+  const sources = new SourceLoader(() => app);
   const app: App = {
     extension,
     lab,
@@ -87,6 +89,8 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     reader,
     manifests,
     refusals,
+    sources,
+    verdicts: new ClusterVerdicts(lab, clusterView),
     kubectl,
     terminals,
     forwards,
@@ -113,11 +117,13 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const files = new WorkspaceFiles(reader);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
+    sources,
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings),
     ...register(app, files),
   );
+  sources.start();
   manifests.start();
   stopCluster = () => lab.stop();
   return { app };
@@ -140,8 +146,7 @@ function register(app: App, files: WorkspaceFiles): readonly vscode.Disposable[]
 
 /** Everything that the user sees, besides the cluster view. */
 function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
-  const { lab, store, manifests, kubectl, addresses, clusterView, reader, documents } = app;
-  const verdicts = new ClusterVerdicts(lab, clusterView);
+  const { lab, store, manifests, kubectl, addresses, clusterView, reader, documents, verdicts, sources } = app;
   const explorer = createExplorer({ lab, store, picture: clusterView, notes, addresses, verdicts });
   return [
     verdicts,
@@ -153,7 +158,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createWaitingNotice(lab, clusterView),
     createPacketNotice(lab, clusterView),
     createDiagnostics(manifests, app.extension.extensionUri),
-    createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, defaultNamespace: () => app.namespace }),
+    createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
     files,
     createFieldHelp(app, files),
   ];

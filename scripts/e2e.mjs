@@ -3,7 +3,7 @@
 // and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only with one of these names runs that part.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
-// --only warnings runs just the first step of drive, and --only preview its step with the preview.
+// --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
 // --only exam --whole sits every task of the exam. --exam CKAD and --seed N choose another one.
 import { mkdir, rm } from 'node:fs/promises';
@@ -54,6 +54,7 @@ try {
   if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
   if (only === 'warnings') await runInNewWindow('extension/test/drive/warnings.ts', 'warnings');
   if (only === 'preview') await runInNewWindow('extension/test/drive/preview.ts', 'preview');
+  if (only === 'charts') await runInNewWindow('extension/test/drive/charts.ts', 'charts');
   if (only === 'course') await solveLessons();
   if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
   if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');

@@ -38,6 +38,8 @@ export interface Source {
   readonly object: string;
   readonly file: string;
   readonly lines: SourceLines;
+  /** For a chart or an overlay: the file of each of these lines. */
+  readonly files?: Readonly<Record<keyof SourceLines, string>>;
 }
 
 /** Where the manifest has the fields that cause most problems of pods. Lines are counted from 1. */
@@ -50,8 +52,11 @@ export interface SourceLines {
   readonly placement: number;
 }
 
-/** The lines of broken links in the files that their objects were applied from, by `faultyField`. Lines are counted from 1. */
-export type FaultyLines = Readonly<Record<string, number>>;
+/**
+ * The lines of broken links in the files that their objects were applied from, by `faultyField`. Lines are counted from 1.
+ * The line of an object from a chart or an overlay names its file.
+ */
+export type FaultyLines = Readonly<Record<string, number | { readonly file: string; readonly line: number }>>;
 
 /** The application as files describe it, before Apply. */
 export interface Preview {
@@ -125,7 +130,7 @@ export type FromView =
   | { readonly type: 'applyFault'; readonly wish: FaultWish }
   | { readonly type: 'repairFault' | 'showFaultReport'; readonly id: number | 'all' }
   /** Opens the file that the object was applied from, at its line. */
-  | { readonly type: 'openSource'; readonly object: string; readonly line: number }
+  | { readonly type: 'openSource'; readonly object: string; readonly file?: string; readonly line: number }
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
   | { readonly type: 'openLesson' }

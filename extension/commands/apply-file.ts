@@ -1,8 +1,10 @@
-// Applies a whole file: the one in the active editor, or the one that the user chose in the file explorer.
+// Applies a whole file: the one in the active editor, or the one that the user chose in the file explorer. A part of a chart or an overlay
+// applies the whole.
 import { showInformation } from '../notifications.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { fileText } from './file-text.ts';
+import { chosenUri } from './source-commands.ts';
 
 export const applyFile = defineCommand({
   id: 'kubelab.applyFile',
@@ -19,6 +21,8 @@ export const applyFile = defineCommand({
     { menu: 'editor/context', when: when.yaml, group: '7_kubelab@1' },
   ],
   async run(app, uri) {
+    const sources = await app.sources.editorFor(chosenUri(uri));
+    if (sources !== undefined) return sources.send('apply', chosenUri(uri));
     const file = await fileText(uri);
     if (file === undefined) void showInformation('Open the YAML file that you want to apply.');
     else await applyText(app, file);

@@ -7,7 +7,7 @@ import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Verdicts } from '../../lab-cluster/index.ts';
 import { refOfManifest } from '../kube/resources.ts';
-import { stringAt, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import { namesOf } from '../kube/manifest-names.ts';
 import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showWarning } from '../notifications.ts';
@@ -43,12 +43,7 @@ export async function deleteText(app: App, manifest: ManifestText): Promise<void
 
 /** The objects that manifests of known kinds describe. */
 function refsOf(app: App, manifests: readonly unknown[]): readonly ObjectRef[] {
-  return flattenLists(manifests).flatMap((manifest) => {
-    const metadata = valueAt(manifest, ['metadata']);
-    const text = (from: unknown, field: string): string => stringAt(from, field) ?? '';
-    const names = { namespace: text(metadata, 'namespace'), name: text(metadata, 'name') };
-    return refOfManifest({ apiVersion: text(manifest, 'apiVersion'), kind: text(manifest, 'kind'), ...names }, app.namespace) ?? [];
-  });
+  return flattenLists(manifests).flatMap((manifest) => refOfManifest(namesOf(manifest), app.namespace) ?? []);
 }
 
 interface Shown {
@@ -121,7 +116,7 @@ function unreadable(line: string): Outcome {
   return { ok: false, lines: [line], change: 'failed' };
 }
 
-async function showRequest(app: App): Promise<void> {
+export async function showRequest(app: App): Promise<void> {
   const wanted = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
   // While the user steps through the cluster, a replay of the request would show another instant than the debugger.
   if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached) return;

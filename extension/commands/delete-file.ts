@@ -3,6 +3,7 @@ import { showInformation } from '../notifications.ts';
 import { deleteText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { fileText } from './file-text.ts';
+import { chosenUri } from './source-commands.ts';
 
 export const deleteFile = defineCommand({
   id: 'kubelab.deleteFile',
@@ -13,6 +14,8 @@ export const deleteFile = defineCommand({
     { menu: 'editor/context', when: `${when.yaml} && ${when.running}`, group: '7_kubelab@3' },
   ],
   async run(app, uri) {
+    const sources = await app.sources.editorFor(chosenUri(uri));
+    if (sources !== undefined) return sources.send('delete', chosenUri(uri));
     const file = await fileText(uri);
     if (file === undefined) void showInformation('Open the YAML file whose objects you want to delete.');
     else await deleteText(app, file);

@@ -15,8 +15,7 @@ export function outcomeText(outcomes: readonly Outcome[]): string {
 }
 
 /** The message for the status bar if the server accepted all objects. Only objects without a problem or an assumption get the tick. */
-export function acceptedText(outcomes: readonly Outcome[], verdicts?: Verdicts): string {
-  const text = outcomeText(outcomes);
+export function acceptedText(outcomes: readonly Outcome[], verdicts?: Verdicts, text = outcomeText(outcomes)): string {
   const applied = new Set(outcomes.flatMap(({ ref }) => (ref === undefined ? [] : [refText(ref)])));
   const isApplied = ({ object }: { readonly object: string }): boolean => applied.has(object);
   // The status bar cuts the end off, so the verdict comes first.

@@ -1,10 +1,12 @@
 // Draws the application of a file and its neighbours in the cluster view, before it is applied. It starts no cluster.
 import { vscode } from '../vscode.ts';
 import { yamlFiles } from '../editor/manifests.ts';
+import { isFolder } from '../editor/workspace-files.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
+import { whenSource } from './source-commands.ts';
 
-const inFile = `${when.yaml} && resourceFilename != lesson.yaml && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/`;
+const inFile = `${when.yaml} && resourceFilename != lesson.yaml && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/ || ${whenSource.open}`;
 
 export const previewApplication = defineCommand({
   id: 'kubelab.previewApplication',
@@ -12,7 +14,7 @@ export const previewApplication = defineCommand({
   icon: '$(open-preview)',
   menus: [
     { menu: 'editor/title', when: inFile, group: 'navigation@5' },
-    { menu: 'explorer/context', when: when.yaml, group: '7_kubelab@0' },
+    { menu: 'explorer/context', when: `${when.yaml} || ${whenSource.inExplorerNotYaml}`, group: '7_kubelab@0' },
     { menu: 'editor/context', when: inFile, group: '7_kubelab@0' },
   ],
   async run(app, uri) {
@@ -20,11 +22,14 @@ export const previewApplication = defineCommand({
     const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(yamlFiles, document) > 0;
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
-    const document =
-      uri instanceof vscode.Uri ? await vscode.workspace.openTextDocument(uri) : editors.map((each) => each.document).find(isManifest);
+    const visible = editors.map((each) => each.document).find((each) => isManifest(each) || app.sources.claims(each));
+    const chosen = uri instanceof vscode.Uri ? uri : visible?.uri;
+    const sources = uri instanceof vscode.Uri && (await isFolder(uri)) ? app.sources.load() : await app.sources.editorFor(chosen);
+    if (sources !== undefined && chosen !== undefined) return sources.showPicture(chosen);
+    const document = uri instanceof vscode.Uri ? await vscode.workspace.openTextDocument(uri) : visible;
     if (document === undefined || !isManifest(document))
       return void showInformation('Open a YAML file of the application that you want to see.');
-    const { ApplicationPreview } = await import('../views/application-preview.ts');
-    app.clusterView.beginPreview(new ApplicationPreview(app, document.uri.toString()));
+    const { ApplicationPreview, previewedFiles } = await import('../views/application-preview.ts');
+    app.clusterView.beginPreview(new ApplicationPreview(app, previewedFiles(app, document.uri.toString())));
   },
 });

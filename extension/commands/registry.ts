@@ -9,15 +9,19 @@ import { repairFault } from './repair-fault.ts';
 import { takeBackup } from './take-backup.ts';
 import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
+import { applySource } from './apply-source.ts';
+import { chooseForSource } from './choose-for-source.ts';
 import { applySelection } from './apply-selection.ts';
 import { browseEtcd } from './browse-etcd.ts';
 import { checkLesson } from './check-lesson.ts';
 import type { Command } from './command.ts';
 import { deleteDocument } from './delete-document.ts';
 import { deleteFile } from './delete-file.ts';
+import { deleteSource } from './delete-source.ts';
 import { deleteObject } from './delete-object.ts';
 import { describe } from './describe.ts';
 import { diffDocument } from './diff-document.ts';
+import { diffSource } from './diff-source.ts';
 import { editObject } from './edit-object.ts';
 import { endExam } from './end-exam.ts';
 import { explain } from './explain.ts';
@@ -33,6 +37,7 @@ import { openClusterView } from './open-cluster-view.ts';
 import { openLesson } from './open-lesson.ts';
 import { openLessonText } from './open-lesson-text.ts';
 import { openSample } from './open-sample.ts';
+import { openSampleChart, openSampleOverlay } from './open-sample-source.ts';
 import { openSampleWithTypo } from './open-sample-with-typo.ts';
 import { openService } from './open-service.ts';
 import { openShell } from './open-shell.ts';
@@ -45,6 +50,7 @@ import { plugMachine } from './plug-machine.ts';
 import { practiseExamTask } from './practise-exam-task.ts';
 import { previewApplication } from './preview-application.ts';
 import { previewLesson } from './preview-lesson.ts';
+import { previewSource } from './preview-source.ts';
 import { savePicture } from './save-picture.ts';
 import { recordLesson } from './record-lesson.ts';
 import { recordNextTask } from './record-next-task.ts';
@@ -116,6 +122,11 @@ export const commands: readonly Command[] = [
   diffDocument,
   deleteFile,
   deleteDocument,
+  previewSource,
+  applySource,
+  diffSource,
+  deleteSource,
+  chooseForSource,
   deleteObject,
   describe,
   openYaml,
@@ -182,6 +193,8 @@ export const commands: readonly Command[] = [
   showCoverage,
   openSample,
   openSampleWithTypo,
+  openSampleChart,
+  openSampleOverlay,
   installGatewayApi,
   openLesson,
   openLessonText,

@@ -5,6 +5,7 @@ import type { Why } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { showInformation, showWarning } from '../notifications.ts';
+import { showLine } from '../views/show-line.ts';
 import { defineCommand, when } from './command.ts';
 import { objectTarget } from './targets.ts';
 
@@ -28,10 +29,13 @@ const copyButton = 'Copy Command';
 
 async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, faults = [], assumed }: Why): Promise<void> {
   const command = commandIn(next);
-  const buttons = [explainButton, ...(command === undefined ? [] : [copyButton])];
+  const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
+  const openButton = cause && `Open ${cause.name}, line ${cause.range.start.line + 1}`;
+  const buttons = [...(openButton === undefined ? [] : [openButton]), explainButton, ...(command === undefined ? [] : [copyButton])];
   const others = furtherAssumptions(text, assumed).map((each) => `≈ Assumed: ${each}`);
   const message = [text, ...(isProblem ? faults : steps), ...others, next].filter((part) => part !== '').join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
+  if (cause !== undefined && picked === openButton) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
   if (picked === explainButton) await app.clusterView.select(refText(ref));
   if (picked === copyButton && command !== undefined) await vscode.env.clipboard.writeText(command);
 }

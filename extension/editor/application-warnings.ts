@@ -29,8 +29,8 @@ export class ApplicationWarnings implements vscode.Disposable {
   #cluster: { readonly revision?: number; readonly objects: string } = { objects: '[]' };
   #hints: readonly string[] = [];
   #lastError = '';
-  /** It draws the visible preview. */
-  #listener: (() => void) | undefined;
+  /** They draw the visible preview, and check charts and overlays. */
+  readonly #listeners = new Set<() => void>();
   readonly #follow = throttle(followMs, () => void this.#work());
   readonly #subscriptions: vscode.Disposable;
 
@@ -75,13 +75,9 @@ export class ApplicationWarnings implements vscode.Disposable {
 
   /** Keeps the worker's files, settings and objects current, also without an open manifest. `listener` is called after each change. */
   keepCurrent(listener: () => void): Subscription {
-    this.#listener = listener;
+    this.#listeners.add(listener);
     void this.#work();
-    return {
-      dispose: () => {
-        if (this.#listener === listener) this.#listener = undefined;
-      },
-    };
+    return { dispose: () => void this.#listeners.delete(listener) };
   }
 
   /** Call this when the worker has started again. */
@@ -89,7 +85,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     Object.assign(this.#stale, { files: true, settings: true });
     this.#outdated = [];
     this.#app.manifests.readAllAgain();
-    if (this.#listener !== undefined) this.#follow();
+    if (this.#listeners.size > 0) this.#follow();
   }
 
   dispose(): void {
@@ -100,7 +96,7 @@ export class ApplicationWarnings implements vscode.Disposable {
   }
 
   get #isWanted(): boolean {
-    return (this.#listener !== undefined && !this.#isDisposed) || this.#open().length > 0;
+    return (this.#listeners.size > 0 && !this.#isDisposed) || this.#open().length > 0;
   }
 
   /** The user's open files that have manifests. An object of the cluster gets its problems from the cluster. */
@@ -132,7 +128,7 @@ export class ApplicationWarnings implements vscode.Disposable {
     try {
       if (await this.#sendChanges()) this.#refresh();
       for (let document = this.#outdated.shift(); document !== undefined; document = this.#outdated.shift()) await this.#warn(document);
-      this.#listener?.();
+      for (const listener of this.#listeners) listener();
     } catch (error) {
       // The worker has crashed, or a rule has a bug. The next edit tries again.
       Object.assign(this.#stale, { files: true, settings: true });

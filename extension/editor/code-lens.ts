@@ -13,6 +13,7 @@ import { assumedLines, problemText } from '../kube/verdict-texts.ts';
 import { WhyAnswers } from '../kube/why-answers.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
+import type { SourceSupport } from '../sources/source-support.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manifest-types.ts';
@@ -62,6 +63,8 @@ interface Sources {
   readonly picture: Picture;
   readonly addresses: ServiceAddresses;
   readonly verdicts: ClusterVerdicts;
+  /** The files of charts and overlays have other CodeLenses. */
+  readonly sources: Pick<SourceSupport, 'claims'>;
   readonly defaultNamespace: () => string;
 }
 
@@ -85,6 +88,7 @@ class LensProvider implements vscode.CodeLensProvider {
   readonly #picture: Picture;
   readonly #addresses: ServiceAddresses;
   readonly #verdicts: ClusterVerdicts;
+  readonly #sources: Sources['sources'];
   readonly #defaultNamespace: () => string;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #requests = new LensRequests(
@@ -104,7 +108,8 @@ class LensProvider implements vscode.CodeLensProvider {
   #shown = new Set<string>();
   #phase: Phase;
 
-  constructor({ lab, store, manifests, picture, addresses, verdicts, defaultNamespace }: Sources) {
+  constructor({ lab, store, manifests, picture, addresses, verdicts, sources, defaultNamespace }: Sources) {
+    this.#sources = sources;
     this.#verdicts = verdicts;
     this.#lab = lab;
     this.#store = store;
@@ -132,7 +137,7 @@ class LensProvider implements vscode.CodeLensProvider {
 
   /** Returns complete CodeLenses with their commands. If commands are added later by `resolveCodeLens`, VS Code loses them. */
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    const outlines = this.#manifests.of(document)?.documents ?? [];
+    const outlines = this.#sources.claims(document) ? [] : (this.#manifests.of(document)?.documents ?? []);
     const isLarge = outlines.length > maxStates;
     const withState = !isLarge && this.#phase !== 'none';
     const uri = document.uri.toString();
@@ -317,7 +322,7 @@ function slotsOf({ isTemplate, note }: ManifestOutline, present: Present): reado
   return note === '' ? slots : [...slots, 'note'];
 }
 
-function whyCommand(ref: ObjectRef | undefined, answer: Why | undefined): vscode.Command {
+export function whyCommand(ref: ObjectRef | undefined, answer: Why | undefined): vscode.Command {
   const { because = '', text = '', next = '' } = answer ?? {};
   const short = because.length > whyCharacters ? `${because.slice(0, whyCharacters)}…` : because;
   return { title: `$(question) Why? ${short}`, command: 'kubelab.why', arguments: [ref], tooltip: `${text}\n${next}` };
@@ -370,6 +375,6 @@ function commandOf(
         tooltip: `${outline.kind}: ${outline.note} Click to see which Kubernetes features are simulated.`,
       };
     case 'template':
-      return { title: 'Helm template: render it before applying', command: '' };
+      return { title: 'Helm template: it needs a Chart.yaml beside its folder templates', command: '' };
   }
 }

@@ -6,7 +6,7 @@ import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types
 /** More problems in one file would slow down the editor. */
 const maxShown = 1000;
 
-const severities = {
+export const severities = {
   error: vscode.DiagnosticSeverity.Error,
   warning: vscode.DiagnosticSeverity.Warning,
   information: vscode.DiagnosticSeverity.Information,

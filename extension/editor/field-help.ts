@@ -85,7 +85,7 @@ function textAt(document: vscode.TextDocument, position: vscode.Position): Pick<
   return text.length > maxCheckedCharacters ? undefined : { text, offset: document.offsetAt(position) };
 }
 
-function rangeIn(document: vscode.TextDocument, { start, end }: Range): vscode.Range {
+export function rangeIn(document: vscode.TextDocument, { start, end }: Range): vscode.Range {
   return new vscode.Range(document.positionAt(start), document.positionAt(end));
 }
 
@@ -122,7 +122,7 @@ async function listInCluster({ lab, api }: App, kind: string): Promise<readonly 
   return isFailure(response) ? [] : (response.body as ObjectList).items.map((item) => ({ ...item, kind }));
 }
 
-function completionItem(document: vscode.TextDocument, offer: Offer, range: vscode.Range, index: number): vscode.CompletionItem {
+export function completionItem(document: vscode.TextDocument, offer: Offer, range: vscode.Range, index: number): vscode.CompletionItem {
   const item = new vscode.CompletionItem({ label: offer.name, description: offer.detail }, itemKinds[offer.type]);
   item.range = range;
   // VS Code would sort by name.

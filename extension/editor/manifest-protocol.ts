@@ -12,6 +12,7 @@ import type { ManifestOutline, Problem, Reading, TextChange } from '../../lab-cl
 import type { ReadingChange } from '../../lab-cluster/clients/manifests/reading-change.ts';
 import type { Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { Preview } from '../../webview/protocol.ts';
+import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 
 /** A position in the text of a file. */
 export interface Position {
@@ -77,7 +78,7 @@ export interface AppliedFile {
   readonly outlines: readonly Pick<ManifestOutline, 'apiVersion' | 'kind' | 'name' | 'start' | 'end'>[];
 }
 
-export interface ManifestMethods {
+export interface ManifestMethods extends SearchMethods, SourceMethods {
   /** A ReadingAnswer as JSON text. For a thousand outlines, that takes a tenth of the time of a structured clone. */
   read: { params: { readonly file: string; readonly text: SentText }; result: string };
   /** Cancels the reading of a file that has changed meanwhile. Its answer is `lost`. */

@@ -17,6 +17,11 @@ import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts'
 import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import { roleOfFile } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
 import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
+import { diskFiles } from '../../lab-cluster/clients/sources/disk-files.node.ts';
+import { loadSources } from '../../lab-cluster/clients/sources/load-sources.ts';
+import type { SourceMethods } from '../sources/source-protocol.ts';
+import { loadSourceServer } from '../sources/worker/load-source-server.ts';
+import { membershipOf, sourcesIn } from '../sources/worker/search.ts';
 import { OpenManifests } from './open-manifests.ts';
 import { ReadingSlices } from './reading-slices.ts';
 import { refusedProblems } from '../../lab-cluster/clients/manifests/refused-problems.ts';
@@ -24,8 +29,9 @@ import { WorkspaceObjects } from './workspace-objects.ts';
 import { WorkspacePreview } from './workspace-preview.ts';
 import { WorkspaceWarnings } from './workspace-warnings.ts';
 
+/** The other methods are those of charts and overlays, which load on first use. */
 type Handlers = {
-  readonly [M in ManifestMethod]: (
+  readonly [M in Exclude<ManifestMethod, keyof SourceMethods>]: (
     params: ManifestMethods[M]['params'],
   ) => ManifestMethods[M]['result'] | Promise<ManifestMethods[M]['result']>;
 };
@@ -38,23 +44,28 @@ export interface ManifestRequest {
 
 /** Returns the function that takes a request. It passes the result or the error to `post`. */
 export function createManifestServer(post: (answer: object) => void): (request: ManifestRequest) => Promise<void> {
-  const handlers = createHandlers();
+  const definitions = new Definitions();
+  const warnings = new WorkspaceWarnings(roleOfUri);
+  const handlers: Partial<Record<ManifestMethod, unknown>> = createHandlers(definitions, warnings);
+  const loadSourceHandlers = (): typeof handlers => {
+    const reader = new (loadSources().SourceReader)(checkManifest, definitions);
+    return Object.assign(handlers, loadSourceServer()({ reader, settings: () => warnings.settings }));
+  };
   return async ({ id, method, params }) => {
     try {
-      post({ id, result: await (handlers[method] as (params: unknown) => unknown)(params) });
+      const handler = (handlers[method] ?? loadSourceHandlers()[method]) as (params: unknown) => unknown;
+      post({ id, result: await handler(params) });
     } catch (error) {
       post({ id, error: textOf(error) });
     }
   };
 }
 
-function createHandlers(): Handlers {
-  const customDefinitions = new Definitions();
+function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarnings): Handlers {
   const reader = new ManifestReader(checkManifest, customDefinitions);
   const workspace = new WorkspaceObjects(reader);
   const texts = new OpenManifests(reader, roleOfUri);
   const open = new ReadingSlices(texts);
-  const warnings = new WorkspaceWarnings(roleOfUri);
   let preview: WorkspacePreview | undefined;
   const previewOf = (anchor: string): WorkspacePreview => (preview = preview?.anchor === anchor ? preview : new WorkspacePreview(anchor));
   return {
@@ -111,6 +122,12 @@ function createHandlers(): Handlers {
       const hasNewDefinitions = files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true);
       return { count: workspace.update(files), hasNewDefinitions };
     },
+    sourceOf: ({ path, unsaved }) =>
+      membershipOf(
+        path,
+        diskFiles((file) => unsaved[file]),
+      ),
+    sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
     clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),
   };
 }

@@ -35,7 +35,7 @@ export function manifestsToApply(previewed: Previewed): Pick<PreviewManifests, '
     const built = build(previewed, kustomization);
     return { manifests: readObjects(built, 'kustomization').objects, files: applied, built };
   } catch (error) {
-    return `The kustomization cannot be built from its YAML files (${textOf(error).replace(/^error: /, '')}). Use kubectl apply -k in the terminal.`;
+    return `The kustomization cannot be built from its YAML files (${textOf(error).replace(/^error: /, '')}). Apply its kustomization.yaml.`;
   }
 }
 

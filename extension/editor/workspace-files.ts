@@ -120,7 +120,7 @@ function findAll(): Thenable<readonly vscode.Uri[]> {
   return vscode.workspace.findFiles(pattern, '**/node_modules/**', maxFiles);
 }
 
-function isFolder(uri: vscode.Uri): Thenable<boolean> {
+export function isFolder(uri: vscode.Uri): Thenable<boolean> {
   return vscode.workspace.fs.stat(uri).then(
     ({ type }) => type === vscode.FileType.Directory,
     () => false,

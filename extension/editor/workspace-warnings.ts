@@ -21,7 +21,7 @@ export interface WorkspaceState {
   readonly settings: Settings;
 }
 
-interface Settings {
+export interface Settings {
   readonly namespace: string;
   readonly ignored: readonly string[];
   readonly images: ImageCatalogue;
@@ -86,6 +86,10 @@ export class WorkspaceWarnings {
       }
     }
     return null;
+  }
+
+  get settings(): Settings | undefined {
+    return this.#settings;
   }
 
   /** Undefined if the worker lacks the settings. */

@@ -69,9 +69,9 @@ export class RunningLesson implements vscode.Disposable {
         this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
         services.clusterView.showLive();
       }),
-      services.sentManifests.event(({ verb, source, uri, isAccepted }) => {
+      services.sentManifests.event(({ verb, source, uri, isAccepted, command = `kubectl ${verb} -f ${source}` }) => {
         this.hasOwnObjects ||= verb === 'apply' && (uri?.scheme === 'file' ? !isInside(files.folder, uri.fsPath) : this.isOver);
-        this.#noteCommand(`kubectl ${verb} -f ${source}  # from the editor${isAccepted ? '' : ', rejected'}`);
+        this.#noteCommand(`${command}  # from the editor${isAccepted ? '' : ', rejected'}`);
       }),
       // The terminal reads the saved files, and beginners expect it to see what the editor shows.
       vscode.window.onDidChangeActiveTextEditor(() => void saveFiles(files.folder)),

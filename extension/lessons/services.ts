@@ -16,6 +16,8 @@ export interface SentManifests {
   readonly source: string;
   readonly uri: vscode.Uri | undefined;
   readonly isAccepted: boolean;
+  /** For a chart or an overlay: the command that does the same. */
+  readonly command?: string;
 }
 
 export interface CourseServices {

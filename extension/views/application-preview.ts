@@ -1,8 +1,10 @@
 // The preview of an application in the cluster view. It follows the files and the cluster while the view is visible, and loads on first use.
 import { vscode } from '../vscode.ts';
+import type { Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import { looksIn } from '../../lab-cluster/clients/drawing/looks.ts';
 import type { App } from '../app.ts';
 import { applyPreviewed } from '../commands/apply-previewed.ts';
+import type { PreviewAnswer } from '../editor/manifest-protocol.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -10,13 +12,35 @@ import { showError, showWarning } from '../notifications.ts';
 import type { PreviewOwner } from './cluster-view.ts';
 import { showLine } from './show-line.ts';
 
+/** What a preview shows. */
+export interface Previewed {
+  /** Fires with the changes that the warnings about manifests do not follow. */
+  onChange?(listener: () => void): Subscription;
+  /** Null if the worker has started again, and lacks the settings. */
+  draw(cluster: Diagram | undefined): Promise<PreviewAnswer | null>;
+  /** Returns whether the server has accepted all objects. */
+  apply(looks: ReturnType<typeof looksIn>): Promise<boolean>;
+}
+
+/** The application that has the file `anchor`. */
+export function previewedFiles(app: App, anchor: string): Previewed {
+  return {
+    draw: (cluster) => app.reader.call('preview', { anchor, cluster }),
+    async apply(looks) {
+      const found = await app.reader.call('previewManifests', { anchor });
+      if (found !== null && typeof found !== 'string') return applyPreviewed(app, found, looks);
+      void showWarning(`Nothing was sent. ${found ?? 'Try again.'}`);
+      return false;
+    },
+  };
+}
+
 /** While the user types, the picture is drawn this often. */
 const drawMs = 150;
 
 export class ApplicationPreview implements PreviewOwner {
   readonly #app: App;
-  /** The file that the user chose. */
-  readonly #anchor: string;
+  readonly #previewed: Previewed;
   readonly #draw = throttle(drawMs, () => void this.#drawNow());
   #following: Subscription | undefined;
   #uris: ReadonlyMap<string, string> = new Map();
@@ -27,14 +51,17 @@ export class ApplicationPreview implements PreviewOwner {
   #isApplying = false;
   #lastError = '';
 
-  constructor(app: App, anchor: string) {
+  constructor(app: App, previewed: Previewed) {
     this.#app = app;
-    this.#anchor = anchor;
+    this.#previewed = previewed;
   }
 
   setVisible(isVisible: boolean): void {
     this.#following?.dispose();
-    this.#following = isVisible ? this.#app.warnings.keepCurrent(this.#draw) : undefined;
+    const subscriptions = isVisible
+      ? [this.#app.warnings.keepCurrent(this.#draw), this.#previewed.onChange?.(this.#draw) ?? []].flat()
+      : [];
+    this.#following = isVisible ? vscode.Disposable.from(...subscriptions) : undefined;
     if (!isVisible) this.#draw.dispose();
   }
 
@@ -48,9 +75,7 @@ export class ApplicationPreview implements PreviewOwner {
     if (this.#isApplying) return;
     this.#isApplying = true;
     try {
-      const found = await this.#app.reader.call('previewManifests', { anchor: this.#anchor });
-      if (found === null || typeof found === 'string') void showWarning(`Nothing was sent. ${found ?? 'Try again.'}`);
-      else if (await applyPreviewed(this.#app, found, this.#looks ?? [])) this.#app.clusterView.endPreview(this);
+      if (await this.#previewed.apply(this.#looks ?? [])) this.#app.clusterView.endPreview(this);
     } catch (error) {
       void showError(`Apply all: ${textOf(error)}`);
     } finally {
@@ -67,12 +92,12 @@ export class ApplicationPreview implements PreviewOwner {
     this.#isOutdated = this.#isDrawing;
     if (this.#isDrawing) return;
     this.#isDrawing = true;
-    const { lab, reader, clusterView, warnings } = this.#app;
+    const { lab, clusterView, warnings } = this.#app;
     try {
       // The cluster may end meanwhile.
       const running = lab.isRunning ? await lab.call('application', {}).catch(() => undefined) : undefined;
       if (this.#following === undefined) return;
-      const answer = await reader.call('preview', { anchor: this.#anchor, cluster: running?.diagram });
+      const answer = await this.#previewed.draw(running?.diagram);
       if (answer === null) return warnings.sendAgain();
       this.#uris = new Map(Object.entries(answer.uris));
       this.#looks = looksIn(answer.preview.diagram);

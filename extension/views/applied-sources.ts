@@ -1,8 +1,9 @@
 // Remembers the file and line from which each object was last applied, so that the user can open them in the cluster view after a failure.
 import type { vscode } from '../vscode.ts';
-import type { Source, SourceLines } from '../../webview/protocol.ts';
+import type { FromView, Source, SourceLines } from '../../webview/protocol.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { pluralOfKind } from '../kube/resources.ts';
+import type { FieldPath } from '../../lab-cluster/clients/manifests/field-ranges.ts';
 import { lineAt } from '../../lab-cluster/clients/manifests/picture/excerpt.ts';
 import { showLine } from './show-line.ts';
 import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manifest-types.ts';
@@ -21,7 +22,25 @@ export interface AppliedText {
 
 export type AppliedOutline = Pick<ManifestOutline, 'apiVersion' | 'kind' | 'name' | 'start' | 'end'>;
 
+/** A field of an object, in the value, template or patch that gave it. */
+export interface RenderedField {
+  readonly uri: vscode.Uri;
+  /** The name of the file for the user. */
+  readonly name: string;
+  readonly range: vscode.Range;
+}
+
+/** The objects that come from charts and overlays. Their fields are in several files. */
+export interface RenderedSources {
+  list(): readonly Source[];
+  /** The file with a name that `list` or `find` has given for this object. */
+  uriOf(object: string, name: string): vscode.Uri | undefined;
+  find(object: string, path: FieldPath): Promise<RenderedField | undefined>;
+}
+
 export class AppliedSources {
+  /** A plain file that was applied later counts more. */
+  rendered: RenderedSources | undefined;
   readonly #places = new Map<string, Place>();
 
   /** `refs`: the objects that were applied. The text may contain others. */
@@ -46,12 +65,17 @@ export class AppliedSources {
     }
   }
 
+  forget(refs: readonly ObjectRef[]): void {
+    for (const ref of refs) this.#places.delete(refText(ref));
+  }
+
   of(object: string): Pick<Place, 'uri' | 'text'> | undefined {
     return this.#places.get(object);
   }
 
   list(): readonly Source[] {
-    return [...this.#places].map(([object, { uri, lines }]) => ({ object, file: lastParts(uri, 1), lines }));
+    const plain = [...this.#places].map(([object, { uri, lines }]) => ({ object, file: lastParts(uri, 1), lines }));
+    return [...plain, ...(this.rendered?.list() ?? []).filter(({ object }) => !this.#places.has(object))];
   }
 
   /** The name of the file, with as many folders as tell it from the other files. */
@@ -63,9 +87,9 @@ export class AppliedSources {
   }
 
   /** `line` is counted from 1. */
-  async open(object: string, line: number, viewColumn: vscode.ViewColumn): Promise<void> {
-    const place = this.#places.get(object);
-    if (place !== undefined) await showLine(place.uri, line, viewColumn);
+  async open({ object, file = '', line }: Extract<FromView, { type: 'openSource' }>, viewColumn: vscode.ViewColumn): Promise<void> {
+    const uri = this.#places.get(object)?.uri ?? this.rendered?.uriOf(object, file);
+    if (uri !== undefined) await showLine(uri, line, viewColumn);
   }
 }
 

@@ -13,7 +13,7 @@ import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
-import { type AppliedOutline, AppliedSources, type AppliedText } from './applied-sources.ts';
+import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources } from './applied-sources.ts';
 import type { EditorColumns } from './editor-columns.ts';
 import { FilePlaces } from './file-places.ts';
 import type { ObjectDocuments } from './object-documents.ts';
@@ -233,9 +233,18 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** Call this when manifests of a file were applied. */
   noteSources(file: AppliedText, outlines: readonly AppliedOutline[], refs: readonly ObjectRef[]): void {
     this.#sources.note(file, outlines, refs);
-    this.places.forget();
-    this.#post({ type: 'sources', sources: this.#sources.list() });
-    this.#sourceChanges.fire();
+    this.#announceSources();
+  }
+
+  /** Call this when a chart or an overlay has written these objects. */
+  forgetSources(refs: readonly ObjectRef[]): void {
+    this.#sources.forget(refs);
+  }
+
+  /** Call this when the objects of charts and overlays have changed, or their files. */
+  noteRendered(rendered: RenderedSources): void {
+    this.#sources.rendered = rendered;
+    this.#announceSources();
   }
 
   /** The file that an object was last applied from, and its manifest then. */
@@ -273,6 +282,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   dispose(): void {
     this.#panel?.dispose();
     vscode.Disposable.from(...this.#subscriptions).dispose();
+  }
+
+  #announceSources(): void {
+    this.places.forget();
+    this.#post({ type: 'sources', sources: this.#sources.list() });
+    this.#sourceChanges.fire();
   }
 
   #usePanel(panel: vscode.WebviewPanel): void {
@@ -369,7 +384,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await vscode.commands.executeCommand(`kubelab.${message.type}`, message.id);
         return;
       case 'openSource':
-        await this.#sources.open(message.object, message.line, await this.#columns.forFiles());
+        await this.#sources.open(message, await this.#columns.forFiles());
         return;
       case 'openFile':
         await this.#previewOwner?.openFile(message.file, message.line).catch((error: unknown) => void showError(textOf(error)));

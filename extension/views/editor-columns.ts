@@ -10,7 +10,7 @@ const threeColumnsPx = 1200;
 const minAreaPx = 850;
 
 /** The URI schemes of documents from the cluster, and of new files. */
-const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'kubelab-fault', 'untitled']);
+const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'kubelab-rendered', 'kubelab-fault', 'untitled']);
 
 /** The result of the command `vscode.getEditorLayout`. */
 export interface EditorLayout {
@@ -44,6 +44,15 @@ export class EditorColumns implements vscode.Disposable {
   /** Returns the column for files and descriptions. If a wide window has only a lesson page, this creates a column beside it. */
   forFiles(): Promise<vscode.ViewColumn> {
     return this.#fileColumn(({ activeTab }) => activeTab !== undefined && isLessonPage(activeTab));
+  }
+
+  /** Returns the column for a document that belongs beside the active file, and must not cover the cluster view or a lesson. */
+  async besideFiles(): Promise<vscode.ViewColumn> {
+    const own = await this.forFiles();
+    const next = fromLeftToRight().find((group) => group.viewColumn === own + 1);
+    if (next?.tabs.some((tab) => isClusterView(tab) || isLessonPage(tab) || isTerminal(tab)) !== true) return vscode.ViewColumn.Beside;
+    await vscode.commands.executeCommand('workbench.action.newGroupRight');
+    return own + 1;
   }
 
   /** Returns the column for the cluster view: a new last column, or the active one if no editor is open. */

@@ -19,6 +19,8 @@ export interface FieldInFile {
   readonly manifest: Range;
   /** Offsets in the manifest. */
   readonly field: Range;
+  /** Only for an object of a chart or an overlay, whose fields are in several files: the name of this one. */
+  readonly name?: string;
 }
 
 /** Each costs a search in a text. The picture has room for fewer notes. */
@@ -61,15 +63,16 @@ export class FilePlaces implements vscode.Disposable {
   async find({ object, path }: Field, method: 'locate' | 'locateValue'): Promise<FieldInFile | undefined> {
     const source = this.#sources.of(object);
     const ref = parseRef(object);
-    if (source === undefined || ref === undefined) return undefined;
+    if (ref === undefined) return undefined;
+    if (source === undefined) return this.#findRendered({ object, path });
     const { uri } = source;
-    const document = vscode.workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
+    const document = openDocument(uri);
     const reading = document && this.#manifests.of(document);
     const outline = reading?.documents.find((each) => {
       const named = refOfManifest(each, ref.namespace ?? '');
       return named?.plural === ref.plural && named.name === ref.name && named.namespace === ref.namespace;
     });
-    const text = document?.getText() ?? new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
+    const text = await textAt(uri);
     // A closed file has no outlines, so its manifest must still be as it was applied.
     const start = outline?.start ?? text.indexOf(source.text);
     if (start < 0) return undefined;
@@ -81,6 +84,19 @@ export class FilePlaces implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
+  /** Only its line counts as its manifest, because the next line of a values file may have a password. */
+  async #findRendered({ object, path }: Field): Promise<FieldInFile | undefined> {
+    const found = await this.#sources.rendered?.find(object, path);
+    if (found === undefined) return undefined;
+    const { uri, name, range } = found;
+    const text = await textAt(uri);
+    const lines = text.split('\n', range.start.line + 1);
+    const length = lines.at(-1)?.trimEnd().length ?? 0;
+    const start = lines.slice(0, -1).reduce((sum, line) => sum + line.length + 1, 0);
+    const field = { start: range.start.character, end: range.end.line === range.start.line ? range.end.character : length };
+    return { uri, name, text, manifest: { start, end: start + length }, field };
+  }
+
   #placeOf(problem: Field): Promise<Place | undefined> {
     const place = this.#known.get(faultyField(problem)) ?? this.#search(problem).catch(() => undefined);
     this.#known.set(faultyField(problem), place);
@@ -90,9 +106,16 @@ export class FilePlaces implements vscode.Disposable {
   async #search(problem: Field): Promise<Place | undefined> {
     const found = await this.find(problem, 'locateValue');
     if (found === undefined) return undefined;
-    const { uri, text, manifest, field } = found;
-    const file = this.#sources.nameOf(uri);
+    const { uri, text, manifest, field, name: file = this.#sources.nameOf(uri) } = found;
     const hasSecret = problem.object.startsWith('secrets/');
     return placeIn({ file, text: text.slice(manifest.start, manifest.end), firstLine: lineAt(text, manifest.start), hasSecret }, field);
   }
+}
+
+function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
+  return vscode.workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
+}
+
+async function textAt(uri: vscode.Uri): Promise<string> {
+  return openDocument(uri)?.getText() ?? new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
 }

@@ -7,7 +7,7 @@ import type { Manifests } from '../editor/manifests.ts';
 import type { ClusterVerdicts } from '../kube/cluster-verdicts.ts';
 import { problemText } from '../kube/verdict-texts.ts';
 import { throttle } from '../lab/throttle.ts';
-import { faultyField } from '../../webview/protocol.ts';
+import { type FaultyLines, faultyField } from '../../webview/protocol.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { type ObjectDocuments, yamlUri } from './object-documents.ts';
 
@@ -27,6 +27,8 @@ interface Place {
   readonly uri: vscode.Uri;
   readonly range: vscode.Range;
   readonly isInFile: boolean;
+  /** The name of the file, if the fields of the object are in several. */
+  readonly name?: string | undefined;
   /** The editor warns of the same mistake in this manifest. */
   readonly isWarned: boolean;
 }
@@ -66,10 +68,11 @@ export class ProblemList implements vscode.Disposable {
     const places = await Promise.all(problems.map((problem) => this.#placeOf(problem)));
     if (version !== this.#version) return;
     const files = new Map<string, { readonly uri: vscode.Uri; readonly diagnostics: vscode.Diagnostic[] }>();
-    const lines: Record<string, number> = {};
+    const lines: Record<string, FaultyLines[string]> = {};
     for (const [index, problem] of problems.entries()) {
       const place = places[index];
-      if (place?.isInFile === true) lines[faultyField(problem)] = place.range.start.line + 1;
+      const line = (place?.range.start.line ?? 0) + 1;
+      if (place?.isInFile === true) lines[faultyField(problem)] = place.name === undefined ? line : { file: place.name, line };
       if (place === undefined || place.isWarned) continue;
       const file = files.get(place.uri.toString()) ?? { uri: place.uri, diagnostics: [] };
       files.set(place.uri.toString(), file);
@@ -88,9 +91,9 @@ export class ProblemList implements vscode.Disposable {
   async #inFile(problem: ProblemRow): Promise<Place | undefined> {
     const found = await this.#sources.clusterView.places.find(problem, 'locate');
     if (found === undefined) return undefined;
-    const { uri, text, manifest, field } = found;
+    const { uri, text, manifest, field, name } = found;
     const isWarned = hasWarning(uri, problem.mistake, rangeIn(text, manifest.start, manifest.end));
-    return { uri, range: rangeIn(text, manifest.start + field.start, manifest.start + field.end), isInFile: true, isWarned };
+    return { uri, name, range: rangeIn(text, manifest.start + field.start, manifest.start + field.end), isInFile: true, isWarned };
   }
 
   async #inYaml({ object, path }: ProblemRow): Promise<Place | undefined> {

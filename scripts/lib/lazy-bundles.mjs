@@ -147,6 +147,20 @@ export const lazyBundles = [
     ownModules: /./,
   }),
   lazyBundle({
+    what: 'The support for charts and overlays',
+    entry: 'extension/sources/source-editor.ts',
+    file: 'extension/source-editor.cjs',
+    loaders: [{ source: 'extension/sources/load-source-editor.ts', load: 'loadSourceEditor', exported: 'SourceEditor' }],
+    ownModules: /^(extension\/sources|lab-cluster\/(api|clients\/application))\/|^node:/,
+  }),
+  lazyBundle({
+    what: 'The checks of charts and overlays',
+    entry: 'extension/sources/worker/source-server.ts',
+    file: 'extension/source-server.cjs',
+    loaders: [{ source: 'extension/sources/worker/load-source-server.ts', load: 'loadSourceServer', exported: 'createSourceHandlers' }],
+    ownModules: /^extension\/(sources|kube)\/|^node:/,
+  }),
+  lazyBundle({
     what: 'The describer of objects',
     entry: 'lab-cluster/clients/kubectl/describe/describe.ts',
     file: 'extension/describer.cjs',

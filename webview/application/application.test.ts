@@ -93,7 +93,7 @@ describe('the answer', () => {
       'All 60 calls were refused.',
     ]);
     await click(button('Open db.yaml, line 9'));
-    expect(view.sent()).toEqual([{ type: 'openSource', object: DB, line: 9 }]);
+    expect(view.sent()).toEqual([{ type: 'openSource', object: DB, file: 'db.yaml', line: 9 }]);
   });
 });
 
@@ -132,7 +132,7 @@ describe('the picture', () => {
     await click('[data-open]');
     expect(view.sent()).toEqual([
       { type: 'openYaml', object: DB },
-      { type: 'openSource', object: DB, line: 5 },
+      { type: 'openSource', object: DB, file: 'db.yaml', line: 5 },
     ]);
   });
 

@@ -103,7 +103,7 @@ describe('the cluster', () => {
     expect([view.state.requests, view.state.subject]).toEqual([{ isOpen: false, search: 'Pod web' }, secondProblem.subject]);
     expect([view.sent(), view.asked()]).toEqual([
       [
-        { type: 'openSource', object: the.WEB, line: 19 },
+        { type: 'openSource', object: the.WEB, file: 'web.yaml', line: 19 },
         { type: 'copy', text: 'kubectl logs web' },
         { type: 'openYaml', object: the.WEB },
       ],

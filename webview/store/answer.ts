@@ -50,7 +50,7 @@ export type Offer =
 export interface Repair {
   readonly object: string;
   /** The file that the object was applied from, if the view knows it. */
-  readonly source: Source | undefined;
+  readonly source: Pick<Source, 'file'> | undefined;
   /** The line of the file that can solve the problem. */
   readonly line: number;
 }

@@ -33,7 +33,10 @@ const lasting = memo(
     const files = new Map(sources.map(({ object, file }) => [object, file]));
     const placed = (problem: Problem): Problem => {
       const [file, line] = [files.get(problem.object), lines[faultyField(problem)]];
-      return problem.place !== undefined || file === undefined || line === undefined ? problem : { ...problem, place: { file, line } };
+      if (problem.place === undefined && typeof line === 'object') return { ...problem, place: line };
+      return problem.place !== undefined || file === undefined || typeof line !== 'number'
+        ? problem
+        : { ...problem, place: { file, line } };
     };
     return { ...diagram, problems: diagram.problems.filter((problem) => !unsettled.has(problem)).map(placed) };
   },

@@ -153,7 +153,9 @@ export class Conductor implements UserActions {
   /** Opens the faulty line. Without a file, it opens the YAML. */
   readonly openNote = ({ object, place }: Note): void => {
     if (this.#store.state.preview === undefined) {
-      return place === undefined ? this.openYaml(object) : this.#host.send({ type: 'openSource', object, line: place.line });
+      return place === undefined
+        ? this.openYaml(object)
+        : this.#host.send({ type: 'openSource', object, file: place.file, line: place.line });
     }
     if (place !== undefined) this.openFile(place.file, place.line);
   };
@@ -426,7 +428,7 @@ export class Conductor implements UserActions {
     if (source === undefined) {
       this.openYaml(object);
     } else {
-      this.#host.send({ type: 'openSource', object, line });
+      this.#host.send({ type: 'openSource', object, file: source.file, line });
     }
   };
 

@@ -117,9 +117,11 @@ function repairOf({ sources, faultyLines }: ViewData, { manifest, field, cause =
   const source = sources.find(({ object }) => object === manifest);
   if (field !== undefined) {
     const line = faultyLines[field];
+    if (typeof line === 'object') return { object: manifest, source: line, line: line.line };
     return { object: manifest, source: line === undefined ? undefined : source, line: line ?? 1 };
   }
-  return { object: manifest, source, line: source?.lines[cause] ?? 1 };
+  const file = source?.files?.[cause];
+  return { object: manifest, source: file === undefined ? source : { file }, line: source?.lines[cause] ?? 1 };
 }
 
 /** The last result of a component's work on the object, if the newest request led to it. */

@@ -4,6 +4,7 @@ import { firstApply, sampleWithTypo } from './first-apply.ts';
 import { unusualStates } from './unusual-states.ts';
 import { viewsAfterApply } from './views-after-apply.ts';
 import { brokenLink } from './broken-link.ts';
+import { charts } from './charts.ts';
 import { consoleErrors } from './console-errors.ts';
 import { apiServer, pendingWrites } from './api-server.ts';
 import { preview } from './preview.ts';
@@ -23,5 +24,6 @@ export const userSession: readonly Step[] = [
   ...unusualStates,
   ...brokenLink,
   ...preview,
+  ...charts,
   ...consoleErrors,
 ];

@@ -133,7 +133,7 @@ export async function closeTab(page: Page, name: string): Promise<void> {
 }
 
 /** Holds the mouse over a word until the hover shows `expected`. Retries, because a new CodeLens moves the word. */
-export async function hoverText(page: Page, word: string, expected: string): Promise<void> {
+export async function hoverText(page: Page, word: string | RegExp, expected: string): Promise<void> {
   await retry(async (timeout) => {
     await page.mouse.move(700, 700);
     await page.locator('.monaco-editor .view-line span span').filter({ hasText: word }).first().hover();

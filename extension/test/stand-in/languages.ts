@@ -4,7 +4,7 @@ import type { Documents } from './documents.ts';
 import type { Screen } from './screen.ts';
 import type { Tabs } from './tabs.ts';
 import type { TextDocument } from './text-document.ts';
-import { Disposable, type Uri } from './values.ts';
+import { CompletionList, Disposable, type Uri } from './values.ts';
 
 const LENS_DELAY_MS = 250;
 
@@ -38,13 +38,13 @@ export class Languages {
     tabs.changes.event(() => this.#askForLenses());
   }
 
-  /** The first answer that is no empty list. Undefined if no provider serves the document. */
+  /** The first answer that is not empty. Undefined if no provider serves the document. */
   async ask<Result>(feature: Feature, document: TextDocument, ...args: unknown[]): Promise<Result | undefined> {
     let answer: unknown;
     for (const [provider, selector] of [...this.#providers]) {
       if (!(feature in provider) || this.api.match(selector, document) === 0) continue;
       answer = await provider[feature]?.(document, ...args);
-      if (!Array.isArray(answer) || answer.length > 0) break;
+      if (!isEmpty(answer)) break;
     }
     return answer as Result | undefined;
   }
@@ -89,4 +89,9 @@ export class Languages {
         void this.ask<api.CodeLens[]>('provideCodeLenses', document).then((lenses = []) => this.lenses.set(document, lenses));
     }, LENS_DELAY_MS);
   }
+}
+
+function isEmpty(answer: unknown): boolean {
+  const items = answer instanceof CompletionList ? answer.items : answer;
+  return items === undefined || items === null || (Array.isArray(items) && items.length === 0);
 }

@@ -158,6 +158,7 @@ export const CompletionItem = record<api.CompletionItem>('label', 'kind');
 export const CompletionList = record<api.CompletionList>('items', 'isIncomplete');
 export const DebugAdapterInlineImplementation = record<{ readonly adapter: api.DebugAdapter }>('adapter');
 export const Diagnostic = record<api.Diagnostic>('range', 'message', 'severity');
+export const DiagnosticRelatedInformation = record<api.DiagnosticRelatedInformation>('location', 'message');
 export const Hover = record<{ readonly contents: api.MarkdownString; readonly range: Range }>('contents', 'range');
 export const Location = record<api.Location>('uri', 'range');
 export const MarkdownString = record<api.MarkdownString>('value');

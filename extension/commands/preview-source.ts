@@ -1,0 +1,15 @@
+// Shows the objects that a chart or an overlay gives, beside its file. It starts no cluster.
+import { defineCommand } from './command.ts';
+import { chosenUri, whenSource } from './source-commands.ts';
+
+export const previewSource = defineCommand({
+  id: 'kubelab.previewSource',
+  title: 'Preview Rendered Objects',
+  icon: '$(eye)',
+  palette: whenSource.palette,
+  menus: [
+    { menu: 'explorer/context', when: whenSource.inExplorer, group: '7_kubelab@0' },
+    { menu: 'editor/context', when: whenSource.open, group: '7_kubelab@0' },
+  ],
+  run: (app, uri) => app.sources.load().showRendered(chosenUri(uri)),
+});

@@ -1,0 +1,25 @@
+// What the commands for charts and overlays share: the conditions of their menus, and the file that they act on.
+import { vscode } from '../vscode.ts';
+import { when } from './command.ts';
+
+const isOpenPart = 'resourcePath in kubelab.sourceFiles';
+/** The explorer knows only the name of a closed file. */
+const looksLikePart =
+  'resourceFilename =~ /^(Chart\\.yaml|kustomization\\.ya?ml|Kustomization|.*values.*\\.ya?ml)$/ || resourceLangId == helm || resourceExtname == .tpl';
+/** The menu of every folder in every project is no place for them. */
+const isFolder = 'explorerResourceIsFolder && kubelab.hasSources || explorerResourceIsFolder && kubelab.active';
+const isOtherLanguage = `!(${when.yaml})`;
+
+export const whenSource = {
+  open: isOpenPart,
+  inExplorer: `${isOpenPart} || ${looksLikePart} || ${isFolder}`,
+  /** Apply File and its relatives are in the menus of YAML files, and do the same there. */
+  openNotYaml: `${isOpenPart} && ${isOtherLanguage}`,
+  inExplorerNotYaml: `${isOpenPart} && ${isOtherLanguage} || resourceLangId == helm || resourceExtname == .tpl || ${isFolder}`,
+  palette: 'kubelab.hasSources',
+} as const;
+
+/** The file or folder of a menu or a CodeLens, otherwise the file in the active editor. */
+export function chosenUri(argument: unknown): vscode.Uri | undefined {
+  return argument instanceof vscode.Uri ? argument : vscode.window.activeTextEditor?.document.uri;
+}

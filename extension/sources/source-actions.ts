@@ -1,0 +1,211 @@
+// Applies, compares and deletes a chart or an overlay, and reports the result as for a plain file.
+import { vscode } from '../vscode.ts';
+import { listed } from '../../lab-cluster/base/text/phrases.ts';
+import type { ReleaseResult } from '../../lab-cluster/clients/helm/release/release-requests.ts';
+import { applyManifests, deleteManifests, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
+import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
+import { type ManifestNames, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { ChartSource } from '../../lab-cluster/clients/sources/source-types.ts';
+import { showOutcomes, showRequest, verdictsOf } from '../commands/apply-run.ts';
+import { confirmDeletion } from '../commands/confirm-deletion.ts';
+import { showDifference } from '../commands/show-difference.ts';
+import { acceptedText } from '../commands/outcome-text.ts';
+import { refOfManifest } from '../kube/resources.ts';
+import { showError, showInformation, showWarning } from '../notifications.ts';
+import { showLine } from '../views/show-line.ts';
+import type { Choices } from './choices.ts';
+import { failurePlace, lastParts, nameIn, titleOf } from './file-names.ts';
+import { type Plan, releaseOf } from './plan.ts';
+import type { Releases } from './releases.ts';
+import type { App } from '../app.ts';
+import type { SourceDiagnostics } from './source-diagnostics.ts';
+import type { Failure, Question, SourceCheck, Spot, Target } from './source-protocol.ts';
+import type { Verb } from './source-support.ts';
+import { unsavedTexts } from './uris.ts';
+
+/** The files as they were when the user clicked. */
+interface Prepared extends Question {
+  readonly check: SourceCheck;
+}
+
+interface Sent extends Pick<ReleaseResult, 'ok' | 'lines' | 'outcomes' | 'manifest'> {
+  readonly release?: ReleaseResult;
+}
+
+export class SourceActions {
+  readonly #app: App;
+  readonly #choices: Choices;
+  readonly #releases: Releases;
+  readonly #diagnostics: SourceDiagnostics;
+
+  constructor(app: App, choices: Choices, releases: Releases, diagnostics: SourceDiagnostics) {
+    [this.#app, this.#choices, this.#releases, this.#diagnostics] = [app, choices, releases, diagnostics];
+  }
+
+  /** Returns whether the cluster has accepted everything. `before` runs when the cluster is ready. */
+  async run(verb: Verb, plan: Plan, before?: () => Promise<unknown>): Promise<boolean> {
+    const app = this.#app;
+    const { target } = plan;
+    const question = { target, unsaved: unsavedTexts() };
+    const prepared = { ...question, check: await app.reader.call('checkSource', question) };
+    const { failure } = prepared.check;
+    const isChart = target.source.type === 'chart';
+    // A chart may need the cluster's objects or kinds, so in a running cluster helm decides.
+    if (failure !== undefined && (!isChart || (verb !== 'delete' && !app.lab.isRunning))) {
+      app.log('', `$ ${commandOf(verb, target)}`, failure.message);
+      this.#showFailure(prepared, failure);
+      return false;
+    }
+    if (verb === 'delete' && isChart && plan.installed === undefined) {
+      void showInformation(`Release ${target.release} of this chart is not installed in namespace ${target.namespace}.`);
+      return false;
+    }
+    if (!(await app.ensureCluster()) || !(await this.#confirm(verb, plan, prepared))) return false;
+    await before?.();
+    const command = commandOf(verb, target);
+    app.log('', `$ ${command}`);
+    const progress = { location: vscode.ProgressLocation.Window, title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}` };
+    const sent = await vscode.window.withProgress(progress, () =>
+      target.source.type === 'chart' ? this.#sendChart(verb, target.source, prepared) : this.#sendOverlay(verb, prepared),
+    );
+    app.log(...sent.lines);
+    const uri = vscode.Uri.file(target.source.path);
+    if (verb !== 'diff')
+      app.sentManifests.fire({ verb, text: sent.manifest, source: `${lastParts(uri.path, 1)}.yaml`, uri, isAccepted: sent.ok, command });
+    await this.#report(verb, prepared, sent);
+    return sent.ok;
+  }
+
+  async #confirm(verb: Verb, { target, installed }: Plan, { check }: Prepared): Promise<boolean> {
+    const app = this.#app;
+    if (verb === 'delete') {
+      const refs = (installed?.objects ?? check.objects).flatMap((names) => refOfManifest(names, target.namespace) ?? []);
+      return confirmDeletion(app, refs, titleOf(target));
+    }
+    if (verb === 'diff' || target.source.type !== 'chart') return true;
+    const other = installed === undefined ? this.#releases.find(releaseOf(target)) : undefined;
+    if (other !== undefined)
+      return app.confirm({
+        message: `Replace release ${other.name}?`,
+        detail: `It was installed from another chart (${other.chart} ${other.version}). Helm deletes the objects that this chart does not have.`,
+        action: 'Replace',
+      });
+    if (installed === undefined || installed.otherKeys.length === 0) return true;
+    return app.confirm({
+      message: `Upgrade release ${installed.name} with the values of the files only?`,
+      detail: `It has other values, for example from --set: ${listed(installed.otherKeys, 8)}. To keep them, write them into a values file.`,
+      action: 'Upgrade',
+    });
+  }
+
+  async #sendChart(verb: Verb, { path, valueFiles }: ChartSource, { target, unsaved }: Prepared): Promise<Sent> {
+    const { lab, reader } = this.#app;
+    const name = releaseOf(target);
+    const install = async (): Promise<ReleaseResult> => {
+      const files = await reader.call('chartFiles', { target, unsaved });
+      return lab.call('installRelease', { ...name, chart: path, valueFiles, files, ...(verb === 'diff' && { dryRun: true }) });
+    };
+    const origin = { ...name, folder: path, valueFiles, otherKeys: [] };
+    const release = await (verb === 'delete'
+      ? lab.call('uninstallRelease', name)
+      : verb === 'diff'
+        ? install()
+        : this.#releases.whileWriting(origin, install));
+    if (verb === 'delete') await this.#releases.refresh();
+    return { ...release, release };
+  }
+
+  async #sendOverlay(verb: Verb, { target, unsaved }: Prepared): Promise<Sent> {
+    const { reader, api, mapper } = this.#app;
+    const source = `${lastParts(target.source.path, 1)}/`;
+    const text = await reader.call('renderSource', { target, unsaved });
+    if (typeof text !== 'string') throw new Error(text.message);
+    const { objects } = await reader.call('objects', { text, source });
+    if (objects.length === 0) return { ok: false, lines: [`error: no objects passed to ${verb}`], outcomes: [], manifest: text };
+    const marked = verb === 'diff' ? api : apiForFile(api, { id: Date.now(), objects: objects.length, name: source });
+    const act = verb === 'delete' ? deleteManifests : applyManifests;
+    const outcomes = await act(marked, mapper, objects, { source, namespace: target.namespace, dryRun: verb === 'diff' });
+    if (verb !== 'diff') this.#choices.noteOverlay(target.source.path, verb);
+    return { ok: outcomes.every(({ ok }) => ok), lines: outcomes.flatMap(({ lines }) => lines), outcomes, manifest: text };
+  }
+
+  async #report(verb: Verb, prepared: Prepared, { ok, lines, outcomes, release }: Sent): Promise<void> {
+    const app = this.#app;
+    const { target, check } = prepared;
+    const refused = verb === 'delete' ? undefined : await this.#underline(prepared, outcomes);
+    if (verb === 'apply') app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
+    if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed')) await showRequest(app);
+    if (refused !== undefined) await this.#reveal(refused);
+    if (!ok && outcomes.every((outcome) => outcome.ok)) {
+      if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined) return this.#showFailure(prepared, check.failure);
+      const message = lines.findLast((line) => /^error: /i.test(line)) ?? lines.at(-1) ?? '';
+      return void showError(message, 'Show Output').then((choice) => choice !== undefined && app.showLog());
+    }
+    if (!ok) {
+      const failed = release === undefined ? outcomes : outcomes.filter((outcome) => !outcome.ok);
+      return showOutcomes(app, failed, refused === undefined ? {} : { underlinedIn: nameIn(target.source, refused.path) });
+    }
+    if (verb === 'diff') return showDifference(app, outcomes, titleOf(target));
+    const verdicts = verb === 'apply' ? await verdictsOf(app) : undefined;
+    if (release === undefined) return showOutcomes(app, outcomes, { verdicts });
+    const done = verb === 'delete' ? 'uninstalled' : release.revision === 1 ? 'installed' : `upgraded to revision ${release.revision}`;
+    vscode.window.setStatusBarMessage(acceptedText(outcomes, verdicts, `${titleOf(target)} ${done}`), 8000);
+    // Notes often have passwords, so only the output has them. After an upgrade they are rarely new.
+    if (verb === 'apply' && release.revision === 1 && release.notes.trim() !== '')
+      void showInformation(`Release ${target.release} is installed. Its chart has notes for you.`, 'Show Notes').then(
+        (choice) => choice !== undefined && app.showLog(),
+      );
+  }
+
+  /** Returns the first place, if all refusals have one. */
+  async #underline({ target, unsaved, check }: Prepared, outcomes: readonly Outcome[]): Promise<Spot | undefined> {
+    const failed = outcomes.filter(({ ok }) => !ok);
+    const textOf = (names: ManifestNames): string | undefined => {
+      const ref = refOfManifest(names, target.namespace);
+      return ref && refText(ref);
+    };
+    const refusals = failed.flatMap(({ ref, status }) => {
+      const object = ref && check.objects.find((names) => textOf(names) === refText(ref));
+      return object === undefined || status === undefined ? [] : [{ object, status }];
+    });
+    const found = refusals.length === 0 ? [] : await this.#app.reader.call('refusedInSource', { target, unsaved, refusals });
+    // After an edit meanwhile, the places may be wrong.
+    const isCurrent = JSON.stringify(unsaved) === JSON.stringify(unsavedTexts());
+    const problems = isCurrent ? found.flat() : [];
+    this.#diagnostics.setRejection(target.source.path, { problems, paths: check.paths, by: 'kubelab API server' });
+    return found.filter(({ length }) => length > 0).length === failed.length ? problems[0] : undefined;
+  }
+
+  #showFailure({ target: { source }, check }: Prepared, failure: Failure): void {
+    const errors = check.problems.filter(({ severity }) => severity === 'error');
+    this.#diagnostics.setRejection(source.path, { problems: errors, paths: check.paths, by: 'kubelab' });
+    const [spot, message] = errors[0] === undefined ? [failure.spot, failure.message] : [errors[0], errors[0].message];
+    // A warning disappears by itself, and the error stays underlined.
+    const shown = showWarning(
+      `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`,
+      ...(spot ? ['Open the Line'] : []),
+    );
+    void shown.then((choice) => (choice === undefined || spot === undefined ? undefined : this.#reveal(spot)));
+  }
+
+  /** The cause may be in a file that is not open. */
+  async #reveal({ path, start: [line] }: Spot): Promise<void> {
+    await showLine(vscode.Uri.file(path), line + 1, await this.#app.columns.forFiles());
+  }
+}
+
+/** The command of the terminal that does the same. */
+function commandOf(verb: Verb, { source, release, namespace }: Target): string {
+  const shown = (path: string): string => {
+    const uri = vscode.Uri.file(path);
+    const isRoot = String(vscode.workspace.getWorkspaceFolder(uri)?.uri) === String(uri);
+    const name = isRoot ? '.' : vscode.workspace.getWorkspaceFolder(uri) ? vscode.workspace.asRelativePath(uri, false) : lastParts(path, 1);
+    return /\s/.test(name) ? `'${name}'` : name;
+  };
+  const place = namespace === 'default' ? '' : ` -n ${namespace}`;
+  if (source.type === 'overlay') return `kubectl ${verb} -k ${shown(source.path)}${place}`;
+  if (verb === 'delete') return `helm uninstall ${release}${place}`;
+  const values = source.valueFiles.map((path) => ` -f ${shown(path)}`).join('') || ' --reset-values';
+  const flags = `${place && `${place} --create-namespace`}${verb === 'diff' ? ' --dry-run=server' : ''}`;
+  return `helm upgrade --install ${release} ${shown(source.path).replace(/^(?=[\w-]+$)/, './')}${values}${flags}`;
+}

@@ -1,0 +1,203 @@
+// The editor's support for charts and overlays: it creates the parts, and leads each command to them. It loads on first use.
+import { posix } from 'node:path';
+import { vscode } from '../vscode.ts';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { Source } from '../../lab-cluster/clients/sources/source-types.ts';
+import { isFolder } from '../editor/workspace-files.ts';
+import { showInformation } from '../notifications.ts';
+import { ApplicationPreview, type Previewed } from '../views/application-preview.ts';
+import type { RenderedField } from '../views/applied-sources.ts';
+import { AppliedPlaces } from './applied-places.ts';
+import { Choices } from './choices.ts';
+import { lastParts, titleOf } from './file-names.ts';
+import { anchorOf, OpenSources } from './open-sources.ts';
+import type { Plan } from './plan.ts';
+import { ask, type Topic } from './questions.ts';
+import { Releases } from './releases.ts';
+import { RenderedDocuments } from './rendered-documents.ts';
+import type { App } from '../app.ts';
+import { SourceActions } from './source-actions.ts';
+import { SourceDiagnostics } from './source-diagnostics.ts';
+import { createSourceHelp } from './source-help.ts';
+import { SourceLenses } from './source-lenses.ts';
+import type { Membership } from './source-protocol.ts';
+import type { SourceCommands, Verb } from './source-support.ts';
+import { pathOf, renderedScheme, unsavedTexts } from './uris.ts';
+
+export interface LoaderLink {
+  readonly saved: unknown;
+  save(choices: unknown): void;
+  /** Makes VS Code ask for the text of a document with rendered objects again. */
+  renderAgain(uri: vscode.Uri): void;
+}
+
+export class SourceEditor implements SourceCommands, vscode.Disposable {
+  readonly #app: App;
+  readonly #choices: Choices;
+  readonly #releases: Releases;
+  readonly #open: OpenSources;
+  readonly #rendered: RenderedDocuments;
+  readonly #places: AppliedPlaces;
+  readonly #actions: SourceActions;
+  /** The charts and kustomizations that are being sent. A second click while the cluster starts would send them twice. */
+  readonly #busy = new Set<string>();
+  #menuPaths = '';
+  readonly #subscriptions: vscode.Disposable;
+
+  constructor(app: App, link: LoaderLink) {
+    const choices = new Choices(link.saved, (saved) => link.save(saved));
+    const releases = new Releases(app, choices);
+    const open = new OpenSources(app, choices, releases);
+    const diagnostics = new SourceDiagnostics(app, open);
+    [this.#app, this.#choices, this.#releases, this.#open] = [app, choices, releases, open];
+    this.#rendered = new RenderedDocuments(app, open, (uri) => link.renderAgain(uri));
+    this.#places = new AppliedPlaces(app, choices, releases, open);
+    this.#actions = new SourceActions(app, choices, releases, diagnostics);
+    this.#subscriptions = vscode.Disposable.from(
+      releases,
+      open,
+      diagnostics,
+      this.#rendered,
+      this.#places,
+      new SourceLenses(app, open, releases),
+      createSourceHelp(app.reader, open),
+      open.onCheck(() => this.#updateMenus()),
+    );
+    void vscode.commands.executeCommand('setContext', 'kubelab.hasSources', true);
+  }
+
+  has(document: vscode.TextDocument): boolean {
+    return this.#open.memberOf(document) !== undefined;
+  }
+
+  findMembers(): Promise<void> {
+    return this.#open.findMembers();
+  }
+
+  membershipOf(path: string): Promise<Membership | undefined> {
+    return this.#open.membershipOf(path);
+  }
+
+  renderedText(uri: vscode.Uri): Promise<string> {
+    return this.#rendered.textOf(uri);
+  }
+
+  causeOf(ref: ObjectRef): Promise<RenderedField | undefined> {
+    return this.#places.causeOf(ref);
+  }
+
+  /** A command has ended in the terminal of `folder`, which has these charts and kustomizations. */
+  noteLine(line: string, folder: string, sources: readonly Source[]): void {
+    if (/\bhelm\s/.test(line)) this.#releases.noteLine(line, folder);
+    const verb = /\b(apply|delete)\s/.exec(line)?.[1];
+    const [, typed = ''] = /(?:\s(?:-k|--kustomize)[\s=]*|\bkustomize\s+(?:build\s+)?)["']?([^\s"'|;&]+)/.exec(line) ?? [];
+    if ((verb !== 'apply' && verb !== 'delete') || typed === '' || line.includes('--dry-run')) return;
+    // The user may have changed the terminal's folder, so the end of a path is enough if it fits only one.
+    const exact = posix.join(folder, typed).replace(/\/$/, '');
+    const ending = posix.join('/', typed).replace(/\/$/, '');
+    const overlays = sources.filter(({ type }) => type === 'overlay').map(({ path }) => path);
+    const [only, second] = overlays.includes(exact) ? [exact] : overlays.filter((path) => path.endsWith(ending));
+    if (only !== undefined && second === undefined) this.#choices.noteOverlay(only, verb);
+  }
+
+  async send(verb: Verb, uri: vscode.Uri | undefined): Promise<void> {
+    const member = await this.#memberFor(uri);
+    if (member !== undefined) await this.#send(verb, member);
+  }
+
+  async choose(uri: vscode.Uri | undefined, topic: unknown): Promise<void> {
+    const member = await this.#memberFor(uri);
+    if (member === undefined) return;
+    await this.#ask(member.source.type === 'overlay' ? 'overlay' : topic === 'release' ? 'release' : 'values', member);
+  }
+
+  async showRendered(uri: vscode.Uri | undefined): Promise<void> {
+    const member = await this.#memberFor(uri);
+    if (member !== undefined && (await this.#settle(member)) !== undefined) await this.#rendered.show(member);
+  }
+
+  async showPicture(uri: vscode.Uri): Promise<void> {
+    const member = await this.#memberFor(uri);
+    if (member === undefined || (await this.#settle(member)) === undefined) return;
+    const { reader, lab, clusterView } = this.#app;
+    const previewed: Previewed = {
+      onChange: (listener) => vscode.Disposable.from(this.#open.onFileChange(listener), this.#choices.onChange(listener)),
+      draw: async (cluster) => {
+        const { target } = this.#open.planOf(member);
+        const answer = await reader.call('drawSource', { target, unsaved: unsavedTexts(), cluster });
+        const uris = Object.entries(answer?.paths ?? {}).map(([name, path]) => [name, String(vscode.Uri.file(path))] as const);
+        return answer && { preview: { ...answer.preview, title: titleOf(target) }, uris: Object.fromEntries(uris) };
+      },
+      apply: (looks) => this.#send('apply', member, () => lab.call('keepLooks', { looks })),
+    };
+    clusterView.beginPreview(new ApplicationPreview(this.#app, previewed));
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  async #send(verb: Verb, member: Membership, before?: () => Promise<unknown>): Promise<boolean> {
+    if (this.#busy.has(member.home)) {
+      vscode.window.setStatusBarMessage(`$(sync) The last request for ${lastParts(member.home, 1)} has not ended yet.`, 8000);
+      return false;
+    }
+    this.#busy.add(member.home);
+    try {
+      const { lab, reader } = this.#app;
+      // A saved cluster may have a release of this chart, so it starts before the questions. A chart with an error starts none.
+      const guess = { target: this.#open.planOf(member).target, unsaved: unsavedTexts() };
+      const starts =
+        member.source.type === 'chart' && !lab.isRunning && (verb === 'delete' || !(await reader.call('checkSource', guess)).failure);
+      if (starts && !(await this.#app.ensureCluster())) return false;
+      if (member.source.type === 'chart') this.#releases.addFolder(member.home);
+      await this.#releases.refresh();
+      const plan = await this.#settle(member, verb === 'delete' ? 'values' : undefined);
+      return plan !== undefined && (await this.#actions.run(verb, plan, before));
+    } finally {
+      this.#busy.delete(member.home);
+    }
+  }
+
+  /** Asks until the plan is complete. Undefined if the user cancels. */
+  async #settle(member: Membership, needless?: Topic): Promise<Plan | undefined> {
+    for (;;) {
+      const plan = this.#open.planOf(member);
+      if (plan.open === undefined || plan.open === needless) return plan;
+      if (!(await this.#ask(plan.open, member))) return undefined;
+    }
+  }
+
+  #ask(topic: Topic, member: Membership): Promise<boolean> {
+    const releases = this.#releases.installed.filter(({ folder }) => folder === member.home);
+    return ask(topic, { member, plan: this.#open.planOf(member), releases }, this.#choices);
+  }
+
+  /** For another folder, or without a file, the user picks one of the charts and overlays in it, or in the workspace. */
+  async #memberFor(uri: vscode.Uri | undefined): Promise<Membership | undefined> {
+    const isReadable = uri?.scheme === 'file' || uri?.scheme === renderedScheme;
+    const own = isReadable ? await this.#open.membershipOf(anchorOf(uri)) : undefined;
+    if (own !== undefined) return own;
+    const folder = uri !== undefined && (await isFolder(uri)) ? uri : undefined;
+    const roots = folder ? [folder] : (vscode.workspace.workspaceFolders ?? []).map((each) => each.uri);
+    const found = await this.#app.reader.call('sourcesIn', { folders: roots.filter(({ scheme }) => scheme === 'file').map(pathOf) });
+    if (found.length === 0)
+      return void showInformation(
+        `${folder ? lastParts(folder.path, 1) : 'The workspace'} has no Chart.yaml or kustomization.yaml on a disk.`,
+      );
+    const items = found.map(({ type, path }) => ({
+      label: lastParts(path, 1),
+      description: `${type === 'chart' ? 'chart' : 'kustomization'} in ${vscode.workspace.asRelativePath(vscode.Uri.file(path))}`,
+      path,
+    }));
+    const picked = folder && items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title: 'Which chart or overlay?' });
+    return picked && this.#open.membershipOf(picked.path);
+  }
+
+  /** Menus cannot see the files around a file, so they get the paths. A remote window compares them in the form of a URI. */
+  #updateMenus(): void {
+    const paths = [...new Set(this.#open.documents.flatMap(({ uri }) => [uri.fsPath, uri.path]))];
+    if (paths.join('\n') !== this.#menuPaths) void vscode.commands.executeCommand('setContext', 'kubelab.sourceFiles', paths);
+    this.#menuPaths = paths.join('\n');
+  }
+}

@@ -1,0 +1,27 @@
+// What the rest of the extension uses of the support for charts and overlays.
+import type * as vscode from 'vscode';
+import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
+import type { RenderedField } from '../views/applied-sources.ts';
+
+export type Verb = 'apply' | 'diff' | 'delete';
+
+/** If `uri` is no part of a chart or an overlay, the user picks one. */
+export interface SourceCommands {
+  send(verb: Verb, uri: vscode.Uri | undefined): Promise<void>;
+  /** Asks for the overlay, the values files, or with the topic `release` for the release. */
+  choose(uri: vscode.Uri | undefined, topic: unknown): Promise<void>;
+  showRendered(uri: vscode.Uri | undefined): Promise<void>;
+  showPicture(uri: vscode.Uri): Promise<void>;
+  /** The line that most likely causes the problem of an object in the cluster. */
+  causeOf(ref: ObjectRef): Promise<RenderedField | undefined>;
+}
+
+export interface SourceSupport {
+  /** Undefined for a user who has no chart or overlay. */
+  readonly loaded: SourceCommands | undefined;
+  load(): SourceCommands;
+  /** Loads the support if the file or folder is a part of a chart or an overlay. */
+  editorFor(uri: vscode.Uri | undefined): Promise<SourceCommands | undefined>;
+  /** True for a document that is not applied as it is, and until that is known. */
+  claims(document: vscode.TextDocument): boolean;
+}

@@ -1,0 +1,30 @@
+// Converts between VS Code's documents and the paths that the worker reads.
+import { sep } from 'node:path';
+import { vscode } from '../vscode.ts';
+import type { Spot, Unsaved } from './source-protocol.ts';
+
+/** The scheme of the documents with rendered objects. */
+export const renderedScheme = 'kubelab-rendered';
+
+/** The worker reads the disk, so the files of a virtual workspace are no parts of charts. */
+export function mayBePart({ scheme, path }: vscode.Uri): boolean {
+  return scheme === 'file' && /\.(?:ya?ml|tpl)$|\/templates\/|\/(?:Kustomization|values\.schema\.json)$/.test(path);
+}
+
+export function pathOf(uri: vscode.Uri): string {
+  return uri.fsPath.replaceAll(sep, '/').replace(/(?<=[^:])\/$/, '');
+}
+
+export function rangeOf({ start, end }: Spot): vscode.Range {
+  return new vscode.Range(...start, ...end);
+}
+
+export function locationOf(spot: Spot): vscode.Location {
+  return new vscode.Location(vscode.Uri.file(spot.path), rangeOf(spot));
+}
+
+/** `asked` counts even if it is saved, because the editor may have changed its line ends, and with them its offsets. */
+export function unsavedTexts(asked?: vscode.TextDocument): Unsaved {
+  const documents = vscode.workspace.textDocuments.filter((each) => each.uri.scheme === 'file' && (each.isDirty || each === asked));
+  return Object.fromEntries(documents.map((document) => [pathOf(document.uri), document.getText()]));
+}

@@ -1,0 +1,52 @@
+// Keeps the last renderings, because underlines, previews and hovers all ask about the same state of the files.
+import { isDeepStrictEqual } from 'node:util';
+import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
+import type { RenderedSource, RenderOptions, Source } from '../../../lab-cluster/clients/sources/source-types.ts';
+import type { Target } from '../source-protocol.ts';
+
+export interface Renderer {
+  render(source: Source, files: SourceFiles, options: RenderOptions): RenderedSource;
+}
+
+interface Kept {
+  readonly rendered: RenderedSource;
+  /** For each read of the rendering: whether other files give the same answer. */
+  readonly reads: ReadonlyMap<string, (files: SourceFiles) => boolean>;
+}
+
+const MAX_KEPT = 8;
+
+/** It reads the files again for each question. That is much faster than rendering, and also right for folders that nothing watches. */
+export class Renderings {
+  readonly #renderer: Renderer;
+  readonly #kept = new Map<string, Kept>();
+
+  constructor(renderer: Renderer) {
+    this.#renderer = renderer;
+  }
+
+  of(target: Target, files: SourceFiles): RenderedSource {
+    const key = JSON.stringify(target);
+    const known = this.#kept.get(key);
+    const kept = known !== undefined && [...known.reads.values()].every((isSame) => isSame(files)) ? known : this.#render(target, files);
+    this.#kept.delete(key);
+    this.#kept.set(key, kept);
+    for (const oldest of [...this.#kept.keys()].slice(0, -MAX_KEPT)) this.#kept.delete(oldest);
+    return kept.rendered;
+  }
+
+  #render({ source, ...options }: Target, files: SourceFiles): Kept {
+    const reads = new Map<string, (files: SourceFiles) => boolean>();
+    const noting =
+      <Method extends keyof SourceFiles>(method: Method) =>
+      (path: string): ReturnType<SourceFiles[Method]> => {
+        const answer = files[method](path);
+        reads.set(`${method} ${path}`, (others) => isDeepStrictEqual(others[method](path), answer));
+        return answer as ReturnType<SourceFiles[Method]>;
+      };
+    return {
+      rendered: this.#renderer.render(source, { text: noting('text'), bytes: noting('bytes'), names: noting('names') }, options),
+      reads,
+    };
+  }
+}

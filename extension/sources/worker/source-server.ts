@@ -1,0 +1,134 @@
+// Answers the requests about charts and overlays in the manifest worker, from the disk and the unsaved texts. It loads on first use.
+import { readDocument } from '../../../lab-cluster/clients/kubectl/yaml-documents.ts';
+import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
+import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
+import { diskFiles } from '../../../lab-cluster/clients/sources/disk-files.node.ts';
+import type { RenderedSource, SourceProblem } from '../../../lab-cluster/clients/sources/source-types.ts';
+import { SLICE_MS } from '../../editor/reading-slices.ts';
+import type { Settings } from '../../editor/workspace-warnings.ts';
+import { namesOf, objectsOf } from '../../kube/manifest-names.ts';
+import type { Failure, Field, Question, SourceCheck, SourceMethods, Spot } from '../source-protocol.ts';
+import { explainValues, leavesOf } from '../value-leaves.ts';
+import { type Renderer, Renderings } from './renderings.ts';
+import { SourcePicture } from './source-picture.ts';
+import { Spots } from './spots.ts';
+
+export type SourceHandlers = {
+  readonly [M in keyof SourceMethods]: (
+    params: SourceMethods[M]['params'],
+  ) => SourceMethods[M]['result'] | Promise<SourceMethods[M]['result']>;
+};
+
+export interface SourceServices {
+  readonly reader: Renderer;
+  /** Undefined until the extension has sent them. */
+  settings(): Settings | undefined;
+}
+
+interface Opened {
+  readonly files: SourceFiles;
+  readonly rendered: RenderedSource;
+  readonly spots: Spots;
+}
+
+export function createSourceHandlers({ reader, settings }: SourceServices): SourceHandlers {
+  const renderings = new Renderings(reader);
+  const picture = new SourcePicture();
+  const open = ({ target, unsaved }: Question): Opened => {
+    const files = diskFiles((path) => unsaved[path]);
+    return { files, rendered: renderings.of(target, files), spots: new Spots(files) };
+  };
+  return {
+    checkSource: (question) => check(open(question), question.target.namespace, settings()),
+    renderSource(question) {
+      const opened = open(question);
+      return failureOf(opened) ?? opened.rendered.text();
+    },
+    chartFiles(question) {
+      const { files, rendered } = open(question);
+      return Object.fromEntries(rendered.paths.flatMap((path) => [files.bytes(path) ?? []].flat().map((bytes) => [path, bytes])));
+    },
+    refusedInSource(question) {
+      const { rendered, spots } = open(question);
+      return question.refusals.map(({ object, status }) => rendered.refused(object, status).map((problem) => spots.problem(problem)));
+    },
+    fieldsInSource: (question) => spotsOfFields(open(question), question.fields),
+    drawSource(question) {
+      const given = settings();
+      if (given === undefined) return null;
+      const opened = open(question);
+      const { ignored, images, objects: stored } = given;
+      return picture.draw(opened.rendered, failureOf(opened), { ignored, images, stored, cluster: question.cluster });
+    },
+    helpInRendered(question) {
+      const { rendered, spots } = open(question);
+      const help = rendered.helpInText(question.offset);
+      return help && { markdown: help.markdown, start: help.start, end: help.end, spots: help.places.map((place) => spots.of(place)) };
+    },
+    helpInSource(question) {
+      const help = open(question).rendered.helpAt(question.path, question.offset);
+      return help && { ...help, spots: [] };
+    },
+    definitionsInSource(question) {
+      const { rendered, spots } = open(question);
+      return rendered.definitionsAt(question.path, question.offset).map((place) => spots.of(place));
+    },
+    completeInSource: (question) => open(question).rendered.completionsAt(question.path, question.offset),
+    explainValues({ values, candidates, unsaved }) {
+      const files = diskFiles((path) => unsaved[path]);
+      const leavesIn = (path: string): ReturnType<typeof leavesOf> => {
+        const read = readDocument(files.text(path) ?? '');
+        return leavesOf(read.ok ? read.value : undefined);
+      };
+      return explainValues(leavesOf(values), new Map(candidates.map((path) => [path, leavesIn(path)])));
+    },
+  };
+}
+
+async function check(opened: Opened, namespace: string, settings: Settings | undefined): Promise<SourceCheck> {
+  const { rendered, spots } = opened;
+  const around = settings && { ignored: settings.ignored, images: settings.images, cluster: { namespace, objects: settings.objects } };
+  const all = await inSlices(rendered.problems({ purpose: 'editor', ignored: [], ...around }));
+  // Without the cluster's objects and the user's images, a warning about the application may be wrong.
+  const problems = all.filter(({ outcome }) => outcome === undefined || settings !== undefined).map((problem) => spots.problem(problem));
+  const hasWarnings = settings !== undefined;
+  return { problems, hasWarnings, objects: objectsIn(rendered).map(namesOf), failure: failureOf(opened), paths: rendered.paths };
+}
+
+/** Other requests are answered between the slices. */
+async function inSlices(steps: Generator<void, readonly SourceProblem[]>): Promise<readonly SourceProblem[]> {
+  for (let until = performance.now() + SLICE_MS; ; ) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    if (performance.now() < until) continue;
+    await new Promise((resolve) => setImmediate(resolve));
+    until = performance.now() + SLICE_MS;
+  }
+}
+
+/** A part that the simulation cannot render counts, too: without it, the objects are not those of the real program. */
+function failureOf({ rendered: { rendering }, spots }: Opened): Failure | undefined {
+  const [first] = [...rendering.failures, ...rendering.unknown];
+  return first && { message: first.message, spot: first.origin && spots.of(first.origin.place) };
+}
+
+function spotsOfFields({ rendered, spots }: Opened, fields: readonly Field[]): readonly (Spot | null)[] {
+  const manifests = new Map(objectsIn(rendered).map((object) => [`${namesOf(object).kind}/${namesOf(object).name}`, object]));
+  return fields.map(({ object, paths }) => {
+    const manifest = manifests.get(`${object.kind}/${object.name}`);
+    const place = rendered.sourceOfField(object, paths.find((path) => valueAt(manifest, path) !== undefined) ?? paths[0] ?? []);
+    return place === undefined ? null : spots.of(place);
+  });
+}
+
+/** A keystroke changes few documents, so the others are not parsed again. */
+let parsed = new Map<string, readonly unknown[]>();
+
+function objectsIn({ rendering }: RenderedSource): readonly unknown[] {
+  const parse = (text: string): readonly unknown[] => {
+    const read = readDocument(text);
+    return read.ok ? objectsOf([read.value]) : [];
+  };
+  parsed = new Map(rendering.documents.map(({ text }) => [text, parsed.get(text) ?? parse(text)]));
+  return [...parsed.values()].flat();
+}

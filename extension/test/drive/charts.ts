@@ -1,0 +1,58 @@
+// A step with the sample chart and the sample overlay: an underline in the values, the previews, Apply, "Why?" and Delete.
+import type { Page } from 'playwright-core';
+import { clusterPage, returnToLive } from './cluster-page.ts';
+import { type Step, takeScreenshots } from './step.ts';
+import {
+  answerQuestions,
+  clickLens,
+  codeLens,
+  editorTab,
+  hoverText,
+  openFile,
+  runCommand,
+  statusItem,
+  typeOver,
+} from './workbench-actions.ts';
+
+export const charts: readonly Step[] = [
+  {
+    name: 'a wrong value of a chart is underlined, the preview follows it, and "Why?" leads from a failing pod to it; an overlay is applied',
+    async act(context) {
+      const { page } = context;
+      await runCommand(page, 'View: Close All Editors');
+      await openFile(page, 'greeter/values.yaml');
+      const preview = editorTab(page, 'greeter (rendered)');
+      const chooses = (): Promise<void> => page.locator('.codelens-decoration > a').filter({ hasText: 'Preview' }).first().click();
+      await answerQuestions(page, chooses, ['only the defaults']);
+      await preview.waitFor();
+      await typeOver(page, 'ClusterIP', 'type: Cluster');
+      const underline = page.locator('.squiggly-error').first();
+      await underline.waitFor();
+      await takeScreenshots(context, '29-chart-error', () => hoverText(page, /^Cluster$/, 'Unsupported value'));
+      await typeOver(page, 'Cluster', 'type: ClusterIP');
+      await underline.waitFor({ state: 'detached' });
+      await typeOver(page, '"1.27"', 'tag: none');
+      await takeScreenshots(context, '30-chart-preview', () => hoverText(page, 'nginx:none', 'values.yaml, line 7'));
+      await preview.click({ button: 'middle' });
+
+      await clickLens(page, 'Install release greeter', waitsFor(page, /Upgrade\srelease\sgreeter/));
+      const view = await clusterPage(page);
+      await returnToLive(view);
+      await clickLens(page, 'Why?', (timeout) => page.getByRole('button', { name: 'Open values.yaml, line 7' }).waitFor({ timeout }));
+      await takeScreenshots(context, '31-chart-why');
+      await page.getByRole('button', { name: 'Open values.yaml, line 7' }).click();
+      await statusItem(page, 'Ln 7,').waitFor();
+      await clickLens(page, 'Delete', (timeout) => page.getByRole('button', { name: /^Delete \d Objects/ }).click({ timeout }));
+      await codeLens(page, /not\sinstalled/).waitFor();
+      await runCommand(page, 'View: Revert and Close Editor');
+
+      await openFile(page, 'prod/more-pods.yaml');
+      await clickLens(page, 'Apply overlay prod', waitsFor(page, /\b2\sobjects\sin\sthe\scluster/));
+      await takeScreenshots(context, '32-overlay');
+    },
+  },
+];
+
+function waitsFor(page: Page, lens: RegExp): (timeout: number) => Promise<void> {
+  return (timeout) => codeLens(page, lens).first().waitFor({ timeout });
+}

@@ -1,0 +1,5 @@
+# These values go on top of values.yaml.
+replicas: 3
+greeting: Hello from production
+service:
+  type: LoadBalancer

@@ -1,0 +1,14 @@
+# The defaults of the chart.
+# Change one, and watch the preview.
+replicas: 2
+
+image:
+  repository: nginx
+  tag: "1.27"
+
+# The text of the page.
+greeting: Hello from a chart
+
+service:
+  type: ClusterIP
+  port: 80

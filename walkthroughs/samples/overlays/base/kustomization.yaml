@@ -1,0 +1,3 @@
+# What dev and prod have in common.
+resources:
+  - notes.yaml

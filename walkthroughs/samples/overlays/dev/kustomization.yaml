@@ -1,0 +1,7 @@
+resources:
+  - ../base
+namePrefix: dev-
+labels:
+  - pairs:
+      stage: dev
+    includeSelectors: true
