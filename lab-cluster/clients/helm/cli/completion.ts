@@ -48,7 +48,7 @@ function* offersFor(process: Process, link: ClusterLink, root: HelmCommand, befo
   const kube = new Context(process, link, { ...globals, 'request-timeout': '5s' }, 'helm');
   const written = attached ?? pending;
   if (written !== undefined) {
-    const name = written.startsWith('--') ? written.slice(2) : (shortFlag(known, written.slice(1))?.[0] ?? '');
+    const name = written.length > 2 ? written.slice(2) : (shortFlag(known, written.slice(1))?.[0] ?? '');
     if (name === 'namespace') return (yield* listed(kube, '/api/v1/namespaces')).map(({ metadata }) => metadata.name);
     if (name === 'kube-context') return [...loadKubeconfig(process, globals.kubeconfig).contexts.keys()];
     return flagNamed(known, name)?.values ?? 'files';

@@ -16,7 +16,7 @@ export interface Parts {
   readonly resources?: string;
 }
 
-export const ANSIC = 'Mon Jan _2 15:04:05 2006';
+const ANSIC = 'Mon Jan _2 15:04:05 2006';
 
 /** `layout` is one of Go. The simulated computer is in UTC. */
 export function timeText(stored: string | undefined, layout = ANSIC): string {
