@@ -1,6 +1,6 @@
 title: Generate a ConfigMap, and patch one environment
 items: [ckad/kustomize, cka/helm-kustomize]
-lesson: configmaps-and-secrets
+lesson: kustomize
 minutes: 8
 values:
   namespace: namespace

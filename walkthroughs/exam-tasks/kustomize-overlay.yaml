@@ -1,6 +1,6 @@
 title: Write an overlay for a base
 items: [ckad/kustomize, cka/helm-kustomize]
-lesson: deployments
+lesson: kustomize
 minutes: 7
 values:
   namespace: namespace

@@ -1,6 +1,6 @@
 title: Remove an object and a field in an overlay
 items: [ckad/kustomize]
-lesson: deployments
+lesson: kustomize
 minutes: 7
 values:
   namespace: namespace

@@ -1,6 +1,6 @@
 title: Repair a kustomization that does not build
 items: [ckad/kustomize]
-lesson: deployments
+lesson: kustomize
 minutes: 6
 values:
   namespace: namespace

@@ -98,6 +98,56 @@ files:
   k/app.conf: "port 80\n"
   k/patch.yaml: "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {paused: true}}\n"
   k/ops.yaml: "- {op: remove, path: /spec/ports}\n"
+  debug/kustomization.yaml: "{kind: Component, configMapGenerator: [{name: settings, behavior: merge, literals: [DEBUG=1]}]}\n"
+  copied/kustomization.yaml: |
+    resources: [../base]
+    namePrefix: x-
+    replacements:
+    - source: {kind: Service, name: web}
+      targets:
+      - select: {kind: Deployment}
+        fieldPaths: ["spec.template.spec.containers.[name=web].env.[name=HOST].value", "metadata.annotations.[a.b/c]"]
+        options: {create: true}
+    - path: more.yaml
+  copied/more.yaml: |
+    - source: {kind: Service, fieldPath: spec.ports.0.port}
+      targets:
+      - {select: {name: web}, reject: [{kind: Service}], fieldPaths: [spec.template.spec.containers.*.image], options: {delimiter: ":", index: 1}}
+      - {select: {labelSelector: tier=front}, fieldPaths: [spec.replicas], options: {create: true}}
+      - {select: {kind: ConfigMap}, fieldPaths: [data.A]}
+  odd/kustomization.yaml: "{resources: [pod.yaml], patches: [{path: patch.yaml}]}\n"
+  odd/pod.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: odd
+      annotations: {count: 1.10, flag: true}
+      labels: {old: yes, day: 2026-01-02, mode: 0755, big: 12345678901234567}
+      finalizers: [a]
+    spec:
+      hostname:
+      subdomain: null
+      containers:
+      - &first
+        name: a
+        args: [x, y]
+        env: [{name: A, value: a}, {name: B, value: first}, {name: B, value: second}]
+        ports: [{containerPort: 80, protocol: TCP}, {containerPort: 81}]
+        resources: {limits: {cpu: 0.50}}
+      - {<<: *first, name: b, env: [], ports: []}
+  plugged/kustomization.yaml: |
+    resources: [all.yaml]
+    namePrefix: x-
+    configurations: [fields.yaml]
+    generators: [secret.yaml]
+    transformers: ["apiVersion: builtin\nkind: LabelTransformer\nmetadata: {name: a}\nlabels: {a: b}\nfieldSpecs: [{kind: Widget, path: spec/marks, create: true}]"]
+    vars: [{name: LOGIN, objref: {apiVersion: v1, kind: Secret, name: login}}]
+  plugged/fields.yaml: "{nameReference: [{kind: Secret, fieldSpecs: [{kind: Widget, path: spec/secret}]}], varReference: [{path: spec/note}]}\n"
+  plugged/secret.yaml: "{apiVersion: builtin, kind: SecretGenerator, metadata: {name: login}, literals: [A=0123456789012345678901234567890123456789012345678901234567890123456789]}\n"
+  plugged/all.yaml: |
+    {apiVersion: example.com/v1, kind: Widget, metadata: {name: w}, spec: {secret: login, note: "$(LOGIN) $(OTHER) $$(LOGIN)"}}
+    ---
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: local, annotations: {config.kubernetes.io/local-config: "true"}}}
 commands: |
   kubectl kustomize selected
   kubectl kustomize linked
@@ -126,5 +176,16 @@ commands: |
   echo '{configMapGenerator: [{name: a, behavior: merge}]}' > k/kustomization.yaml; kubectl kustomize k 2>&1 | grep -o 'does not exist; cannot merge or replace'
   echo 'a: 1' > k/plain.yaml; echo '{resources: [plain.yaml]}' > k/kustomization.yaml; kubectl kustomize k 2>&1 | grep -c '^error'
   for path in nope k/app.env; do kubectl kustomize $path 2>&1 | grep -o 'must build at directory'; done
-  for text in 'resources: a' 'namespace: [a]' 'images: [a]' 'commonLabels: {a: 1}' 'replicas: [{count: two}]' 'images: [{tag: a}]' 'resources: ['; do echo "$text" > k/kustomization.yaml; kubectl kustomize k; done # differs: our messages name the field, and not the types of Go
+  for text in 'resources: a' 'namespace: [a]' 'images: [a]' 'commonLabels: {a: 1}' 'replicas: [{count: two}]' 'images: [{tag: a}]' 'resources: ['; do echo "$text" > k/kustomization.yaml; kubectl kustomize k; done
   echo 1A=b > k/odd.env; echo '{configMapGenerator: [{name: a, envs: [odd.env]}]}' > k/kustomization.yaml; kubectl kustomize k
+  echo '{resources: [../base], components: [../debug], namePrefix: x-}' > k/kustomization.yaml; kubectl kustomize k | grep -e name: -e '^  [A-D]'
+  for text in '{resources: [../debug]}' '{components: [../base]}' '{resources: [../base/web.yaml]}' '{resources: [nope.yaml]}' '{kind: Nope, namespace: a}'; do echo "$text" > k/kustomization.yaml; kubectl kustomize k 2>&1 | sed "s#$PWD##g"; done
+  echo '{resources: [../base/web.yaml]}' > k/kustomization.yaml; mkdir out; kubectl kustomize k --load-restrictor LoadRestrictionsNone -o out; ls out
+  kubectl kustomize copied
+  for target in 'fieldPaths: [spec.nope]' 'fieldPaths: [spec.ports.3.port]' 'fieldPaths: [spec.ports], options: {delimiter: a}'; do echo "{resources: [../base], replacements: [{source: {kind: Deployment}, targets: [{select: {kind: Service}, $target}]}]}" > k/kustomization.yaml; kubectl kustomize k; done
+  for source in 'kind: Job' 'name: web' 'kind: Service, fieldPath: a.b' 'kind: Service, options: {delimiter: e, index: 2}'; do echo "{resources: [../base], replacements: [{source: {$source}, targets: [{select: {kind: Service}}]}]}" > k/kustomization.yaml; kubectl kustomize k; done
+  for op in 'add, path: /a/b' 'remove, path: /spec/nope' 'remove, path: /a/b' 'replace, path: /a/b' 'replace, path: /spec/ports/3' 'add, path: /spec/ports/3' 'test, path: /kind' 'nope, path: /a' 'replace, path: /spec/type' 'add, path: /spec/ports/-' 'move, from: /spec/ports, path: /a' 'copy, from: /spec/ports/0, path: /spec/ports/-1'; do echo "- {op: $op, value: 1}" > k/op.yaml; echo '{resources: [../base], patches: [{path: op.yaml, target: {kind: Service}}]}' > k/kustomization.yaml; kubectl kustomize k | sed -n '/^kind: Service/,/^---/p' | tr -d '\n '; echo; done
+  for spec in '{env: [{name: C, value: c}, {name: A, $patch: delete}]}' '{env: [{$patch: replace}, {name: C}]}' '{env: null, args: [z]}' '{ports: [{containerPort: 80, name: x}]}' '{ports: [{containerPort: 81, protocol: TCP, name: x}]}' '{ports: [{containerPort: 82}]}' '{ports: [{containerPort: 80, protocol: UDP}]}' '{env: [{value: c}]}' '{resources: {$patch: delete}}' '{resources: {$patch: replace, requests: {cpu: 1}}}' '{resources: {$patch: nope}}' '{$patch: replace, image: b}'; do echo "{kind: Pod, apiVersion: v1, metadata: {name: odd, finalizers: [b]}, spec: {containers: [${spec%?}, name: a}]}}" > odd/patch.yaml; kubectl kustomize odd | sed -n '/finalizers/,$p' | tr -d '\n '; echo; done
+  echo '{resources: [pod.yaml]}' > odd/kustomization.yaml; kubectl kustomize odd
+  kubectl kustomize plugged
+  echo '{resources: [../base], patches: [{patch: "{kind: Service, metadata: {name: new}}", target: {kind: Service}, options: {allowNameChange: true}}], sortOptions: {order: fifo}, buildMetadata: [originAnnotations, transformerAnnotations]}' > k/kustomization.yaml; kubectl kustomize k | grep -e '^kind' -e '^  name' -e path: -e configuredIn

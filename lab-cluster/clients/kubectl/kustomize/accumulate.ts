@@ -8,13 +8,14 @@ import { attempt, BuildFailure, during, fail, refuse } from './failure.ts';
 import { absorb, addData, emptyGenerated } from './generators.ts';
 import { addChart } from './helm-charts.ts';
 import { runGenerator, runTransformer } from './plugins.ts';
+import { configuredBy, noteTransformer, transformersOf } from './provenance.ts';
 import { configuredFields, joinedFields } from './reading/configurations.ts';
 import { placed, spotOf } from './reading/decode.ts';
 import { allowedPath, type Folder, inlineSource, isFolder, missingFile, openFolder, pathFromTop, readFile } from './reading/folder.ts';
 import type { Kustomization, Variable } from './reading/kustomization-types.ts';
 import { readKustomization } from './reading/kustomization.ts';
 import { objectsIn } from './reading/objects.ts';
-import { createResource, type Resource, Resources } from './resources.ts';
+import { createResource, idOf, type Resource, Resources } from './resources.ts';
 import { type Mapping, nodeOf, type Spot } from './tree/nodes.ts';
 import { parseDocuments } from './tree/parse.ts';
 
@@ -28,7 +29,7 @@ export interface Accumulated {
 interface Inherited {
   /** For charts that name none. */
   readonly namespace: string;
-  readonly notesProvenance: boolean;
+  readonly buildMetadata: readonly string[];
 }
 
 export function nothingAccumulated(): Accumulated {
@@ -40,7 +41,9 @@ export function accumulate(folder: Folder, file: Kustomization, all: Accumulated
   const { ctx } = folder;
   const inherited = { ...given, namespace: file.namespace || given.namespace };
   const everything = (): readonly Resource[] => all.resources.all;
-  const schemaPath = file.openapi?.['path'];
+  const { path: schemaPath, version } = file.openapi ?? {};
+  if (version && schemaPath) fail('builtin version and custom schema provided, cannot use both', spotOf(file, 'openapi'));
+  if (version && version !== 'v1.21.2') fail('the specified OpenAPI version is not built in', spotOf(file, 'openapi'));
   const readSchemas = (): unknown => (ctx.schemas ??= schemasIn(parseDocuments(readFile(folder, schemaPath ?? '', undefined), '1.1')[0]));
   if (schemaPath !== undefined)
     ctx.step(
@@ -76,8 +79,17 @@ export function accumulate(folder: Folder, file: Kustomization, all: Accumulated
     ctx.adding(() => during(spot, add, (message) => `accumulating components: ${message}`));
   }
   applyChanges(folder, file, all.resources, all.fields);
+  const note = (path: string, kind: string, plugin?: Resource): void => {
+    if (inherited.buildMetadata.includes('transformerAnnotations')) noteTransformer(all.resources, configuredBy(folder, path, kind, plugin));
+  };
+  for (const kind of transformersOf(file)) note(spotOf(file).source.path, kind);
   for (const [entry, spot] of placed(file.transformers)) {
-    const run = (): void => pluginsOf(folder, entry, spot).forEach((plugin) => runTransformer(folder, all.resources, plugin));
+    const run = (): void => {
+      for (const plugin of pluginsOf(folder, entry, spot)) {
+        runTransformer(folder, all.resources, plugin);
+        note(plugin.source, idOf(plugin).kind, plugin);
+      }
+    };
     ctx.step(() => during(spot, run), everything);
   }
   for (const [, spot] of placed(file.validators))
@@ -120,11 +132,11 @@ function addEntry(folder: Folder, entry: string, spot: Spot, all: Accumulated, i
   during(isFolder(folder, entry) ? spot : asFile.spot, add, (message) => `accumulation err='${asFile.message}': ${message}`);
 }
 
-function addFile(folder: Folder, entry: string, spot: Spot, resources: Resources, { notesProvenance }: Inherited): void {
+function addFile(folder: Folder, entry: string, spot: Spot, resources: Resources, { buildMetadata }: Inherited): void {
   const reword = (message: string): string =>
     `accumulating resources from '${entry}': ${message.startsWith('yaml: line') ? `MalformedYAMLError: ${message} in File: ${entry}` : message}`;
   for (const resource of during(spot, () => resourcesIn(folder, entry, spot), reword)) {
-    if (notesProvenance) resource.provenance = yamlText({ path: pathFromTop(folder, resource.source) });
+    if (buildMetadata.length > 0) resource.provenance = yamlText({ path: pathFromTop(folder, resource.source) });
     const add = (): void =>
       during(
         spot,
@@ -169,7 +181,7 @@ function addFolder(folder: Folder, role: 'Kustomization' | 'Component', all: Acc
   );
 }
 
-function generate(folder: Folder, file: Kustomization, resources: Resources, { namespace, notesProvenance }: Inherited): void {
+function generate(folder: Folder, file: Kustomization, resources: Resources, { namespace, buildMetadata }: Inherited): void {
   const { ctx } = folder;
   for (const [kind, generators] of [
     ['ConfigMap', file.configMapGenerator],
@@ -177,8 +189,8 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
   ] as const)
     for (const [generator, spot] of placed(generators)) {
       const generated = emptyGenerated(kind, generator, file.generatorOptions);
-      const configuredBy = { apiVersion: 'builtin', kind: `${kind}Generator` };
-      if (notesProvenance) generated.provenance = `configuredIn: ${pathFromTop(folder, generated.source)}\n${yamlText({ configuredBy })}`;
+      
+      if (buildMetadata.length > 0) generated.provenance = configuredBy(folder, generated.source, `${kind}Generator`);
       ctx.step(
         () => during(spot, () => addData(folder, generated, generator)),
         () => [generated],
@@ -198,7 +210,10 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
       refuse('helmChartInflationGenerator is not implemented. Use helmCharts.', spotOf(file, 'helmChartInflationGenerator')),
     );
   for (const [entry, spot] of placed(file.generators))
-    ctx.adding(() => during(spot, () => pluginsOf(folder, entry, spot).forEach((plugin) => runGenerator(folder, resources, plugin))));
+    ctx.adding(() => {
+      const plugins = during(spot, () => pluginsOf(folder, entry, spot), (message) => `loading generator plugins: ${message}`);
+      for (const plugin of plugins) during(spot, () => runGenerator(folder, resources, plugin));
+    });
 }
 
 /** An entry is the configuration of plugins, or names a file or a kustomization with such. */
@@ -207,6 +222,6 @@ function pluginsOf(folder: Folder, entry: string, spot: Spot): readonly Resource
   if (folder.ctx.options.draft !== undefined && !isFolder(folder, entry))
     return objectsIn(readFile(folder, entry, spot)).map((node) => createResource(node, spot.source.path));
   const found = nothingAccumulated();
-  addEntry(folder, entry, spot, found, { namespace: '', notesProvenance: false });
+  addEntry(folder, entry, spot, found, { namespace: '', buildMetadata: [] });
   return found.resources.all;
 }

@@ -4,8 +4,8 @@ import { accumulate, type Accumulated, nothingAccumulated } from './accumulate.t
 import { followNames } from './changes/name-references.ts';
 import { resolveVariables } from './changes/variables.ts';
 import type { Context } from './context.ts';
-import { during, fail, refuse } from './failure.ts';
-import { placed, spotOf } from './reading/decode.ts';
+import { during, fail } from './failure.ts';
+import { spotOf } from './reading/decode.ts';
 import { type Folder, requireFolder } from './reading/folder.ts';
 import type { Kustomization } from './reading/kustomization-types.ts';
 import { readKustomization } from './reading/kustomization.ts';
@@ -22,14 +22,9 @@ export function build(ctx: Context, path: string): readonly Resource[] {
   const folder: Folder = { ctx, path };
   const file = readKustomization(folder);
   const all = nothingAccumulated();
-  accumulate(folder, file, all, { namespace: '', notesProvenance: file.buildMetadata?.includes('originAnnotations') === true });
+  accumulate(folder, file, all, { namespace: '', buildMetadata: file.buildMetadata ?? [] });
   if (file.kind === 'Component' && ctx.options.draft !== undefined) ctx.lacksObjects = true;
-  for (const [option, spot] of placed(file.buildMetadata))
-    if (option === 'transformerAnnotations')
-      ctx.step(
-        () => refuse('buildMetadata: transformerAnnotations is not implemented', spot),
-        () => [],
-      );
+  
   finishNames(ctx, all);
   const kept = all.resources.all.filter(({ node }) => {
     const isLocal = nodeAt(node, 'metadata', 'annotations', 'config.kubernetes.io/local-config');
@@ -95,7 +90,7 @@ const INTERNAL =
   /^(?:internal\.config\.kubernetes\.io\/(?:path|index|id|seqindent)|config\.kubernetes\.io\/(?:path|index|origin)|config\.k8s\.io\/id)$/;
 
 /** All annotations become texts, and an empty map of them disappears. */
-function finishMetadata(ctx: Context, { node, provenance }: Resource, file: Kustomization): void {
+function finishMetadata(ctx: Context, { node, provenance, transformations }: Resource, file: Kustomization): void {
   const metadata = mapIn(node, 'metadata', node.spot);
   const spot = spotOf(file, 'buildMetadata');
   if (file.buildMetadata?.includes('managedByLabel') === true)
@@ -106,7 +101,8 @@ function finishMetadata(ctx: Context, { node, provenance }: Resource, file: Kust
   const annotations = entriesAt(metadata, 'annotations')
     .filter(([key]) => !INTERNAL.test(key))
     .map(([key, value]) => [key, scalar(value.form === 'scalar' ? value.text : '', value.spot)] as const);
-  if (provenance !== undefined) annotations.push(['config.kubernetes.io/origin', scalar(provenance, spot)]);
+  if (transformations !== undefined) annotations.push(['alpha.config.kubernetes.io/transformations', scalar(transformations, spot)]);
+  if (provenance !== undefined && file.buildMetadata?.includes('originAnnotations') === true) annotations.push(['config.kubernetes.io/origin', scalar(provenance, spot)]);
   if (annotations.length === 0) metadata.fields.delete('annotations');
   else metadata.fields.set('annotations', mapping(nodeAt(metadata, 'annotations')?.spot ?? spot, annotations));
 }

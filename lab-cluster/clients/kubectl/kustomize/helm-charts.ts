@@ -23,7 +23,7 @@ interface Shared {
 
 export function addChart(folder: Folder, resources: Resources, chart: HelmChart, shared: Shared): void {
   const { files, options } = folder.ctx;
-  const render = configuring('HelmChartInflationGenerator', () => {
+  const render = configuring('HelmChartInflationGenerator', undefined, () => {
     if (options.renderChart === undefined) fail('must specify --enable-helm');
     if (!chart.name) fail('chart name cannot be empty');
     if (!['', 'merge', 'override', 'replace'].includes(chart.valuesMerge ?? ''))
@@ -61,7 +61,7 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   const path = pathIn(home, version && repo ? `${name}-${version}/${name}` : name);
   if (folder.ctx.files.names(path) === undefined) {
     if (!repo) fail(`no repo specified for pull, no chart found at '${path}'`);
-    refuse(`cannot pull the chart '${name}': this kubectl has no internet access. Unpack the chart into '${path}'.`, spotOf(chart, 'repo'));
+    refuse(`cannot pull the chart '${name}': the simulation has no internet access. Unpack the chart into '${path}'.`, spotOf(chart, 'repo'));
   }
   if (chart.nameTemplate) refuse('nameTemplate is not implemented. Use releaseName.', spotOf(chart, 'nameTemplate'));
   const hasInline = valuesInline !== undefined && entriesAt(valuesInline).length > 0;

@@ -7,6 +7,7 @@ import { applyReplacements } from './changes/replacements.ts';
 import { during, fail, refuse } from './failure.ts';
 import { absorb, addData, emptyGenerated } from './generators.ts';
 import { addChart } from './helm-charts.ts';
+import { configuredBy } from './provenance.ts';
 import { decode, placed, spotOf, struct } from './reading/decode.ts';
 import type { Folder } from './reading/folder.ts';
 import {
@@ -76,6 +77,7 @@ export function runGenerator(folder: Folder, resources: Resources, plugin: Resou
   const generator = decode<DataGenerator>(named, SECRET_GENERATOR, 'lenient');
   const generated = emptyGenerated(kind === 'SecretGenerator' ? 'Secret' : 'ConfigMap', generator, undefined);
   addData(folder, generated, generator);
+  generated.provenance = configuredBy(folder, plugin.source, kind, plugin);
   absorb(resources, generated, generator.behavior);
 }
 

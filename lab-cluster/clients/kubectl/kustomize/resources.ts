@@ -35,6 +35,8 @@ export interface Resource {
   plainName?: string;
   /** The value of the annotation `config.kubernetes.io/origin`. */
   provenance?: string;
+  /** The value of the annotation `alpha.config.kubernetes.io/transformations`. */
+  transformations?: string;
 }
 
 export function createResource(node: Mapping, source: string, index?: number): Resource {

@@ -1,5 +1,5 @@
 // Applies the changes that the fields of a kustomization describe, in kustomize's order.
-import { attempt, BuildFailure, during } from '../failure.ts';
+import { attempt, BuildFailure, during, fail } from '../failure.ts';
 import { placed, spotOf } from '../reading/decode.ts';
 import type { Folder } from '../reading/folder.ts';
 import type { Kustomization, Selector } from '../reading/kustomization-types.ts';
@@ -22,7 +22,13 @@ export function applyChanges(folder: Folder, file: Kustomization, resources: Res
     folder.ctx.step(() => during(spot, () => work(spot)), affected);
   };
   const { namespace = '', namePrefix = '', nameSuffix = '' } = file;
-  for (const [entry, spot] of placed(file.patchesStrategicMerge)) run(spot, () => applyOldMerge(folder, resources, entry, spot));
+  const merges = placed(file.patchesStrategicMerge);
+  let empty = 0;
+  for (const [entry, spot] of merges)
+    run(spot, () => {
+      if (applyOldMerge(folder, resources, entry, spot) === 0 && ++empty === merges.length)
+        fail('trouble configuring builtin PatchStrategicMergeTransformer: patch appears to be empty');
+    });
   for (const [entry, spot] of placed(file.patches)) run(spot, () => applyPatch(folder, resources, entry), entry.target);
   run(spotOf(file, 'namespace'), (spot) => setNamespace(resources, { namespace, spot, fieldSpecs: fields.namespace }));
   run(spotOf(file, 'namePrefix'), (spot) => addAffix(resources, 'prefixes', namePrefix, spot, fields.namePrefix));

@@ -15,6 +15,12 @@ interface Search {
 
 export function followNames(all: readonly Resource[], references: readonly NameReference[]): void {
   const renamed = new Renamed(all);
+  for (const referrer of all.filter(({ node }) => textAt(node, 'kind') === 'RoleBinding'))
+    for (const subject of itemsAt(referrer.node, 'subjects')) {
+      const namespace = nodeAt(subject, 'namespace');
+      if (namespace !== undefined && isNull(namespace) && textAt(subject, 'kind') === 'ServiceAccount')
+        fail(`Invalid Input: namespace is blank for resource "${idText(idOf(referrer))}"`, namespace.spot);
+    }
   if (renamed.isEmpty) return;
   const byKind = new Map<string, (readonly [NameReference, FieldSpec])[]>();
   const pairs = references.flatMap((reference) => (reference.fieldSpecs ?? []).map((spec) => [reference, spec] as const));

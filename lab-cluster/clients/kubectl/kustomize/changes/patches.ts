@@ -1,4 +1,5 @@
 // The three fields of patches: reads each patch, finds its objects, and applies it as a strategic merge patch or a JSON patch.
+import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
 import type { Context } from '../context.ts';
 import { attempt, BuildFailure, during, fail } from '../failure.ts';
 import { spotOf } from '../reading/decode.ts';
@@ -16,7 +17,8 @@ import { merge } from './strategic-merge.ts';
 /** An entry of `patches`. */
 export function applyPatch(folder: Folder, resources: Resources, entry: Patch): void {
   const { target, path, patch = '' } = entry;
-  const source = configuring('PatchTransformer', () => {
+  const shown = patch === '' ? { path, target, options: entry.options } : undefined;
+  const source = configuring('PatchTransformer', shown, () => {
     if (!path && !patch.trim()) fail('must specify one of patch and path');
     if (path && patch.trim()) fail("patch and path can't be set at the same time");
     return during(
@@ -32,7 +34,7 @@ export function applyPatch(folder: Folder, resources: Resources, entry: Patch): 
   const merges = attempt(() => objectsIn(source));
   if (merges instanceof BuildFailure) {
     const unreadable = (): never => fail(`unable to parse SM or JSON patch from ${name}`, merges.spot);
-    const operations = operationsIn(source) ?? configuring('PatchTransformer', unreadable);
+    const operations = operationsIn(source) ?? configuring('PatchTransformer', shown, unreadable);
     for (const resource of targetsOf(resources, target ?? fail(`must specify a target for JSON patch ${name}`))) {
       rememberId(resource);
       applyJsonPatch(folder.ctx, resources, resource, operations);
@@ -49,13 +51,14 @@ export function applyPatch(folder: Folder, resources: Resources, entry: Patch): 
   }
 }
 
-/** An entry of `patchesStrategicMerge` is a patch or the name of a file. */
-export function applyOldMerge(folder: Folder, resources: Resources, entry: string, spot: Spot): void {
+/** An entry of `patchesStrategicMerge` is a patch or the name of a file. Returns the number of its patches. */
+export function applyOldMerge(folder: Folder, resources: Resources, entry: string, spot: Spot): number {
   const inline = attempt(() => objectsIn(inlineSource(entry, spot)));
   const merges =
-    inline instanceof BuildFailure ? configuring('PatchStrategicMergeTransformer', () => mergesIn(folder, entry, spot, inline)) : inline;
+    inline instanceof BuildFailure ? configuring('PatchStrategicMergeTransformer', entry.includes('\n') ? undefined : { paths: [entry] }, () => mergesIn(folder, entry, spot, inline)) : inline;
   for (const one of merges)
     for (const resource of namedBy(folder.ctx, resources, one)) applyMerge(folder.ctx, resources, resource, one, {});
+  return merges.length;
 }
 
 function mergesIn(folder: Folder, entry: string, spot: Spot, asInline: BuildFailure): readonly Mapping[] {
@@ -66,7 +69,7 @@ function mergesIn(folder: Folder, entry: string, spot: Spot, asInline: BuildFail
 /** An entry of `patchesJson6902`. */
 export function applyOldJsonPatch(folder: Folder, resources: Resources, entry: Patch): void {
   const { target = {}, path, patch } = entry;
-  const operations = configuring('PatchJson6902Transformer', () => {
+  const operations = configuring('PatchJson6902Transformer', patch ? undefined : { path, target }, () => {
     if (!target.name) fail('must specify the target name');
     if (!path === !patch) fail(path ? 'must specify a file path or jsonOp, not both' : 'empty file path and empty jsonOp');
     const found = operationsIn(sourceOf(folder, entry)) ?? fail('decoding the patch: it is no list of operations');
@@ -75,9 +78,10 @@ export function applyOldJsonPatch(folder: Folder, resources: Resources, entry: P
   for (const resource of targetsOf(resources, target)) applyJsonPatch(folder.ctx, resources, resource, operations);
 }
 
-/** Simplified: kustomize also prints the entry, which may contain a secret. */
-export function configuring<T>(plugin: string, work: () => T): T {
-  return during(undefined, work, (message) => `trouble configuring builtin ${plugin}: ${message}`);
+/** Simplified: kustomize always prints the entry. Here `shown` is undefined if the entry may contain a secret. */
+export function configuring<T>(plugin: string, shown: object | undefined, work: () => T): T {
+  const config = (): string => (shown === undefined ? '' : ` with config: \`\n${yamlText(shown)}\``);
+  return during(undefined, work, (message) => `trouble configuring builtin ${plugin}${config()}: ${message}`);
 }
 
 function sourceOf(folder: Folder, entry: Patch): Source {

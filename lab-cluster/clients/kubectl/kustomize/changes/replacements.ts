@@ -15,7 +15,7 @@ import { candidatesFor, idTest, metadataTest } from './selectors.ts';
 
 /** An entry is a replacement, or names a file with one or more. */
 export function applyReplacements(folder: Folder, resources: Resources, entry: Replacement): void {
-  for (const replacement of configuring('ReplacementTransformer', () => replacementsOf(folder, entry)))
+  for (const replacement of configuring('ReplacementTransformer', undefined, () => replacementsOf(folder, entry)))
     during(spotOf(replacement), () => {
       const { source, sourceValue, targets } = replacement;
       if ((source === undefined && sourceValue === undefined) || targets === undefined || targets.length === 0)

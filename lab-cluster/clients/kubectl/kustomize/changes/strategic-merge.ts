@@ -28,7 +28,8 @@ function mergeInto(target: Mapping | Sequence | undefined, patch: Mapping | Sequ
   if (directive === 'delete') return undefined;
   const kept = directive === 'replace' ? undefined : target;
   if (patch.form === 'map') return mergeMaps(kept?.form === 'map' ? kept : { ...patch, fields: new Map() }, patch, schema);
-  return mergeLists(kept?.form === 'list' ? kept : { ...patch, items: [] }, patch.items, schema as MergeSchema);
+  const known = schema as MergeSchema;
+  return kept?.form === 'list' ? mergeLists(kept, patch.items, known) : mergeLists(patch, [], known, 'patch');
 }
 
 /** In a list, the directive is an item of its own. */
@@ -54,24 +55,42 @@ function mergeMaps(target: Mapping, patch: Mapping | undefined, schema: MergeSch
   return target;
 }
 
-function mergeLists(target: Sequence, patches: readonly Node[], schema: MergeSchema): Sequence {
-  const all = [...patches, ...target.items];
+/** A list that the object lacks has its items in `target`, and no patches. */
+function mergeLists(target: Sequence, patches: readonly Node[], schema: MergeSchema, role: 'object' | 'patch' = 'object'): Sequence {
   const [primary, ...others] = schema.keys ?? [];
   // The second key of a port is its protocol. It counts only if some item has it.
-  const second = others.find((key) => all.some((item) => textAt(item, key) !== ''));
+  const second = others.find((key) => [...patches, ...target.items].some((item) => textAt(item, key) !== ''));
   const first = (item: Node): string => (primary === undefined ? textAt(item) : textAt(item, primary));
   const keyOf = (item: Node): string => (second === undefined ? first(item) : `${first(item)}\n${textAt(item, second)}`);
-  const complete = new Set(second === undefined ? [] : all.filter((item) => textAt(item, second) !== '').map(first));
-  // Beside the same port with a protocol, kustomize ignores a port without one.
-  const isIgnored = (item: Node): boolean => second !== undefined && textAt(item, second) === '' && complete.has(first(item));
-  const [old, given] = [new Map(target.items.map((item) => [keyOf(item), item])), new Map<string, Node>()];
-  for (const item of patches) if (!isIgnored(item) && !given.has(keyOf(item))) given.set(keyOf(item), item);
-  const order =
-    second === undefined ? [...given.keys(), ...old.keys()] : [...[...given.keys()].filter((key) => !old.has(key)), ...old.keys()];
+  const isPartial = (item: Node): boolean => second !== undefined && textAt(item, second) === '';
+  const old = survivors(target.items, primary === undefined ? undefined : { first, isPartial });
+  // An item of the patch without its key removes all items of the object.
+  const isWiped = primary !== undefined && patches.some((item) => first(item) === '');
+  const [firsts, lasts] = [new Map(old.toReversed().map((item) => [keyOf(item), item])), new Map(old.map((item) => [keyOf(item), item]))];
+  const [partial, complete] = [new Set(old.filter(isPartial).map(first)), new Set(old.filter((item) => !isPartial(item)).map(first))];
+  // A port with a protocol and the same port without one do not match, and kustomize ignores that item of the patch.
+  const isIgnored = (item: Node): boolean =>
+    isPartial(item) ? complete.has(first(item)) || textAt(item, '$patch') === 'delete' : partial.has(first(item));
+  const given = new Map<string, Node>();
+  for (const item of patches) if (first(item) !== '' && !isIgnored(item) && !given.has(keyOf(item))) given.set(keyOf(item), item);
+  const order = [...[...given.keys()].filter((key) => second === undefined || !lasts.has(key)), ...(isWiped ? [] : lasts.keys())];
   const inner = schema.inner();
   target.items = [...new Set(order)].flatMap((key) => {
-    const merged = merge(old.get(key), given.get(key), inner);
+    const [own, patch] = [lasts.get(key), given.get(key)];
+    // The last of repeated items stays as it is, and so does an item that the patch wants to replace.
+    const directive = textAt(patch, '$patch');
+    if (own !== undefined && role === 'object' && directive !== 'delete' && (own !== firsts.get(key) || directive === 'replace')) return [own];
+    const merged = role === 'patch' ? merge(undefined, own, inner) : merge(own, patch, inner);
     return merged === undefined || (merged.form === 'map' && merged.fields.size === 0) ? [] : [merged];
   });
   return target;
+}
+
+/** An item without its key removes all others, and a port without a protocol removes the same port before it. */
+function survivors(items: readonly Node[], keys: { first(item: Node): string; isPartial(item: Node): boolean } | undefined): readonly Node[] {
+  if (keys === undefined) return items;
+  const keyless = items.findLast((item) => keys.first(item) === '');
+  if (keyless !== undefined) return [keyless];
+  const lastPartial = new Map(items.flatMap((item, index) => (keys.isPartial(item) ? [[keys.first(item), index] as const] : [])));
+  return items.filter((item, index) => index >= (lastPartial.get(keys.first(item)) ?? 0));
 }

@@ -25,7 +25,7 @@ export function* buildFolder(process: Process, folder: string, settings: BuildSe
       problem: `illegal flag value --load-restrictor ${restrictor}; legal values: [LoadRestrictionsRootOnly LoadRestrictionsNone]`,
     };
   if (/^(?:https?:\/\/|git@|github\.com\/)/.test(folder))
-    return { ok: false, problem: 'cannot read a repository: this kubectl has no internet access' };
+    return { ok: false, problem: 'cannot read a repository: the simulation has no internet access' };
   const renderChart = settings['enable-helm'] === true ? settings.renderChart : undefined;
   const options = { version, readsAnyFile: restrictor === 'LoadRestrictionsNone', renderChart };
   const { documents, failures, unknown, warnings } = renderOverlay(sourceFilesOf(process), absolute(process, folder), options);

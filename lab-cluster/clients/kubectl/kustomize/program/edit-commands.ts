@@ -26,7 +26,7 @@ const withoutEmpty = <T extends object>(fields: T): T =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value?.length !== 0)) as T;
 
 function setText(field: 'namespace' | 'namePrefix' | 'nameSuffix'): EditCommand {
-  const what = field === 'namespace' ? 'namespace' : `${field.slice(4).toLowerCase()} value`;
+  const what = field === 'namespace' ? 'namespace value' : `${field.slice(4).toLowerCase()} value`;
   return defineEdit({
     name: `set ${field.toLowerCase()}`,
     usage: '[--] TEXT',

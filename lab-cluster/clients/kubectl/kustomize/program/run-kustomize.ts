@@ -25,6 +25,8 @@ const createFlags = {
   annotations: { type: 'strings', help: 'KEY:VALUE for all objects.' },
 } as const satisfies Flags;
 
+const FIXED = '\nFixed fields:\n  patchesJson6902 -> patches\n  patchesStrategicMerge -> patches\n  commonLabels -> labels\n';
+
 const USAGES = [
   'build [DIR] [-o PATH] [--enable-helm] [--load-restrictor LoadRestrictionsNone]',
   'create [--autodetect] [--resources A,B] [--namespace NS] [--nameprefix TEXT] [--namesuffix TEXT] [--labels K:V] [--annotations K:V]',
@@ -60,7 +62,7 @@ function* run(process: Process, words: readonly string[], renderChart: ChartRend
     fail(`"kustomize ${words.slice(0, 3).join(' ')}" is not implemented. "kustomize --help" lists the commands.`);
   }
   editKustomization(process, edit.edit(parseFlags(edit.flags ?? {}, rest.slice(edit.name.split(' ').length)), sourceFilesOf(process)));
-  return '';
+  return edit.name === 'fix' ? FIXED : '';
 }
 
 function helpOn(words: readonly string[]): string {

@@ -42,8 +42,16 @@ export function joinedFields(first: Fields, second: Partial<Fields>): Fields {
     const known = references.get(typeText(one))?.fieldSpecs;
     references.set(typeText(one), known === undefined ? one : { ...one, fieldSpecs: joinedSpecs(known, one.fieldSpecs ?? []) });
   }
-  const lists = FIELD_LISTS.map((list) => [list, joinedSpecs(first[list], second[list] ?? [])] as const);
+  const lists = FIELD_LISTS.map((list) => [list, specificFirst(first[list], second[list] ?? [])] as const);
   return { ...first, ...Object.fromEntries(lists), nameReference: [...references.values()] };
+}
+
+/** kustomize sorts the joined list and joins it again. So a specification for one kind removes the general one with the same path. */
+function specificFirst(first: readonly FieldSpec[], second: readonly FieldSpec[]): readonly FieldSpec[] {
+  const joined = joinedSpecs(first, second);
+  if (joined.length === first.length) return first;
+  const keyOf = ({ group, version, kind }: FieldSpec): string => `${group || '~G'}_${version || '~V'}_${kind || '~K'}`;
+  return joinedSpecs([], joined.toSorted((left, right) => Number(keyOf(left) > keyOf(right)) - Number(keyOf(left) < keyOf(right))));
 }
 
 const MAX_VISITED_TYPES = 10_000;

@@ -31,7 +31,7 @@ function refuseRemote(entry: string): void {
   // A URL can contain a password.
   const shown = entry.replace(/\/\/[^/]*@/, '//');
   if (REMOTE.test(entry))
-    refuse(`cannot read '${shown}': this kubectl has no internet access. Copy it into a folder, and name that folder.`);
+    refuse(`cannot read '${shown}': the simulation has no internet access. Copy it into a folder, and name that folder.`);
 }
 
 export function isFolder({ ctx, path }: Folder, entry: string): boolean {

@@ -1,6 +1,6 @@
 // Turns the spots of nodes into places in the user's files. It runs only when a caller asks for an origin.
 import type { Origin, Place } from '../../../rendering/rendering.ts';
-import { type Node, type Spot } from './nodes.ts';
+import type { Node, Spot } from './nodes.ts';
 import { parseDocuments } from './parse.ts';
 
 /** Returns the origin of a range in `text`, which is the YAML of `node`. */
@@ -58,13 +58,14 @@ function placeOf(spot: Spot): Place {
 /** The offset in the outer text. Undefined if the scalar has escapes or folded lines before it. */
 function offsetIn({ source, valueStart, end }: Spot, value: string, offset: number): number | undefined {
   const written = source.text.slice(valueStart, end);
-  let at = /^[|>]/.test(written) ? written.indexOf('\n') : 0;
-  for (const line of value.slice(0, offset).split('\n')) {
+  let at = /^[|>]/.test(written) ? written.indexOf('\n') : Number(/^['"]/.test(written));
+  const lines = value.slice(0, offset).split('\n').map((line) => line.trimStart());
+  for (const line of lines) {
     at = written.indexOf(line, at);
     if (at < 0) return undefined;
     at += line.length;
   }
   // A field at the start of a line begins behind the indentation of the block.
-  const isLineStart = offset === 0 || value[offset - 1] === '\n';
-  return valueStart + at + (isLineStart ? Math.max(0, written.slice(at).search(/[^\s'"]/)) : 0);
+  const isLineStart = lines.at(-1) === '';
+  return valueStart + at + (isLineStart ? Math.max(0, written.slice(at).search(/\S/)) : 0);
 }
