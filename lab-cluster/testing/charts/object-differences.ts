@@ -26,7 +26,8 @@ function objectsOf(output: string): readonly { readonly template: string; readon
     });
 }
 
-function differenceAt(path: string, ours: unknown, real: unknown, again: unknown): string | undefined {
+/** A field that differs between `real` and `again`, two runs of the real program, is random. */
+export function differenceAt(path: string, ours: unknown, real: unknown, again: unknown): string | undefined {
   if ((isPlainObject(ours) && isPlainObject(real)) || (Array.isArray(ours) && Array.isArray(real))) {
     const partOf = (whole: unknown, key: string): unknown => (whole as Readonly<Record<string, unknown>> | undefined)?.[key];
     for (const key of new Set([...Object.keys(real), ...Object.keys(ours)])) {
@@ -39,5 +40,5 @@ function differenceAt(path: string, ours: unknown, real: unknown, again: unknown
   if (Object.is(ours, real) || isRandom) return undefined;
   const [left = 'missing', right = 'missing'] = [JSON.stringify(ours), JSON.stringify(real)] as (string | undefined)[];
   const from = Math.max(0, left.split('').findIndex((sign, at) => sign !== right[at]) - SHOWN_CHARACTERS / 2);
-  return `${path} is ${left.slice(from, from + SHOWN_CHARACTERS)}, and helm's ${right.slice(from, from + SHOWN_CHARACTERS)}`;
+  return `${path} is ${left.slice(from, from + SHOWN_CHARACTERS)}, and really ${right.slice(from, from + SHOWN_CHARACTERS)}`;
 }

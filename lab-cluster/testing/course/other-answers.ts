@@ -15,6 +15,11 @@ export const otherAnswers: Readonly<Record<string, Readonly<Record<number, strin
     1: 'kubectl create deploy web --image nginx:1.27 --replicas 2 --dry-run=client -oyaml > web.yaml; kubectl apply -f web.yaml',
     4: "kubectl get pods -n shop -o json | jq -r '.items[].spec.containers[].image'",
   },
+  'lessons/47-kustomize': {
+    1: 'kustomize build staging | kubectl apply -f -',
+    2: `cd production; kustomize edit set namespace production; kustomize edit set replicas web=3
+      kustomize edit set image nginx:1.28; kubectl apply -k .; cd ..`,
+  },
   'drills/01-shop-does-not-start': { 1: "kubectl get deploy shop -o yaml | sed 's/ngnix/nginx/' | kubectl replace -f -" },
   'drills/05-nothing-is-scheduled': { 1: "ssh control-plane 'cd /etc/kubernetes; cp kube-scheduler.yaml manifests/'" },
   'drills/07-worker-dies-silently': { 1: 'kubectl set resources deploy/worker --limits=memory=512Mi' },

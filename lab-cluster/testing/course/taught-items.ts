@@ -48,6 +48,7 @@ export const taughtItems: Readonly<Record<string, string>> = {
   'lessons/44-upgrades': 'cka/lifecycle',
   'lessons/45-helm': 'cka/helm-kustomize ckad/helm',
   'lessons/46-charts': 'ckad/helm',
+  'lessons/47-kustomize': 'cka/helm-kustomize ckad/kustomize',
   'lessons/48-images': 'ckad/images ckad/secrets',
   'drills/01-shop-does-not-start': 'cka/rollouts ckad/debugging',
   'drills/02-database-restarts': 'cka/logs ckad/logs',

@@ -7,9 +7,10 @@ import { loadHelm } from '../../clients/helm/load-helm.ts';
 import type { ChartRenderer } from '../../clients/kubectl/kustomize/chart-renderer.ts';
 import { KUSTOMIZATION_NAMES } from '../../clients/kubectl/kustomize/reading/kustomization.ts';
 import { renderOverlay } from '../../clients/kubectl/kustomize/render-overlay.ts';
-import { isEqual, isMap, stringAt, valueAt } from '../../clients/kubectl/values.ts';
+import { isMap, valueAt } from '../../clients/kubectl/values.ts';
 import { readDocument } from '../../clients/kubectl/yaml-documents.ts';
 import { diskFiles } from '../../clients/sources/disk-files.node.ts';
+import { differenceAt } from '../charts/object-differences.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
@@ -60,27 +61,13 @@ function compare(folder: string): readonly [verdict: string, detail?: string] {
   if (real.status !== 0 || failure !== undefined) return ['different', both];
   const text = ours.documents.map((document) => document.text).join('---\n');
   if (text === real.stdout) return ['the same objects, in the same text'];
-  const difference = firstDifference(objectsIn(real.stdout), objectsIn(text), '');
+  const wanted = objectsIn(real.stdout);
+  const difference = differenceAt('objects', objectsIn(text), wanted, wanted);
   return difference === undefined ? ['the same objects, in another text'] : ['different', difference];
 }
 
 function objectsIn(text: string): readonly unknown[] {
   return text.split(/^---\n/m).map((document) => valueAt(readDocument(document), ['value']));
-}
-
-function firstDifference(real: unknown, ours: unknown, field: string): string | undefined {
-  if (isEqual(real, ours)) return undefined;
-  if (typeof real === 'object' && typeof ours === 'object' && real !== null && ours !== null && Array.isArray(real) === Array.isArray(ours))
-    for (const key of new Set([...Object.keys(real), ...Object.keys(ours)])) {
-      const [left, right] = [real, ours].map((value) => (value as Record<string, unknown>)[key]);
-      const found = firstDifference(
-        left,
-        right,
-        field === '' ? `${stringAt(left, 'kind')} ${stringAt(valueAt(left, ['metadata']), 'name')}: ` : `${field}.${key}`,
-      );
-      if (found !== undefined) return found;
-    }
-  return `${field}\nreal: ${JSON.stringify(real)?.slice(0, 300)}\nours: ${JSON.stringify(ours)?.slice(0, 300)}`;
 }
 
 /** The real kustomize must not download anything. This reads the files by itself, so that a fault of ours cannot hide a URL. */

@@ -80,7 +80,8 @@ export function accumulate(folder: Folder, file: Kustomization, all: Accumulated
   }
   applyChanges(folder, file, all.resources, all.fields);
   const note = (path: string, kind: string, plugin?: Resource): void => {
-    if (inherited.buildMetadata.includes('transformerAnnotations')) noteTransformer(all.resources, configuredBy(folder, path, kind, plugin));
+    if (inherited.buildMetadata.includes('transformerAnnotations'))
+      noteTransformer(all.resources, configuredBy(folder, path, kind, plugin));
   };
   for (const kind of transformersOf(file)) note(spotOf(file).source.path, kind);
   for (const [entry, spot] of placed(file.transformers)) {
@@ -189,7 +190,7 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
   ] as const)
     for (const [generator, spot] of placed(generators)) {
       const generated = emptyGenerated(kind, generator, file.generatorOptions);
-      
+
       if (buildMetadata.length > 0) generated.provenance = configuredBy(folder, generated.source, `${kind}Generator`);
       ctx.step(
         () => during(spot, () => addData(folder, generated, generator)),
@@ -211,7 +212,11 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
     );
   for (const [entry, spot] of placed(file.generators))
     ctx.adding(() => {
-      const plugins = during(spot, () => pluginsOf(folder, entry, spot), (message) => `loading generator plugins: ${message}`);
+      const plugins = during(
+        spot,
+        () => pluginsOf(folder, entry, spot),
+        (message) => `loading generator plugins: ${message}`,
+      );
       for (const plugin of plugins) during(spot, () => runGenerator(folder, resources, plugin));
     });
 }

@@ -24,7 +24,7 @@ export function build(ctx: Context, path: string): readonly Resource[] {
   const all = nothingAccumulated();
   accumulate(folder, file, all, { namespace: '', buildMetadata: file.buildMetadata ?? [] });
   if (file.kind === 'Component' && ctx.options.draft !== undefined) ctx.lacksObjects = true;
-  
+
   finishNames(ctx, all);
   const kept = all.resources.all.filter(({ node }) => {
     const isLocal = nodeAt(node, 'metadata', 'annotations', 'config.kubernetes.io/local-config');
@@ -102,7 +102,8 @@ function finishMetadata(ctx: Context, { node, provenance, transformations }: Res
     .filter(([key]) => !INTERNAL.test(key))
     .map(([key, value]) => [key, scalar(value.form === 'scalar' ? value.text : '', value.spot)] as const);
   if (transformations !== undefined) annotations.push(['alpha.config.kubernetes.io/transformations', scalar(transformations, spot)]);
-  if (provenance !== undefined && file.buildMetadata?.includes('originAnnotations') === true) annotations.push(['config.kubernetes.io/origin', scalar(provenance, spot)]);
+  if (provenance !== undefined && file.buildMetadata?.includes('originAnnotations') === true)
+    annotations.push(['config.kubernetes.io/origin', scalar(provenance, spot)]);
   if (annotations.length === 0) metadata.fields.delete('annotations');
   else metadata.fields.set('annotations', mapping(nodeAt(metadata, 'annotations')?.spot ?? spot, annotations));
 }

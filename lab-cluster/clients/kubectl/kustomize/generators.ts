@@ -122,7 +122,10 @@ export function absorb(resources: Resources, generated: Resource, behavior: stri
   const isChange = behavior === 'merge' || behavior === 'replace';
   if (second !== undefined) fail(`found multiple objects that could accept merge of ${idText(id)}`);
   if (old === undefined) return isChange ? fail(`id ${goText(id)} does not exist; cannot merge or replace`) : resources.add(generated);
-  if (!isChange) fail(`id ${goText(id)} exists; can not use behavior: '${behavior === 'create' ? behavior : 'unspecified'}', behavior must be merge or replace`);
+  if (!isChange)
+    fail(
+      `id ${goText(id)} exists; can not use behavior: '${behavior === 'create' ? behavior : 'unspecified'}', behavior must be merge or replace`,
+    );
   const { node } = generated;
   const metadata = mapIn(node, 'metadata', node.spot);
   const inherit = (owner: typeof node, key: string, earlier: Node | undefined): void => {

@@ -61,7 +61,10 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   const path = pathIn(home, version && repo ? `${name}-${version}/${name}` : name);
   if (folder.ctx.files.names(path) === undefined) {
     if (!repo) fail(`no repo specified for pull, no chart found at '${path}'`);
-    refuse(`cannot pull the chart '${name}': the simulation has no internet access. Unpack the chart into '${path}'.`, spotOf(chart, 'repo'));
+    refuse(
+      `cannot pull the chart '${name}': the simulation has no internet access. Unpack the chart into '${path}'.`,
+      spotOf(chart, 'repo'),
+    );
   }
   if (chart.nameTemplate) refuse('nameTemplate is not implemented. Use releaseName.', spotOf(chart, 'nameTemplate'));
   const hasInline = valuesInline !== undefined && entriesAt(valuesInline).length > 0;

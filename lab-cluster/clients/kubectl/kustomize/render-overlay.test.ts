@@ -57,7 +57,11 @@ describe('the origin of a field is what set it last', () => {
     ['labels: [{pairs: {a: b, c: d}}]', 'c: d', '/prod/kustomization.yaml c: d'],
     ['configMapGenerator: [{name: a, literals: [A=1, B=2]}]', 'B: ', '/prod/kustomization.yaml B=2'],
     ['configMapGenerator: [{name: a, envs: [app.env]}]', 'fast', '/prod/app.env fast'],
-    ['patches:\n- patch: |\n    kind: A\n    metadata: {name: a}\n    spec:\n      paused: true\n  target: {}', 'paused', '/prod/kustomization.yaml paused: true'],
+    [
+      'patches:\n- patch: |\n    kind: A\n    metadata: {name: a}\n    spec:\n      paused: true\n  target: {}',
+      'paused',
+      '/prod/kustomization.yaml paused: true',
+    ],
     [`patches: [{target: {}, patch: '[{"op": "add", "path": "/a", "value": 7}]'}]`, '7\napi', '/prod/kustomization.yaml 7'],
     [replacing('spec.template.spec.containers.0.image'), 'image: web', '/prod/kustomization.yaml spec.template.spec.containers.0.image'],
     ['helmCharts: [{name: c, valuesInline: {size: 2}}]', 'name: a', '/prod/charts/c/templates/a.yaml name: a'],
@@ -124,7 +128,9 @@ test('copies of copies end at a limit', () => {
   const doubling = Array.from({ length: 40 }, (_, at) => `- {op: copy, from: /spec, path: /spec/a${at}}\n`).join('');
   const start = `- {op: add, path: /spec/a, value: ${'x'.repeat(100_000)}}\n`;
   const { failures } = overlay('patches: [{target: {}, path: p.yaml}]', { '/prod/p.yaml': start + doubling });
-  expect(failures.map(({ message }) => message)).toEqual(['the build copies more than 50 MB of values, which is the limit of this kustomize']);
+  expect(failures.map(({ message }) => message)).toEqual([
+    'the build copies more than 50 MB of values, which is the limit of this kustomize',
+  ]);
 });
 
 test('the time grows no faster than the numbers of objects, patches and images', async () => {
@@ -136,7 +142,9 @@ test('the time grows no faster than the numbers of objects, patches and images',
 configMapGenerator:\n${each((name) => `- name: ${name}`)}
 images:\n${each((name) => `- {name: ${name}, newTag: a}`)}
 patches:\n${each((name) => `- patch: '${pod(name)}'`)}`;
-    return costOf(() => expect(overlay(fields, { '/prod/pods.yaml': each((name) => `---\n${pod(name)}`) }).documents).toHaveLength(2 * size + 1));
+    return costOf(() =>
+      expect(overlay(fields, { '/prod/pods.yaml': each((name) => `---\n${pod(name)}`) }).documents).toHaveLength(2 * size + 1),
+    );
   };
   expect(await growthOf(400, costAt)).toBeLessThan(MAX_GROWTH);
 });

@@ -170,7 +170,7 @@ export const DEFAULT_FIELDS: Fields = {
     ...inPods('Pod Deployment ReplicaSet DaemonSet StatefulSet Job CronJob', inContainers('args command env/value volumeMounts/mountPath')),
     ...inPods('Pod Deployment ReplicaSet DaemonSet Job', 'volumes/nfs/server'),
     ...fields('CronJob', 'spec/jobTemplate/spec/template/volumes/nfs/server'),
-...fields('Deployment', 'spec/template/metadata/annotations'),
+    ...fields('Deployment', 'spec/template/metadata/annotations'),
     ...fields('Ingress', 'spec/rules/host spec/tls/hosts spec/tls/secretName'),
     ...fields('Service', 'spec/ports/port spec/ports/targetPort'),
     ...fields('StatefulSet', 'spec/volumeClaimTemplates/spec/nfs/server'),

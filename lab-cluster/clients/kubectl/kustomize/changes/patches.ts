@@ -55,7 +55,11 @@ export function applyPatch(folder: Folder, resources: Resources, entry: Patch): 
 export function applyOldMerge(folder: Folder, resources: Resources, entry: string, spot: Spot): number {
   const inline = attempt(() => objectsIn(inlineSource(entry, spot)));
   const merges =
-    inline instanceof BuildFailure ? configuring('PatchStrategicMergeTransformer', entry.includes('\n') ? undefined : { paths: [entry] }, () => mergesIn(folder, entry, spot, inline)) : inline;
+    inline instanceof BuildFailure
+      ? configuring('PatchStrategicMergeTransformer', entry.includes('\n') ? undefined : { paths: [entry] }, () =>
+          mergesIn(folder, entry, spot, inline),
+        )
+      : inline;
   for (const one of merges)
     for (const resource of namedBy(folder.ctx, resources, one)) applyMerge(folder.ctx, resources, resource, one, {});
   return merges.length;

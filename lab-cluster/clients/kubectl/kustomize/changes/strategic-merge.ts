@@ -79,7 +79,8 @@ function mergeLists(target: Sequence, patches: readonly Node[], schema: MergeSch
     const [own, patch] = [lasts.get(key), given.get(key)];
     // The last of repeated items stays as it is, and so does an item that the patch wants to replace.
     const directive = textAt(patch, '$patch');
-    if (own !== undefined && role === 'object' && directive !== 'delete' && (own !== firsts.get(key) || directive === 'replace')) return [own];
+    if (own !== undefined && role === 'object' && directive !== 'delete' && (own !== firsts.get(key) || directive === 'replace'))
+      return [own];
     const merged = role === 'patch' ? merge(undefined, own, inner) : merge(own, patch, inner);
     return merged === undefined || (merged.form === 'map' && merged.fields.size === 0) ? [] : [merged];
   });
@@ -87,7 +88,10 @@ function mergeLists(target: Sequence, patches: readonly Node[], schema: MergeSch
 }
 
 /** An item without its key removes all others, and a port without a protocol removes the same port before it. */
-function survivors(items: readonly Node[], keys: { first(item: Node): string; isPartial(item: Node): boolean } | undefined): readonly Node[] {
+function survivors(
+  items: readonly Node[],
+  keys: { first(item: Node): string; isPartial(item: Node): boolean } | undefined,
+): readonly Node[] {
   if (keys === undefined) return items;
   const keyless = items.findLast((item) => keys.first(item) === '');
   if (keyless !== undefined) return [keyless];

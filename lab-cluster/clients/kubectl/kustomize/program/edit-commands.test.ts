@@ -25,7 +25,11 @@ test.each([
   ['resources: [a.yaml]\n', 'remove resource a.yaml', ''],
   ['', 'set namesuffix -- -v2', 'nameSuffix: -v2\n'],
   ['', 'set replicas web=3', 'replicas:\n- count: 3\n  name: web\n'],
-  ['images: [{name: z, newName: b}]\n', 'set image z=*:2 a:v1', 'images:\n- name: a\n  newTag: v1\n- name: z\n  newName: b\n  newTag: "2"\n'],
+  [
+    'images: [{name: z, newName: b}]\n',
+    'set image z=*:2 a:v1',
+    'images:\n- name: a\n  newTag: v1\n- name: z\n  newName: b\n  newTag: "2"\n',
+  ],
   ['', 'add secret s --from-literal A=1', 'secretGenerator:\n- literals:\n  - A=1\n  name: s\n  type: Opaque\n'],
   ['', 'add label a:b --without-selector', 'labels:\n- pairs:\n    a: b\n'],
   ['', 'add patch --path a.yaml --kind Pod', 'patches:\n- path: a.yaml\n  target:\n    kind: Pod\n'],

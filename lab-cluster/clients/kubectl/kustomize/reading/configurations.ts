@@ -51,7 +51,10 @@ function specificFirst(first: readonly FieldSpec[], second: readonly FieldSpec[]
   const joined = joinedSpecs(first, second);
   if (joined.length === first.length) return first;
   const keyOf = ({ group, version, kind }: FieldSpec): string => `${group || '~G'}_${version || '~V'}_${kind || '~K'}`;
-  return joinedSpecs([], joined.toSorted((left, right) => Number(keyOf(left) > keyOf(right)) - Number(keyOf(left) < keyOf(right))));
+  return joinedSpecs(
+    [],
+    joined.toSorted((left, right) => Number(keyOf(left) > keyOf(right)) - Number(keyOf(left) < keyOf(right))),
+  );
 }
 
 const MAX_VISITED_TYPES = 10_000;

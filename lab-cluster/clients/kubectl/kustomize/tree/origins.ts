@@ -59,7 +59,10 @@ function placeOf(spot: Spot): Place {
 function offsetIn({ source, valueStart, end }: Spot, value: string, offset: number): number | undefined {
   const written = source.text.slice(valueStart, end);
   let at = /^[|>]/.test(written) ? written.indexOf('\n') : Number(/^['"]/.test(written));
-  const lines = value.slice(0, offset).split('\n').map((line) => line.trimStart());
+  const lines = value
+    .slice(0, offset)
+    .split('\n')
+    .map((line) => line.trimStart());
   for (const line of lines) {
     at = written.indexOf(line, at);
     if (at < 0) return undefined;
