@@ -35,7 +35,7 @@ export function errorLines(errors: readonly SchemaError[], margin = ''): string 
     .join('');
 }
 
-export function pointerOf(path: ValuePath): string {
+function pointerOf(path: ValuePath): string {
   return path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
