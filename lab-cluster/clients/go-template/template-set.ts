@@ -13,6 +13,8 @@ import type { TemplateSource, Trace } from './trace.ts';
 export interface TemplateSetOptions extends RunOptions {
   /** Sets that share it must have functions of the same names. */
   readonly cache?: TextCache<ParsedTemplate>;
+  /** Gets the name of each template that is looked for. */
+  readonly sought?: Set<string> | undefined;
 }
 
 export class TemplateSet implements Run {
@@ -24,14 +26,16 @@ export class TemplateSet implements Run {
   readonly #cache: TextCache<ParsedTemplate> | undefined;
   /** The templates by name. Later layers are temporary, and hide earlier ones. */
   readonly #layers = [new Map<string, Template>()];
+  readonly #sought: Set<string> | undefined;
   #depth = 0;
 
-  constructor({ functions, missingKey, methodOf, tracer, cache }: TemplateSetOptions) {
+  constructor({ functions, missingKey, methodOf, tracer, cache, sought }: TemplateSetOptions) {
     this.functions = functions;
     this.missingKey = missingKey;
     this.methodOf = methodOf ?? (() => undefined);
     this.tracer = tracer;
     this.#cache = cache;
+    this.#sought = sought;
   }
 
   /** Adds a text and the templates that it defines. Throws a ParseError. */
@@ -61,6 +65,7 @@ export class TemplateSet implements Run {
   }
 
   find(name: string): Template | undefined {
+    this.#sought?.add(name);
     return this.#layers.findLast((layer) => layer.has(name))?.get(name);
   }
 

@@ -2,11 +2,12 @@
 import { fromJson, type GoMap, type GoValue, Int64, isList, isMap } from '../go-template/values.ts';
 import { splitDocuments } from '../kubectl/yaml-text.ts';
 import type { Place, RenderedDocument, Rendering, RenderingFailure, SourceFiles } from '../rendering/rendering.ts';
-import { type Chart, fileOf } from './chart/chart.ts';
+import { type Chart, type ChartFile, fileOf } from './chart/chart.ts';
 import { loadChart } from './chart/load-chart.ts';
 import type { ChartRequest } from './release/release-requests.ts';
+import { OutputMemory } from './render/output-memory.ts';
 import { renderChart } from './render/render-chart.ts';
-import type { ChartDocument, ChartRendering } from './render/render-types.ts';
+import type { ChartDocument, ChartRendering, TemplateOutput } from './render/render-types.ts';
 import { type ChartValues, coalesceValues } from './values/coalesce.ts';
 import type { ValuePath } from './values/set-flags.ts';
 import { readUserValues, type UserValues } from './values/user-values.ts';
@@ -41,6 +42,10 @@ export interface ChartPreview {
 /** Each rendering has the same time and the same random values, so that only the user's changes show. */
 export const PREVIEW_MS = Date.UTC(2026, 0, 1);
 
+const MAX_MEMORIES = 4;
+/** From the least to the most recently used. */
+const memories = new Map<string, OutputMemory<TemplateOutput>>();
+
 /** `base` are values between the chart's defaults and the files of the request. */
 export function previewChart(files: SourceFiles, request: ChartRequest, base?: object): ChartPreview {
   const loading = loadChart(files, request.chart);
@@ -48,7 +53,8 @@ export function previewChart(files: SourceFiles, request: ChartRequest, base?: o
   const { chart } = loading;
   try {
     const values = userValuesOf(files, request, base);
-    const rendering = renderChart(chart, { release: request, values, random: fixedRandom(), nowMs: PREVIEW_MS });
+    const memory = memoryFor(chart, request, [JSON.stringify(base ?? {}), ...request.valueFiles.map((path) => files.text(path) ?? '')]);
+    const rendering = renderChart(chart, { release: request, values, memory, random: fixedRandom(), nowMs: PREVIEW_MS });
     const documents = [...rendering.crds.flatMap(documentsIn), ...rendering.documents, ...rendering.hooks];
     return {
       rendering: { documents, failures: rendering.failures, unknown: rendering.unknown },
@@ -58,6 +64,19 @@ export function previewChart(files: SourceFiles, request: ChartRequest, base?: o
     if (!(error instanceof ValuesError)) throw error;
     return failed({ message: error.message, origin: error.place && { place: error.place, through: [], values: [] } });
   }
+}
+
+/** `valueTexts` are the user's values. */
+function memoryFor(chart: Chart, request: ChartRequest, valueTexts: readonly string[]): OutputMemory<TemplateOutput> {
+  const key = JSON.stringify(request);
+  const memory = memories.get(key) ?? new OutputMemory<TemplateOutput>();
+  memories.delete(key);
+  memories.set(key, memory);
+  if (memories.size > MAX_MEMORIES) memories.delete(memories.keys().next().value ?? '');
+  const templatesIn = ({ templates, dependencies }: Chart): readonly ChartFile[] => [...templates, ...dependencies.flatMap(templatesIn)];
+  const templates = new Set(templatesIn(chart).flatMap(({ path, offset }) => (offset === undefined ? [] : [path])));
+  memory.expect([...valueTexts, ...chart.raw.flatMap(({ path, offset, text }) => [`${offset} ${path}`, templates.has(path) ? '' : text])]);
+  return memory;
 }
 
 function failed(failure: RenderingFailure): ChartPreview {

@@ -1,4 +1,5 @@
 // Joins the documents of a rendering to one text, and leads from a part of that text back to its document and field.
+import { TextCache } from '../go-template/text-cache.ts';
 import { valueAt } from '../kubectl/values.ts';
 import { isTooDense, parseYaml, readDocument, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { type FieldPath, pathAt, placeOf, type Range } from '../manifests/field-ranges.ts';
@@ -55,18 +56,14 @@ interface Parsed {
   readonly value: unknown;
 }
 
-const parsedDocuments = new WeakMap<RenderedDocument, Parsed | undefined>();
+const parsedTexts = new TextCache<Parsed | undefined>(1_000_000);
 
 /** Undefined for invalid YAML, and for a document whose tree would take seconds. */
 export function parsed(document: RenderedDocument): Parsed | undefined {
-  if (!parsedDocuments.has(document)) {
-    const read = readDocument(document.text);
-    parsedDocuments.set(
-      document,
-      read.ok && !isTooDense(document.text) ? { tree: parseYaml(document.text), value: read.value } : undefined,
-    );
-  }
-  return parsedDocuments.get(document);
+  return parsedTexts.get(document.text, (text) => {
+    const read = readDocument(text);
+    return read.ok && !isTooDense(text) ? { tree: parseYaml(text), value: read.value } : undefined;
+  });
 }
 
 export function fieldAt({ document, start, end }: Spot): RenderedField | undefined {

@@ -5,7 +5,7 @@ import { startOfLine } from '../../kubectl/yaml-text.ts';
 import type { Origin, RenderingFailure } from '../../rendering/rendering.ts';
 import { type Decoded, decodeStruct, type Shape, STRING_MAP } from '../chart/decode-struct.ts';
 import { rangeOfPath } from './origins/yaml-paths.ts';
-import type { ChartDocument, HookDocument } from './render-types.ts';
+import type { ChartDocument, HookDocument, TemplateOutput } from './render-types.ts';
 
 /** Other kinds follow, in the order of their names. */
 export const INSTALL_ORDER: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy
@@ -32,13 +32,6 @@ interface Head {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: { readonly name?: string; readonly annotations?: Readonly<Record<string, string>> };
-}
-
-export interface TemplateOutput {
-  readonly template: string;
-  readonly source: string;
-  readonly text: string;
-  originOf(start: number, end: number): Origin;
 }
 
 export interface SortedDocuments {

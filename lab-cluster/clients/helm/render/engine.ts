@@ -2,7 +2,7 @@
 import { ExecError } from '../../go-template/frame.ts';
 import { ParseError } from '../../go-template/parser.ts';
 import { quoted } from '../../go-template/strings.ts';
-import type { ParsedTemplate } from '../../go-template/syntax.ts';
+import type { Body, ParsedTemplate } from '../../go-template/syntax.ts';
 import { CallError, defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
 import { TemplateSet } from '../../go-template/template-set.ts';
 import { TextCache } from '../../go-template/text-cache.ts';
@@ -13,11 +13,13 @@ import { yamlOf } from '../functions/yaml-text.ts';
 import { type ChartTemplate, isPartial } from './chart-templates.ts';
 import { valueAtPath } from './dependencies.ts';
 import { NO_VALUE, type ValueTracer } from './origins/value-tracer.ts';
+import type { RunWatch } from './output-memory.ts';
 import type { ChartOptions } from './render-types.ts';
 import { RefusalError, TplError } from './template-errors.ts';
 
 export interface EngineOptions extends Pick<ChartOptions, 'random' | 'nowMs' | 'lookup' | 'isLint'> {
   readonly tracer?: ValueTracer;
+  readonly watch?: RunWatch | undefined;
   readonly warn: (message: string) => void;
 }
 
@@ -41,9 +43,16 @@ export class ChartEngine {
   readonly #set: TemplateSet;
 
   constructor(templates: readonly ChartTemplate[], options: EngineOptions) {
-    const { tracer } = options;
+    const { tracer, watch } = options;
     const functions = { ...createHelmFunctions(options), ...checkFunctions(options), ...callFunctions(() => this.#set, tracer) };
-    this.#set = new TemplateSet({ functions, missingKey: 'zero', methodOf, tracer, cache: parsed });
+    this.#set = new TemplateSet({
+      functions: watch?.functions(functions) ?? functions,
+      missingKey: 'zero',
+      methodOf,
+      tracer,
+      cache: parsed,
+      sought: watch?.names,
+    });
     for (const template of templates) {
       try {
         this.#set.add(template);
@@ -53,6 +62,10 @@ export class ChartEngine {
       }
     }
     this.runnable = this.syntaxErrors.length > 0 ? [] : templates.filter(({ name }) => !isPartial(name));
+  }
+
+  bodyOf(name: string): Body | undefined {
+    return this.#set.find(name)?.body;
   }
 
   run(template: ChartTemplate): Output | ExecError {

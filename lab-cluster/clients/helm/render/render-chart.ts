@@ -1,7 +1,7 @@
 // Renders a chart as `helm template` and `helm install` do: checks it, combines its values, runs its templates and sorts the documents.
 import { ExecError } from '../../go-template/frame.ts';
 import type { GoMap } from '../../go-template/values.ts';
-import type { Place, RenderingFailure } from '../../rendering/rendering.ts';
+import type { Origin, Place, RenderingFailure } from '../../rendering/rendering.ts';
 import { type Chart, ChartError, fileOf, placeIn } from '../chart/chart.ts';
 import { placeOfKey } from '../chart/metadata.ts';
 import { type ChartValues, coalesceValues } from '../values/coalesce.ts';
@@ -14,12 +14,13 @@ import { DEFAULT_CAPABILITIES, plainKubeVersion } from './capabilities.ts';
 import { type ChartTemplate, templatesOf } from './chart-templates.ts';
 import { chartValuesOf, checkDependencies, resolveDependencies } from './dependencies.ts';
 import { sortDocuments } from './documents.ts';
-import { ChartEngine, type EngineOptions, type Output, type TemplateFailure } from './engine.ts';
+import { ChartEngine, type EngineOptions, type TemplateFailure } from './engine.ts';
 import { ChartOrigins } from './origins/chart-origins.ts';
 import { recorded } from './origins/recorded-inputs.ts';
 import { TracedRuns } from './origins/traced-runs.ts';
 import { ValueTracer } from './origins/value-tracer.ts';
-import type { ChartDocument, ChartOptions, ChartRendering } from './render-types.ts';
+import type { ChartDocument, ChartOptions, ChartRendering, TemplateOutput } from './render-types.ts';
+import { RunWatch } from './output-memory.ts';
 import { helmMessageOf } from './template-errors.ts';
 import { isInRange } from './version-range.ts';
 
@@ -103,26 +104,19 @@ function rendered(
   options: ChartOptions & EngineOptions,
   placeOf: ChartRendering['placeOfValue'],
 ): Partial<ChartRendering> {
-  const engineOf = (own: GoMap, more: Partial<EngineOptions>): ChartEngine =>
-    new ChartEngine(templatesOf(chart, own, options.release, options.capabilities ?? DEFAULT_CAPABILITIES), { ...options, ...more });
+  const templatesWith = (own: GoMap): readonly ChartTemplate[] =>
+    templatesOf(chart, own, options.release, options.capabilities ?? DEFAULT_CAPABILITIES);
   const inputs = recorded(options);
-  const { outputs, errors } = runAll(engineOf(copyOf(values), inputs.first));
   const runs = new TracedRuns(() => {
     const own = copyOf(values);
     const tracer = new ValueTracer(own);
-    return { engine: engineOf(own, { ...inputs.again(), warn: () => undefined, tracer }), tracer };
+    return { engine: new ChartEngine(templatesWith(own), { ...options, ...inputs.again(), warn: () => undefined, tracer }), tracer };
   });
   const origins = new ChartOrigins(placeOf, runs);
+  const { outputs, errors } = runAll(templatesWith(copyOf(values)), { ...options, ...inputs.first }, origins);
   const isNotes = (name: string): boolean => name.endsWith('NOTES.txt');
   const ownNotes = `${chart.metadata.name}/templates/NOTES.txt`;
-  const manifests = [...outputs]
-    .filter(([name]) => !isNotes(name))
-    .map(([name, { value, trace, template }]) => ({
-      template: name,
-      source: template.file.path,
-      text: value,
-      originOf: (start: number, end: number) => origins.ofOutput(template, { value, trace }, { start, end }),
-    }));
+  const manifests = [...outputs.values()].filter(({ template }) => !isNotes(template));
   const { documents, hooks, failures } = sortDocuments(manifests, options.warn);
   const templateFailures = errors.map(({ template, error }) => ({
     message: helmMessageOf(error, template.name),
@@ -134,26 +128,36 @@ function rendered(
     documents,
     hooks,
     crds: crdsOf(chart, chart.metadata.name),
-    notes: outputs.get(ownNotes)?.value ?? '',
-    subchartNotes: [...outputs].filter(([name]) => isNotes(name) && name !== ownNotes).map(([, { value }]) => value),
-    outputs: new Map([...outputs].map(([name, { value }]) => [name, value])),
+    notes: outputs.get(ownNotes)?.text ?? '',
+    subchartNotes: [...outputs].filter(([name]) => isNotes(name) && name !== ownNotes).map(([, { text }]) => text),
+    outputs: new Map([...outputs].map(([name, { text }]) => [name, text])),
     failures: [...templateFailures, ...failures],
   };
 }
 
 interface Results {
-  readonly outputs: ReadonlyMap<string, Output & { readonly template: ChartTemplate }>;
+  readonly outputs: ReadonlyMap<string, TemplateOutput>;
   readonly errors: readonly TemplateFailure[];
 }
 
-function runAll(engine: ChartEngine): Results {
-  const outputs = new Map<string, Output & { readonly template: ChartTemplate }>();
+function runAll(templates: readonly ChartTemplate[], options: ChartOptions & EngineOptions, origins: ChartOrigins): Results {
+  const watch = options.memory && new RunWatch(templates);
+  const engine = new ChartEngine(templates, { ...options, watch, random: watch?.random(options.random) ?? options.random });
+  const outputs = new Map<string, TemplateOutput>();
   const errors = [...engine.syntaxErrors];
-  for (const template of engine.runnable) {
+  const run = (template: ChartTemplate): TemplateOutput | undefined => {
     const result = engine.run(template);
-    if (result instanceof ExecError) errors.push({ template, error: result });
-    else outputs.set(template.name, { ...result, template });
-    if (result instanceof ExecError && result.isLimit) break;
+    if (result instanceof ExecError) return void errors.push({ template, error: result });
+    const originOf = (start: number, end: number): Origin => origins.ofOutput(template, result, { start, end });
+    return { template: template.name, source: template.file.path, text: result.value, originOf };
+  };
+  // A half-typed action is a syntax error. The memory must outlast it.
+  const remembered = watch && errors.length === 0 ? options.memory?.begin(watch, (name) => engine.bodyOf(name)) : undefined;
+  for (const template of engine.runnable) {
+    const output = remembered === undefined ? run(template) : remembered(template, () => run(template));
+    if (output !== undefined) outputs.set(template.name, output);
+    const error = errors.at(-1)?.error;
+    if (error instanceof ExecError && error.isLimit) break;
   }
   return { outputs, errors };
 }

@@ -1,10 +1,11 @@
 // What the rendering of a chart takes and gives.
 import type { Rng } from '../../../base/sim/sim.ts';
 import type { GoMap } from '../../go-template/values.ts';
-import type { Place, RenderedDocument, Rendering } from '../../rendering/rendering.ts';
+import type { Origin, Place, RenderedDocument, Rendering } from '../../rendering/rendering.ts';
 import type { Chart } from '../chart/chart.ts';
 import type { ValuePath } from '../values/set-flags.ts';
 import type { UserValues } from '../values/user-values.ts';
+import type { OutputMemory } from './output-memory.ts';
 
 export interface ReleaseFacts {
   readonly name: string;
@@ -34,9 +35,18 @@ export interface ChartOptions {
   readonly lookup?: Lookup | undefined;
   readonly random: Pick<Rng, 'below'>;
   readonly nowMs: number;
+  /** For the editor, which renders one chart again and again without `lookup`. */
+  readonly memory?: OutputMemory<TemplateOutput> | undefined;
   readonly skipsSchema?: boolean | undefined;
   /** As in `helm lint`: `required` and `fail` only warn, dependencies may be missing, and a library chart is rendered. */
   readonly isLint?: boolean | undefined;
+}
+
+export interface TemplateOutput {
+  readonly template: string;
+  readonly source: string;
+  readonly text: string;
+  originOf(start: number, end: number): Origin;
 }
 
 export interface ChartDocument extends RenderedDocument {
