@@ -30,7 +30,7 @@ export function resultText(value: unknown): string {
 }
 
 /** Compares like Go's templates. Fails for values of different types. */
-export function compareValues(left: unknown, operator: string, right: unknown): boolean {
+function compareValues(left: unknown, operator: string, right: unknown): boolean {
   if (typeof left === 'object' || typeof right === 'object') fail('invalid type for comparison');
   if (typeof left !== typeof right) fail('incompatible types for comparison');
   if (operator === '==' || operator === '!=') return (left === right) === (operator === '==');

@@ -8,7 +8,7 @@ import { rangeOfPath } from './origins/yaml-paths.ts';
 import type { ChartDocument, HookDocument, TemplateOutput } from './render-types.ts';
 
 /** Other kinds follow, in the order of their names. */
-export const INSTALL_ORDER: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy
+const INSTALL_ORDER: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy
   PodDisruptionBudget ServiceAccount Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim
   CustomResourceDefinition ClusterRole ClusterRoleList ClusterRoleBinding ClusterRoleBindingList Role RoleList RoleBinding RoleBindingList
   Service DaemonSet Pod ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress
