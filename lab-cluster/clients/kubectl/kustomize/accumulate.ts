@@ -40,7 +40,6 @@ export function nothingAccumulated(): Accumulated {
 export function accumulate(folder: Folder, file: Kustomization, all: Accumulated, given: Inherited): void {
   const { ctx } = folder;
   const inherited = { ...given, namespace: file.namespace || given.namespace };
-  const everything = (): readonly Resource[] => all.resources.all;
   const { path: schemaPath, version } = file.openapi ?? {};
   if (version && schemaPath) fail('builtin version and custom schema provided, cannot use both', spotOf(file, 'openapi'));
   if (version && version !== 'v1.21.2') fail('the specified OpenAPI version is not built in', spotOf(file, 'openapi'));
@@ -78,6 +77,12 @@ export function accumulate(folder: Folder, file: Kustomization, all: Accumulated
     };
     ctx.adding(() => during(spot, add, (message) => `accumulating components: ${message}`));
   }
+  transform(folder, file, all, inherited);
+}
+
+function transform(folder: Folder, file: Kustomization, all: Accumulated, inherited: Inherited): void {
+  const { ctx } = folder;
+  const everything = (): readonly Resource[] => all.resources.all;
   applyChanges(folder, file, all.resources, all.fields);
   const note = (path: string, kind: string, plugin?: Resource): void => {
     if (inherited.buildMetadata.includes('transformerAnnotations'))

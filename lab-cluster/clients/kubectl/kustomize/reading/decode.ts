@@ -46,7 +46,8 @@ function decoded(node: Node, shape: Shape, where: Where): unknown {
   if (shape === 'string' && isNull(node)) return '';
   if (shape === 'string' || shape === 'bool' || shape === 'int64') {
     const value = node.form === 'scalar' ? valueOf(node) : undefined;
-    if (shape === 'string' && value !== undefined && (typeof value === 'string' || where.mode === 'lenient')) return String(value);
+    if (shape === 'string' && value !== undefined && (typeof value === 'string' || where.mode === 'lenient'))
+      return String(value as string | number | boolean);
     const fits = shape === 'bool' ? typeof value === 'boolean' : shape === 'int64' && Number.isInteger(value);
     return fits ? value : mismatch(node, shape, where);
   }
