@@ -85,7 +85,7 @@ describe('the origin of a field is what set it last', () => {
   });
 });
 
-test.each<readonly [string, string, Files?]>([
+test.each<[string, string, Files?]>([
   ['- gone.yaml', '/prod/kustomization.yaml gone.yaml'],
   ['- bad.yaml', '/prod/bad.yaml b: c: d', { '/prod/bad.yaml': 'a: 1\nb: c: d\n' }],
   ['', '/base/kustomization.yaml resource', { '/base/kustomization.yaml': 'resource: [a]' }],
