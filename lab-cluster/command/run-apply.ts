@@ -103,7 +103,10 @@ export class Applier {
     const api = {
       request: this.#api.request.bind(this.#api),
       dateMs: () => cluster.dateMs,
-      pause: (ms: number) => Promise.resolve(void cluster.runUntil(cluster.nowUs + ms * 1000)),
+      pause: (ms: number) => {
+        cluster.runUntil(cluster.nowUs + ms * 1000);
+        return Promise.resolve();
+      },
     };
     const { ok, lines, outcomes } = await loadHelm().installOrUpgrade(api, files, {
       name,

@@ -7,11 +7,11 @@ export async function measureChartTyping({ say }) {
   const figures = await measureJson([await bundleForNode('lab-cluster/testing/bench/chart-typing.ts')]);
   return figures.flatMap(({ objects, firstMs, keystrokeMs }) => [
     {
-      what: `keystroke to problems, chart with ${objects} objects`,
+      what: `keystroke to problems, chart with ${objects} objects, CPU`,
       measured: `${keystrokeMs.toFixed(0)} ms`,
       aim: '≤ 100 ms',
       met: keystrokeMs <= 100,
     },
-    { what: `first problems, chart with ${objects} objects`, measured: `${firstMs.toFixed(0)} ms` },
+    { what: `first problems, chart with ${objects} objects, CPU`, measured: `${firstMs.toFixed(0)} ms` },
   ]);
 }

@@ -1,9 +1,10 @@
-// Measures the time from a keystroke in a template to the problems of its chart. It prints the median milliseconds of each chart as JSON.
+// Measures the time from a keystroke in a template to the problems of its chart. It prints the median CPU milliseconds as JSON.
 import { checkManifest } from '../../api/check-manifest.ts';
 import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
 import { finished } from '../../clients/manifests/manifest-reader.ts';
 import { SourceReader } from '../../clients/sources/source-reader.ts';
 import { below, SHOP_CHART } from '../fixtures/shop-chart.ts';
+import { cpuSeconds } from './measure.ts';
 
 const KEYSTROKES = 21;
 
@@ -29,12 +30,12 @@ function measure(copies: number): { readonly objects: number; readonly firstMs: 
     // Each text is new, and has an error that needs its place.
     texts.set(path, original.replace('ports:', `ports${'s'.repeat(index + 1)}:`));
     const files = filesInMemory(Object.fromEntries(texts));
-    const before = performance.now();
+    const before = cpuSeconds();
     const rendered = reader.render({ type: 'chart', path: '/all', valueFiles: [] }, files);
     const problems = finished(rendered.problems({ purpose: 'editor' }));
     if (!problems.some((problem) => problem.path === path)) throw new Error('the mistake was not found');
     objects = rendered.rendering.documents.length;
-    return performance.now() - before;
+    return (cpuSeconds() - before) * 1000;
   });
   return { objects, firstMs, keystrokeMs: times.sort((a, b) => a - b)[Math.floor(KEYSTROKES / 2)] ?? 0 };
 }

@@ -54,7 +54,11 @@ function misspeltValue(chart: ChartModel, template: Template, reference: Referen
     if (range === undefined || meant === undefined) return [];
     // An optional value is named more than once, is documented, or stands beside the value that replaces it.
     const line = lineAround(template.text, range.start);
-    const isBeside = template.text.slice(line.start, line.end).split(/\W+/).includes(meant);
+    const isBeside =
+      template.text
+        .slice(line.start, line.end)
+        .match(/(?<=\.)\w+/g)
+        ?.includes(meant) === true;
     const isDoubtful = (read?.count ?? 0) > 1 || isBeside || isDocumented(template, step);
     const message = `No values file sets ${steps.slice(1, index + 1).join('.')}.`;
     return [{ path: template.path, start: range.start, end: range.end, message, written: step, meant, isDoubtful }];
