@@ -65,7 +65,10 @@ export class OpenSources implements vscode.Disposable {
       watcher,
       watcher.onDidCreate(noteListing),
       watcher.onDidDelete(noteListing),
-      watcher.onDidChange((uri) => this.#noteChange(uri, this.#checkSoon)),
+      watcher.onDidChange((uri) => {
+        // An open document reports its changes itself, and saving it changes nothing.
+        if (!vscode.workspace.textDocuments.some((each) => String(each.uri) === String(uri))) this.#noteChange(uri, this.#checkSoon);
+      }),
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (document.uri.scheme !== 'file' || contentChanges.length === 0) return;
         this.#edited = document;

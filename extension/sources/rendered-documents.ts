@@ -64,12 +64,9 @@ export class RenderedDocuments implements vscode.Disposable {
     const valid = typeof answer === 'string' ? { text: answer, question } : before;
     const lines =
       typeof answer === 'string'
-        ? [
-            [`Preview of ${titleOf(question.target)}`, valuesText(source)].filter(Boolean).join(' with '),
-            'Hover over a field to see what sets it.',
-          ]
+        ? [[titleOf(question.target), valuesText(source)].filter(Boolean).join(': '), 'Hover over a field for its origin.']
         : [
-            `${valid === undefined ? 'No objects' : 'OUT OF DATE, the last valid version'}: ${failurePlace(source, answer)} has an error.`,
+            `${valid === undefined ? 'No objects' : 'OUT OF DATE'}: ${failurePlace(source, answer)} has an error.`,
             answer.message.replace(/\s+/g, ' ').slice(0, maxMessage),
           ];
     const heading = lines.map((line) => `# ${line}\n`).join('');

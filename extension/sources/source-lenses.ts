@@ -110,7 +110,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const present = refs.filter((ref) => this.#app.store.get(ref.plural, keyText(ref)) !== undefined);
     const why = this.#why(present);
     const state = this.#releases.isKnown ? [this.#state(plan, refs, present, why.length > 0)] : [];
-    return [actionsOf(plan, document.uri), [...choicesOf(member, plan, document.uri), ...state], why];
+    return [actionsOf(plan, document.uri), [...state, ...choicesOf(member, plan, document.uri)], why];
   }
 
   #refsOf(plan: Plan): readonly ObjectRef[] {
@@ -156,8 +156,12 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const isBad = hasProblem || healths.includes('bad') || installed?.status === 'failed';
     const isBusy = healths.includes('busy') || installed?.status.startsWith('pending') === true;
     const mark = isBad ? '$(error)' : isBusy ? '$(sync)' : !isWhole ? '$(circle-outline)' : assumed.length > 0 ? '≈' : '$(pass)';
+    const planned = target.source.type === 'chart' ? target.source.valueFiles : [];
+    const hasOtherValues = installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned));
     const parts = [
-      ...(installed === undefined ? [] : [`revision ${installed.revision} ${installed.status}`]),
+      ...(installed === undefined
+        ? []
+        : [`revision ${installed.revision} ${installed.status}${hasOtherValues ? ' with other values' : ''}`]),
       ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
       ...(mark === '≈' ? ['assumed'] : []),
     ];

@@ -1,5 +1,5 @@
-# The defaults of the chart.
-# Change one, and watch the preview.
+# Click Preview, and change a value.
+
 replicas: 2
 
 image:
