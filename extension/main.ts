@@ -78,19 +78,14 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
+  const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
   const app: App = {
     extension,
-    lab,
-    keeper,
-    starter,
-    api,
-    mapper,
-    store,
+    ...cluster,
     reader,
     manifests,
     refusals,
     sources,
-    verdicts: new ClusterVerdicts(lab, clusterView),
     kubectl,
     terminals,
     forwards,

@@ -5,6 +5,7 @@ import { type Step, takeScreenshots } from './step.ts';
 import {
   answerQuestions,
   clickLens,
+  clickText,
   codeLens,
   editorTab,
   hoverText,
@@ -35,6 +36,7 @@ export const charts: readonly Step[] = [
       await takeScreenshots(context, '30-chart-preview', () => hoverText(page, 'nginx:none', 'values.yaml, line 7'));
       await preview.click({ button: 'middle' });
 
+      await clickText(page, 'greeting');
       await clickLens(page, 'Install release greeter', waitsFor(page, /Upgrade\srelease\sgreeter/));
       const view = await clusterPage(page);
       await returnToLive(view);
@@ -44,10 +46,10 @@ export const charts: readonly Step[] = [
       await statusItem(page, 'Ln 7,').waitFor();
       await clickLens(page, 'Delete', (timeout) => page.getByRole('button', { name: /^Delete \d Objects/ }).click({ timeout }));
       await codeLens(page, /not\sinstalled/).waitFor();
-      await runCommand(page, 'View: Revert and Close Editor');
+      await page.keyboard.press('Control+s');
 
       await openFile(page, 'prod/more-pods.yaml');
-      await clickLens(page, 'Apply overlay prod', waitsFor(page, /\b2\sobjects\sin\sthe\scluster/));
+      await clickLens(page, 'Apply overlay prod', waitsFor(page, /(?<!of\s)2\sobjects\sin\sthe\scluster/));
       await takeScreenshots(context, '32-overlay');
     },
   },

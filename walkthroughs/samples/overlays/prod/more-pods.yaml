@@ -1,4 +1,4 @@
-# A patch names its object, and has only the fields that change.
+# A patch has only what changes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
