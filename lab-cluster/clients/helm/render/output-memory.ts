@@ -1,9 +1,13 @@
 // Remembers what each template wrote, so that a keystroke runs only the templates that it can change. The result is that of a full run.
+import type { Rng } from '../../../base/sim/sim.ts';
 import type { Body } from '../../go-template/syntax.ts';
 import type { TemplateFunction, TemplateFunctions } from '../../go-template/template-function.ts';
 import { type GoValue, isList, isMap } from '../../go-template/values.ts';
-import type { ChartTemplate } from './chart-templates.ts';
-import type { ChartOptions } from './render-types.ts';
+
+interface Runnable {
+  readonly name: string;
+  readonly dot: GoValue;
+}
 
 interface Entry<T> {
   /** The named templates and files that it used. A parsed text keeps its identity while its file is unchanged. */
@@ -25,7 +29,7 @@ export class OutputMemory<T> {
   }
 
   /** Returns the function to call for each template, in Helm's order. */
-  begin(watch: RunWatch, bodyOf: (name: string) => Body | undefined): (template: ChartTemplate, run: () => T | undefined) => T | undefined {
+  begin(watch: RunWatch, bodyOf: (name: string) => Body | undefined): (template: Runnable, run: () => T | undefined) => T | undefined {
     const before = this.#entries;
     this.#entries = new Map();
     let isStateKnown = true;
@@ -54,7 +58,7 @@ export class RunWatch {
   /** The maps that all templates can reach. */
   #shared: Set<GoValue> | undefined;
 
-  constructor(templates: readonly ChartTemplate[]) {
+  constructor(templates: readonly Runnable[]) {
     this.#dots = [...new Set(templates.map(({ dot }) => dot))];
   }
 
@@ -65,7 +69,7 @@ export class RunWatch {
     this.draws = false;
   }
 
-  random(random: ChartOptions['random']): ChartOptions['random'] {
+  random(random: Pick<Rng, 'below'>): Pick<Rng, 'below'> {
     return { below: (limit) => ((this.draws = true), random.below(limit)) };
   }
 

@@ -91,7 +91,7 @@ class Layout {
 
   /** The parser may fail far below the faulty text, while the API server names a field in it. */
   *actionAttempts(linesAbove: number): Generator<Attempt> {
-    yield* this.#joinedLines();
+    yield* this.#joinedLines(linesAbove);
     for (const { action, first, last } of this.#blocks(linesAbove)) {
       const match = INDENT.exec(textAt(this.#chart.files, action));
       const [line, above] = [this.#lines[first], this.#lines[first - 1]];
@@ -148,10 +148,10 @@ class Layout {
   }
 
   /** `-}}` removes the line break after it, and `{{-` the one before it. */
-  *#joinedLines(): Generator<Attempt> {
+  *#joinedLines(linesAbove: number): Generator<Attempt> {
     const { text } = this.#document;
-    for (const line of [this.#lines[this.#faulty], this.#lines[this.#faulty - 1]]) {
-      if (line === undefined || this.#isWrittenAsOne(line)) continue;
+    for (const line of this.#lines.slice(Math.max(0, this.#faulty - 1 - linesAbove), this.#faulty + 1).reverse()) {
+      if (this.#isWrittenAsOne(line)) continue;
       for (let at = line.start + 1; at < Math.min(line.end, line.start + 200); at++) {
         const [before, after] = [this.#originAt(at - 1).place, this.#originAt(at).place];
         const written = fileText(this.#chart.files, after);
