@@ -9,6 +9,8 @@ export interface Place {
 }
 
 const BEST_WIDTH = 80;
+const CLOCK = String.raw`(?:[01]?\d|2[0-3])(?::[0-5]?\d){2}(?:\.\d+)?`;
+const TIME = new RegExp(String.raw`^(\d{4})-(\d\d?)-(\d\d?)(?:[Tt]${CLOCK}(?:Z|[-+]\d\d:\d\d)| +${CLOCK})?$`);
 
 export function yamlScalar(text: string, place: Place): string {
   if (text.includes('\n')) {
@@ -29,9 +31,7 @@ function looksLikeAnotherType(text: string): boolean {
     /^(?:y|Y|yes|Yes|YES|on|On|ON|true|True|TRUE|n|N|no|No|NO|off|Off|OFF|false|False|FALSE)$/.test(text) ||
     /^[-+]?\.(?:inf|Inf|INF)$|^\.(?:nan|NaN|NAN)$/.test(text) ||
     isNumber(text) ||
-    /^\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01])(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)| +\d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/.test(
-      text,
-    ) ||
+    isTime(text) ||
     /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/.test(text)
   );
 }
@@ -44,6 +44,12 @@ function isNumber(text: string): boolean {
   const binary = /^[-+]?0[bB][-+]?[01]+$/;
   const float = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
   return (float.test(plain) && Number.isFinite(Number(plain))) || hex.test(plain) || octal.test(plain) || binary.test(plain);
+}
+
+/** Only a day that exists counts. */
+function isTime(text: string): boolean {
+  const [, year, month, day] = TIME.exec(text) ?? [];
+  return day !== undefined && new Date(Date.UTC(Number(year), Number(month) - 1, Number(day))).getUTCMonth() === Number(month) - 1;
 }
 
 /** Models yaml_emitter_analyze_scalar for one line. */

@@ -57,3 +57,9 @@ describe('YAML', () => {
     expect(yamlText({ a10: 1, a2: 1, B: 1, 'f:b': 1, '.': 1 })).toBe('.: 1\nB: 1\na2: 1\na10: 1\nf:b: 1\n');
   });
 });
+
+it('quotes only the dates and times that exist, as kubectl does', () => {
+  expect(yamlText(['2024-02-29', '2024-02-31', '2024-01-01T23:00:00Z', '2024-01-01T25:00:00Z', '2024-01-01T10:00:00'])).toBe(
+    '- "2024-02-29"\n- 2024-02-31\n- "2024-01-01T23:00:00Z"\n- 2024-01-01T25:00:00Z\n- 2024-01-01T10:00:00\n',
+  );
+});
