@@ -1,30 +1,8 @@
 // The keywords of a JSON schema that look at one value, without a schema inside them.
 import { goRegex } from '../../../../api/cel/regex.ts';
-import { parseGoUrl } from '../../../../api/shared/go/parse-url.ts';
-import { parseIp } from '../../../../base/text/ip.ts';
 import { type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';
+import { formatProblem } from './formats.ts';
 import { identityOf, JSON_TYPES, jsonTypeOf, numberOf, numberText, shown, singleQuoted } from './schema-errors.ts';
-
-/** Simplified: other formats accept every text, and a reason can differ from Helm's. */
-const FORMATS: ReadonlyMap<string, (text: string) => string | undefined> = new Map(
-  Object.entries({
-    email: (text: string) =>
-      text.includes('@') ? hostProblem(text.slice(text.lastIndexOf('@') + 1))?.replace(/^/, 'invalid domain: ') : 'missing @',
-    hostname: hostProblem,
-    ipv4: (text: string) => (/^[\d.]+$/.test(text) && parseIp(text) !== undefined ? undefined : 'expected four decimals'),
-    ipv6: (text: string) => (text.includes(':') ? (parseIp(text) === undefined ? 'invalid address' : undefined) : 'missing colon'),
-    uri: (text: string) => urlProblem(text) ?? (/^[a-z][\w+.-]*:/i.test(text) ? undefined : 'relative url'),
-    'uri-reference': urlProblem,
-    uuid: (text: string) => (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text) ? undefined : 'must have 5 elements'),
-    duration: (text: string) => (text.startsWith('P') ? undefined : 'must start with P'),
-    date: (text: string) => (/^\d{4}-\d\d-\d\d$/.test(text) ? undefined : 'invalid date'),
-    'date-time': (text: string) => {
-      if (text.length < 20) return 'less than 20 characters long';
-      return /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)$/i.test(text) ? undefined : 'invalid time element';
-    },
-    regex: (text: string) => [goRegex(text)].find((regex) => typeof regex === 'string'),
-  }),
-);
 
 /** A problem after which Helm checks nothing else of this schema. */
 export function firstProblem(schema: GoMap, value: GoValue, draft: number): string | undefined {
@@ -38,7 +16,7 @@ export function firstProblem(schema: GoMap, value: GoValue, draft: number): stri
   if (isList(allowed) && !allowed.map(identityOf).includes(identityOf(value))) return choiceText('enum', allowed);
   // The later drafts treat a format as a remark.
   if (typeof format !== 'string' || typeof value !== 'string' || draft >= 2019) return undefined;
-  const reason = FORMATS.get(format)?.(value);
+  const reason = formatProblem(format, value);
   return reason === undefined ? undefined : `${singleQuoted(value)} is not valid ${format}: ${reason}`;
 }
 
@@ -91,18 +69,4 @@ function boundProblem(schema: GoMap, keyword: string, found: number, accepts: (b
 function choiceText(keyword: string, choices: readonly GoValue[]): string {
   if (choices.some((choice) => isList(choice) || isMap(choice))) return `'${keyword}' failed`;
   return `value must be ${choices.length === 1 ? '' : 'one of '}${choices.map(shown).join(', ')}`;
-}
-
-function hostProblem(host: string): string | undefined {
-  for (const label of host.replace(/\.$/, '').split('.')) {
-    if (label.length < 1 || label.length > 63) return 'label must be 1 to 63 characters long';
-    if (label.startsWith('-') || label.endsWith('-')) return `label ${label.startsWith('-') ? 'starts' : 'ends'} with hyphen`;
-    const wrong = /[^a-z\d-]/i.exec(label)?.[0];
-    if (wrong !== undefined) return `invalid character ${singleQuoted(wrong)}`;
-  }
-  return undefined;
-}
-
-function urlProblem(text: string): string | undefined {
-  return [parseGoUrl(text)].find((url) => typeof url === 'string');
 }

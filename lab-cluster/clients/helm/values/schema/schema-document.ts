@@ -1,12 +1,21 @@
 // Reads a values.schema.json: its draft, its references, and whether it is a valid schema at all.
-// Simplified: of the rules for schemas themselves, only the types of keywords, `required`, `enum` and patterns are checked.
+// Simplified: of the rules for schemas themselves, those for rare keywords, such as `$vocabulary` and `$anchor`, are not checked.
 import { goRegex } from '../../../../api/cel/regex.ts';
 import { jsonProblem } from '../../../../api/shared/go/json-problem.ts';
 import { quoted } from '../../../go-template/strings.ts';
 import { type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';
 import { jsonValueOf, type ValuePath } from '../set-flags.ts';
 import { duplicateProblems } from './scalar-rules.ts';
-import { BrokenSchema, errorLines, JSON_TYPES, jsonTypeOf, SCHEMA_URL, type SchemaError, singleQuoted } from './schema-errors.ts';
+import {
+  BrokenSchema,
+  errorLines,
+  JSON_TYPES,
+  jsonTypeOf,
+  numberText,
+  SCHEMA_URL,
+  type SchemaError,
+  singleQuoted,
+} from './schema-errors.ts';
 
 export interface SchemaDocument {
   readonly root: GoValue;
@@ -18,6 +27,7 @@ export interface SchemaDocument {
   readonly remote: readonly string[];
 }
 
+const TOO_SHORT = 'minItems: got 0, want 1';
 const ONE_SCHEMA = ['not', 'if', 'then', 'else', 'items', 'contains', 'propertyNames', 'additionalItems', 'additionalProperties'];
 const SCHEMAS = ['allOf', 'anyOf', 'oneOf', 'prefixItems', 'items'];
 const NAMED_SCHEMAS = ['properties', 'patternProperties', 'definitions', '$defs', 'dependentSchemas', 'dependencies'];
@@ -30,6 +40,10 @@ const KEYWORD_TYPES = new Map(
     number: 'minimum maximum multipleOf',
     integer: 'minLength maxLength minItems maxItems minProperties maxProperties',
   }).flatMap(([type, keywords]) => keywords.split(' ').map((keyword) => [keyword, type])),
+);
+/** Earlier drafts do not know these keywords. */
+const LATER_TYPES = new Map(
+  Object.entries({ $defs: 'object', dependentRequired: 'object', dependentSchemas: 'object', deprecated: 'boolean' }),
 );
 
 /** Throws a `BrokenSchema`. */
@@ -70,27 +84,46 @@ function metaErrors(schema: GoValue, path: ValuePath, draft: number): readonly S
 
 function keywordErrors(keyword: string, value: GoValue, path: ValuePath, draft: number): readonly SchemaError[] {
   const found = jsonTypeOf(value);
-  if (keyword === 'type') {
-    if ((isList(value) ? value : [value]).every((type) => JSON_TYPES.includes(type as string))) return [];
-    const message = `value must be one of ${JSON_TYPES.toSorted().map(singleQuoted).join(', ')}`;
-    const wrong = isList(value) ? value.findIndex((type) => !JSON_TYPES.includes(type as string)) : -1;
-    const second = wrong < 0 ? { path, message: `got ${found}, want array` } : { path: [...path, wrong], message };
-    return [{ path, message: "'anyOf' failed", causes: [{ path, message }, second] }];
-  }
+  if (keyword === 'type') return typeErrors(value, path);
   const isExclusive = keyword === 'exclusiveMinimum' || keyword === 'exclusiveMaximum';
-  const wanted = isExclusive ? (draft === 4 ? 'boolean' : 'number') : KEYWORD_TYPES.get(keyword);
+  const wanted = isExclusive
+    ? draft === 4
+      ? 'boolean'
+      : 'number'
+    : (KEYWORD_TYPES.get(keyword) ?? (draft >= 2019 ? LATER_TYPES.get(keyword) : undefined));
   if (keyword === 'items' && draft === 2020 && isList(value)) return [{ path, message: 'got array, want boolean or object' }];
   if (wanted !== undefined && found !== wanted && !(wanted === 'integer' && Number.isInteger(value)))
     return [{ path, message: `got ${found}, want ${wanted}` }];
+  if (typeof value === 'number' && keyword === 'multipleOf' && value <= 0)
+    return [{ path, message: `exclusiveMinimum: got ${numberText(value)}, want 0` }];
+  if (typeof value === 'number' && wanted === 'integer' && value < 0)
+    return [{ path, message: `minimum: got ${numberText(value)}, want 0` }];
+  if (isList(value) && value.length === 0 && keyword.endsWith('Of') && wanted === 'array') return [{ path, message: TOO_SHORT }];
+  if (isList(value) && keyword === 'required' && value.some((name) => typeof name !== 'string'))
+    return value.flatMap((name, at) =>
+      typeof name === 'string' ? [] : [{ path: [...path, at], message: `got ${jsonTypeOf(name)}, want string` }],
+    );
   if (isList(value) && (keyword === 'required' || (keyword === 'enum' && draft < 2019))) {
     const isTooShort = value.length === 0 && (keyword === 'enum' || draft === 4);
-    return (isTooShort ? ['minItems: got 0, want 1'] : duplicateProblems(value)).map((message) => ({ path, message }));
+    return (isTooShort ? [TOO_SHORT] : duplicateProblems(value)).map((message) => ({ path, message }));
   }
   const patterns = keyword === 'pattern' ? [value as string] : keyword === 'patternProperties' ? [...(value as GoMap).keys()] : [];
   return patterns.flatMap((pattern) => {
     const regex = goRegex(pattern);
     return typeof regex === 'string' ? [{ path, message: `${singleQuoted(pattern)} is not valid regex: ${regex}` }] : [];
   });
+}
+
+function typeErrors(value: GoValue, path: ValuePath): readonly SchemaError[] {
+  const message = `value must be one of ${JSON_TYPES.toSorted().map(singleQuoted).join(', ')}`;
+  const failed = (second: SchemaError): readonly SchemaError[] => [
+    { path, message: "'anyOf' failed", causes: [{ path, message }, second] },
+  ];
+  if (!isList(value)) return JSON_TYPES.includes(value as string) ? [] : failed({ path, message: `got ${jsonTypeOf(value)}, want array` });
+  const wrong = value.findIndex((type) => !JSON_TYPES.includes(type as string));
+  if (wrong >= 0) return failed({ path: [...path, wrong], message });
+  const [problem] = value.length === 0 ? [TOO_SHORT] : duplicateProblems(value);
+  return problem === undefined ? [] : failed({ path, message: problem });
 }
 
 class References {

@@ -7,6 +7,8 @@ import type { ValuePath } from '../set-flags.ts';
 
 export interface SchemaError {
   readonly path: ValuePath;
+  /** The path in the message, if it differs. */
+  readonly shownPath?: ValuePath;
   readonly message: string;
   readonly causes?: readonly SchemaError[];
   /** The keys below `path` that are wrong, if the message names some. */
@@ -29,8 +31,8 @@ const RAISED = '⁰¹²³⁴⁵⁶⁷⁸⁹⁻';
 export function errorLines(errors: readonly SchemaError[], margin = ''): string {
   return errors
     .map(
-      ({ path, message, causes = [] }) =>
-        `${margin}- at ${singleQuoted(pointerOf(path))}: ${message}\n${errorLines(causes, `${margin}  `)}`,
+      ({ path, shownPath = path, message, causes = [] }) =>
+        `${margin}- at ${singleQuoted(pointerOf(shownPath))}: ${message}\n${errorLines(causes, `${margin}  `)}`,
     )
     .join('');
 }

@@ -28,6 +28,15 @@ function ungrouped(error: SchemaError | undefined): readonly SchemaError[] {
   return error === undefined ? [] : error.message === GROUP && error.isReferred !== true ? (error.causes ?? []) : [error];
 }
 
+function renumbered(error: SchemaError, depth: number, index: number): SchemaError {
+  const { path, shownPath = path, causes = [] } = error;
+  return {
+    ...error,
+    shownPath: shownPath.map((step, at) => (at === depth ? index : step)),
+    causes: causes.map((cause) => renumbered(cause, depth, index)),
+  };
+}
+
 function listed(names: readonly GoValue[]): string {
   return names.map((name) => singleQuoted(typeof name === 'string' ? name : '')).join(', ');
 }
@@ -125,8 +134,14 @@ class Validator {
     const start = draft === 2020 ? schema.get('prefixItems') : items;
     const surplus = isList(items) && schema.get('additionalItems') === false ? list.length - items.length : 0;
     const others = surplus > 0 ? undefined : isList(items) ? schema.get('additionalItems') : items;
-    // Simplified: in its messages, Helm counts the items after `start` from 0 again.
-    for (const [index, item] of list.entries()) this.#part(visit, (isList(start) ? start[index] : undefined) ?? others, index, item);
+    const prefix = isList(start) ? start : [];
+    for (const [index, item] of list.entries()) {
+      const known = visit.errors.length;
+      this.#part(visit, prefix[index] ?? others, index, item);
+      // In its messages, Helm counts the items after the prefix from 0 again.
+      if (prefix.length > 0 && index >= prefix.length)
+        visit.errors.push(...visit.errors.splice(known).map((error) => renumbered(error, path.length, index - prefix.length)));
+    }
     if (surplus > 0) this.#say(visit, [`last ${surplus} additionalItem(s) not allowed`]);
     if (!schema.has('contains') || draft === 4) return;
     const results = list.map((item, index) => this.check(schema.get('contains'), item, [...path, index], undefined));
