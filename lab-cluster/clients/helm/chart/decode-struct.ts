@@ -3,6 +3,7 @@
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { textOf } from '../../go-template/format.ts';
+import { infinityProblem } from '../values/values-file.ts';
 
 export type Shape =
   | 'string'
@@ -40,6 +41,8 @@ interface Position {
 export function decodeStruct(text: string, shape: Shape): Decoded {
   const read = readYaml(text);
   if (!read.ok) return { ok: false, problem: `error converting YAML to JSON: yaml: ${read.problem}`, line: read.line };
+  const infinite = infinityProblem(text, read.value);
+  if (infinite !== undefined) return { ok: false, problem: infinite };
   try {
     return { ok: true, value: (decode(read.value, shape, { struct: '', fields: [], keys: [] }) ?? {}) as Record<string, unknown> };
   } catch (error) {

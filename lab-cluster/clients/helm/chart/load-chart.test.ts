@@ -46,6 +46,7 @@ it('puts the place on the include if the named template is in an archive', () =>
 
 it.each([
   ['a name that leaves the chart', packed({ 'a/../../b': '' }), 'chart illegally references parent directory'],
+  ['such a name with both separators', packed({ 'a\\b/../../c': '' }), 'chart illegally references parent directory'],
   ['a file beside the folder', packed({ 'Chart.yaml': '' }), 'chart illegally contains content outside the base directory: "Chart.yaml"'],
   ['a missing end', packed({ 'a/Chart.yaml': chartFile('a') }).slice(0, 30), 'unexpected EOF'],
 ])('rejects an archive with %s', (_, archive, message) => {
@@ -64,4 +65,14 @@ it('stops in a folder that contains itself', () => {
   expect(loadChart({ ...files, text: (path) => (path.endsWith('.helmignore') ? undefined : files.text()) }, '/shop')).toMatchObject({
     failure: { message: 'the simulation limits a chart to 20000 files, in folders that are at most 40 deep' },
   });
+});
+
+it('stops at archives that hold the same archive many times', () => {
+  let archive = packed({ 'a/Chart.yaml': chartFile('a'), ...Object.fromEntries(Array.from({ length: 300 }, (_, at) => [`a/${at}`, ''])) });
+  for (let depth = 0; depth < 5; depth++)
+    archive = packed({
+      'a/Chart.yaml': chartFile('a'),
+      ...Object.fromEntries([...'bcd'].map((name) => [`a/charts/${name}.tgz`, archive])),
+    });
+  expect(problemOf({ 'a.tgz': archive }, '/shop/a.tgz')).toMatch(/: the simulation limits the archives of a chart to 20000 files$/);
 });

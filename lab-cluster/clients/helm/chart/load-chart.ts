@@ -7,13 +7,14 @@ import type { SourceFiles } from '../../rendering/rendering.ts';
 import { readValuesFile, ValuesError } from '../values/values-file.ts';
 import { type Chart, ChartError, type ChartFile, fileOf, type LoadedChart, placeIn } from './chart.ts';
 import { readIgnoreRules } from './helmignore.ts';
-import { placeOfKey, readMetadata } from './metadata.ts';
+import { decodeLock, placeOfKey, readMetadata } from './metadata.ts';
 import { MAX_CHART_BYTES, MAX_FILE_BYTES, unpack } from './unpack.ts';
 
 /** A link to a parent folder, or an archive that contains itself, would never end. */
 const MAX_NESTING = 40;
 const MAX_FILES = 20_000;
 const OWN_FILES = new Set(['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']);
+const LOCK_FILES = new Set(['Chart.lock', 'requirements.lock']);
 
 const archives = new TextCache<readonly ChartFile[]>(4_000_000);
 const valueFiles = new TextCache<GoMap>(2_000_000);
@@ -22,6 +23,7 @@ interface Loading {
   readonly warnings: string[];
   /** How much may still be unpacked. */
   bytes: number;
+  files: number;
 }
 
 /** `path` is a folder or a .tgz file. */
@@ -42,7 +44,7 @@ export function chartOfFiles(files: readonly ChartFile[]): LoadedChart {
 }
 
 function loaded(load: (loading: Loading) => Chart): LoadedChart {
-  const loading: Loading = { warnings: [], bytes: MAX_CHART_BYTES };
+  const loading: Loading = { warnings: [], bytes: MAX_CHART_BYTES, files: MAX_FILES };
   try {
     return { ok: true, chart: load(loading), warnings: loading.warnings };
   } catch (error) {
@@ -98,7 +100,11 @@ function readFile(files: SourceFiles, root: string, name: string): ChartFile | u
 }
 
 function unpacked(archive: string, path: string, loading: Loading): readonly ChartFile[] {
-  return archives.get(archive, () => unpack(archive, path, loading)).map((file) => ({ ...file, path }));
+  const files = archives.get(archive, () => unpack(archive, path, loading));
+  // Archives from the cache count too, because one can hold the same one many times, at each depth.
+  loading.files -= files.length;
+  if (loading.files < 0) throw new ChartError(`the simulation limits the archives of a chart to ${MAX_FILES} files`);
+  return files.map((file) => ({ ...file, path }));
 }
 
 function chartOf(raw: readonly ChartFile[], loading: Loading, depth: number): Chart {
@@ -106,6 +112,7 @@ function chartOf(raw: readonly ChartFile[], loading: Loading, depth: number): Ch
   if (chartFile === undefined) throw new ChartError('Chart.yaml file is missing');
   const requirements = fileOf({ raw }, 'requirements.yaml');
   const metadata = readMetadata(chartFile, requirements);
+  for (const file of raw) if (LOCK_FILES.has(file.name)) decodeLock(file);
   const isOld = metadata.apiVersion === 'v1';
   if (requirements !== undefined && !isOld)
     loading.warnings.push(

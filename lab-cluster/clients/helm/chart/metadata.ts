@@ -1,4 +1,5 @@
-// Reads and checks Chart.yaml, and the requirements.yaml of old charts. Models pkg/chart/v2/metadata.go.
+// Reads and checks Chart.yaml, Chart.lock, and their forms in old charts. Models pkg/chart/v2/metadata.go.
+import { readGoTime } from '../../../api/shared/time/go-time.ts';
 import { quoted } from '../../go-template/strings.ts';
 import type { Place } from '../../rendering/rendering.ts';
 import { ChartError, type ChartFile, type ChartMetadata, type Dependency, placeOfLine } from './chart.ts';
@@ -43,6 +44,8 @@ export const METADATA = {
   },
 } satisfies Shape;
 
+const LOCK: Shape = { type: 'v2.Lock', fields: { generated: 'any', digest: 'string', dependencies: METADATA.fields.dependencies } };
+
 const VERSION = /^v?\d+(\.\d+){0,2}(-(?!0\d+([.+]|$))[\da-z-]+(\.(?!0\d+([.+]|$))[\da-z-]+)*)?(\+[\da-z-]+(\.[\da-z-]+)*)?$/i;
 /** Helm leaves line breaks and control characters only in these. */
 const UNCHANGED = new Set(['annotations', 'import-values', 'alias', 'type', 'apiVersion']);
@@ -59,13 +62,26 @@ export function readMetadata(chartFile: ChartFile, requirements: ChartFile | und
   return { ...metadata, dependencies: metadata.dependencies.map(withRequiredFields) };
 }
 
+/** Throws a ChartError. Helm loads no chart whose lock file is damaged, for example by a merge conflict. */
+export function decodeLock(file: ChartFile): { readonly digest?: string; readonly dependencies?: readonly (Partial<Dependency> | null)[] } {
+  const { generated, ...lock } = fieldsOf(file, LOCK);
+  if (generated === undefined) return lock;
+  const time =
+    typeof generated === 'string' ? readGoTime(generated, 'Time') : { problem: 'Time.UnmarshalJSON: input is not a JSON string' };
+  if (!('problem' in time)) return lock;
+  throw new ChartError(
+    `cannot load ${file.name}: error unmarshaling JSON: while decoding JSON: ${time.problem}`,
+    placeOfKey(file, 'generated'),
+  );
+}
+
 /** The line of a key at the top of a file. */
 export function placeOfKey(file: ChartFile, key: string): Place {
   return placeOfLine(file, (line) => line.startsWith(`${key}:`));
 }
 
-function fieldsOf(file: ChartFile): Readonly<Record<string, unknown>> {
-  const read = decodeStruct(file.text, METADATA);
+function fieldsOf(file: ChartFile, shape: Shape = METADATA): Readonly<Record<string, unknown>> {
+  const read = decodeStruct(file.text, shape);
   if (read.ok) return read.value;
   const place = placeOfLine(file, (line, index) => index === read.line || line.startsWith(`${read.path?.[0]}:`));
   throw new ChartError(`cannot load ${file.name}: ${read.problem}`, place);

@@ -51,7 +51,9 @@ function resultOf<T>(task: Generator<unknown, T>): T {
 
 /** The name without the chart's folder. */
 function nameOf(written: string): string {
-  const [, ...parts] = written.split(written.includes('\\') ? '\\' : '/');
+  const [, ...inside] = written.split(written.includes('\\') ? '\\' : '/');
+  // A name from Windows can have both separators.
+  const parts = inside.join('/').split('/');
   if (parts[0] === '' && parts.length > 1) throw new ChartError('chart illegally contains absolute paths');
   const kept: string[] = [];
   for (const part of parts) {

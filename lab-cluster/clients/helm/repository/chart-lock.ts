@@ -3,10 +3,8 @@ import { jsonText } from '../../../api/shared/go/go-values.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';
-import { fail } from '../../kubectl/cli/errors.ts';
 import { type Chart, type Dependency, fileOf } from '../chart/chart.ts';
-import { decodeStruct } from '../chart/decode-struct.ts';
-import { METADATA } from '../chart/metadata.ts';
+import { decodeLock } from '../chart/metadata.ts';
 import { timeAt } from '../functions/time/functions.ts';
 import { formatTime } from '../functions/time/layout.ts';
 import { RFC_3339_NANO } from '../functions/time/time-object.ts';
@@ -23,9 +21,7 @@ export function lockNameOf({ metadata }: Chart): string {
 export function readLock(chart: Chart): ChartLock | undefined {
   const file = fileOf(chart, lockNameOf(chart));
   if (file === undefined) return undefined;
-  const read = decodeStruct(file.text, { type: 'v2.Lock', fields: { digest: 'string', dependencies: METADATA.fields.dependencies } });
-  if (!read.ok) return fail(`cannot load ${file.name}: ${read.problem}`);
-  const { digest = '', dependencies = [] } = read.value as { digest?: string; dependencies?: readonly (Partial<Dependency> | null)[] };
+  const { digest = '', dependencies = [] } = decodeLock(file);
   return {
     digest,
     dependencies: dependencies.map((each) => ({

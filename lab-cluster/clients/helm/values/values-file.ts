@@ -56,10 +56,16 @@ export function decodeYaml(text: string, goType: 'map[string]interface {}' | '[]
   const read = readYaml(text);
   if (!read.ok) return { problem: `error converting YAML to JSON: yaml: ${read.problem}`, line: read.line };
   const value = fromJson(read.value);
-  const infinite = /\.(?:inf|nan)/i.test(text) ? firstInfinite(value) : undefined;
-  if (infinite !== undefined) return { problem: `error converting YAML to JSON: json: unsupported value: ${infinite}` };
+  const infinite = infinityProblem(text, read.value);
+  if (infinite !== undefined) return { problem: infinite };
   const problem = mismatchOf(value, goType);
   return problem === undefined ? { value } : { problem: `error unmarshaling JSON: while decoding JSON: ${problem}` };
+}
+
+/** YAML has `.inf` and `.nan`, and JSON does not. `data` is what was read from `text`. */
+export function infinityProblem(text: string, data: unknown): string | undefined {
+  const found = /\.(?:inf|nan)\b/i.test(text) ? firstInfinite(fromJson(data)) : undefined;
+  return found && `error converting YAML to JSON: json: unsupported value: ${found}`;
 }
 
 /** The error of encoding/json if the value does not fit the type. */
