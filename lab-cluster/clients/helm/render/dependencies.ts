@@ -1,12 +1,22 @@
 // Decides which subcharts take part and under which names, and imports their values. Models pkg/chart/v2/util/dependencies.go.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { textOf } from '../../go-template/format.ts';
+import { quoted } from '../../go-template/strings.ts';
 import { fromJson, type GoMap, type GoValue, isMap } from '../../go-template/values.ts';
 import { type Chart, ChartError, type Dependency, fileOf, placeOfLine } from '../chart/chart.ts';
 import { type ChartValues, coalesceTables, coalesceValues } from '../values/coalesce.ts';
+import { ValuesError } from '../values/values-file.ts';
 import { isInRange } from './version-range.ts';
 
 type Warn = (message: string) => void;
+
+interface Resolving {
+  readonly warn: Warn;
+  subcharts: number;
+}
+
+/** Aliases multiply a subchart, at each depth. */
+const MAX_SUBCHARTS = 1000;
 
 /** Throws a ChartError if Chart.yaml names a chart that `charts/` lacks. */
 export function checkDependencies(chart: Chart): void {
@@ -21,9 +31,15 @@ export function checkDependencies(chart: Chart): void {
   );
 }
 
-/** The chart with the subcharts that the values enable. Throws a ValuesError. */
+/** The chart with the subcharts that the values enable. Throws a ChartError. */
 export function resolveDependencies(chart: Chart, values: GoMap, warn: Warn): Chart {
-  return withImports(withEnabled(chart, values, '', warn), warn);
+  try {
+    return withImports(withEnabled(chart, values, '', { warn, subcharts: 0 }), warn);
+  } catch (error) {
+    if (!(error instanceof ValuesError)) throw error;
+    warn(`level=ERROR msg="chart dependencies processing failed" error=${quoted(error.message)}`);
+    throw new ChartError(`chart dependencies processing failed: ${error.message}`, error.place);
+  }
 }
 
 export function chartValuesOf(chart: Chart): ChartValues {
@@ -36,7 +52,7 @@ export function valueAtPath(values: GoMap, path: string): GoValue | undefined {
   return path.split('.').reduce<GoValue | undefined>((value, key) => (isMap(value) ? value.get(key) : undefined), values);
 }
 
-function withEnabled(chart: Chart, values: GoMap, prefix: string, warn: Warn): Chart {
+function withEnabled(chart: Chart, values: GoMap, prefix: string, resolving: Resolving): Chart {
   const wanted = chart.metadata.dependencies;
   if (wanted === undefined) return chart;
   const fits = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
@@ -47,15 +63,17 @@ function withEnabled(chart: Chart, values: GoMap, prefix: string, warn: Warn): C
     return subchart === undefined ? [] : [{ ...subchart, metadata: { ...subchart.metadata, name: dependency.alias ?? dependency.name } }];
   });
   const subcharts = [...unlisted, ...listed];
+  resolving.subcharts += subcharts.length;
+  if (resolving.subcharts > MAX_SUBCHARTS) throw new ChartError(`the simulation limits a chart to ${MAX_SUBCHARTS} subcharts`);
   const coalesced = coalesceValues(chartValuesOf({ ...chart, dependencies: subcharts }), values);
   const named = wanted.map((dependency) => ({ ...dependency, name: dependency.alias ?? dependency.name, enabled: true }));
-  const disabled = new Set(named.filter((dependency) => !isEnabled(dependency, coalesced, prefix, warn)).map(({ name }) => name));
+  const disabled = new Set(named.filter((dependency) => !isEnabled(dependency, coalesced, prefix, resolving.warn)).map(({ name }) => name));
   return {
     ...chart,
     metadata: { ...chart.metadata, dependencies: named.filter(({ name }) => !disabled.has(name)) },
     dependencies: subcharts
       .filter(({ metadata }) => !disabled.has(metadata.name))
-      .map((subchart) => withEnabled(subchart, coalesced, `${prefix}${subchart.metadata.name}.`, warn)),
+      .map((subchart) => withEnabled(subchart, coalesced, `${prefix}${subchart.metadata.name}.`, resolving)),
   };
 }
 

@@ -74,3 +74,10 @@ it.each([
   expect(failure?.message.length).toBeLessThan(250);
   expect(failure?.origin?.place.path).toBe('/shop/templates/a.yaml');
 });
+
+it('stops at aliases that multiply a subchart at each depth', () => {
+  const aliases = Array.from({ length: 40 }, (_, at) => `{name: a, version: 1.0.0, alias: a${at}}`);
+  const chartFile = `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [${aliases.join()}]}`;
+  const { failures } = renderTexts({ 'Chart.yaml': chartFile, 'charts/a/Chart.yaml': chartFile, 'charts/a/charts/a/values.yaml': '' });
+  expect(failures.map(({ message }) => message)).toEqual(['the simulation limits a chart to 1000 subcharts']);
+});

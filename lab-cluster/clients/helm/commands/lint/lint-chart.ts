@@ -43,6 +43,7 @@ export function lintChart(chart: LintedChart, options: ChartOptions, log: (line:
       ['ERROR', unlisted.length > 0 && `chart metadata is missing these dependencies: ${unlisted.join()}`],
       ['WARNING', missing.length > 0 && `chart directory is missing these dependencies: ${missing.join()}`],
     ]),
+    ...findingsAt('crds/', [['ERROR', chart.textOf('crds') !== undefined && 'not a directory']]),
     ...files.filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name)).flatMap(({ name, text }) => lintDefinitions(name, text)),
   ];
 }

@@ -66,7 +66,7 @@ helm template shop ./web --show-only templates/service.yaml`,
     const problem = yield* problemOf(checkRendering(client, rendering));
     if (problem !== undefined) {
       // The kind of the chart and its values are checked before there is any output to show.
-      if (/^(library charts|values don't meet)/.test(problem)) fail(problem);
+      if (/^(library charts|chart dependencies processing|type mismatch on|values don't meet)/.test(problem)) fail(problem);
       if (!ctx.globals.debug) fail(`${problem}\n\nUse --debug flag to render out invalid YAML`);
       yield* ctx.print(`${rawOutput(rendering).trim()}\n`);
       fail(problem);
