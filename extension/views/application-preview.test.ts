@@ -120,7 +120,7 @@ scenario(
     );
     await user.quietly(() => user.writes('base/all.yaml', deploymentText('web', 1)));
     await seesPicture(user);
-    expect([...methods]).not.toContain('preview');
+    expect([...methods]).not.toContain('drawSource');
     await user.does('returns to the view', () => panelOf(user).reveal(2, true));
     await seesPicture(user);
     await sends(user, { type: 'applyPreview' });
