@@ -33,6 +33,12 @@ it.each([
   expect(() => run(text)).toThrow(message);
 });
 
+it('reads hexadecimal numbers as Go does', () => {
+  const printed = ['0x1p20', '0X1P-2', '0x1.8p1', '-0x.8p0', '0x_1p4', '0x1e', '-0x1e'].map((each) => run(`{{printf "%v %[1]T" ${each}}}`));
+  expect(printed.join()).toBe('1.048576e+06 float64,0.25 float64,3 float64,-0.5 float64,16 float64,30 int,-30 float64');
+  expect(['0x1.8', '0x1p', '0x.p1', '0x1p9999'].filter((each) => underlined(`{{${each}}}`) === 'nothing')).toEqual([]);
+});
+
 it('marks the action with a syntax error', () => {
   expect(underlined('a: {{ 1 }} {{ nope 1 }} b')).toBe('{{ nope 1 }}');
   expect(underlined('a: {{ .a }\nb: {{ .b }}')).toBe('{{ .a }');
