@@ -49,10 +49,10 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   const warningsOf = warningsIn(checked, options);
   const inFiles = checked.flatMap(({ source, problems: own, objects }) => {
     if (objects > 0) withoutObjects.delete(source.named);
-    return [...own, ...warningsOf(source)]
-      .sort((a, b) => a.start - b.start)
-      .map(judged)
-      .map(createLocator(source));
+    const all = [...own, ...warningsOf(source)].sort((a, b) => a.start - b.start);
+    // Helm never installs the examples and tests in a chart's folder, so they need not be checkable.
+    const isBesideChart = source.file !== source.named && isInChart(source.file, rendered);
+    return (isBesideChart ? all.filter((problem) => !isAboutOtherFile(problem)) : all.map(judged)).map(createLocator(source));
   });
   const inSources = problemsOf(rendered, options).map(({ source, problem }) => findingOf({ source, problem: judged(problem) }));
   const findings = [...inFiles, ...inSources, ...unusedValueFiles(rendered)];
@@ -67,6 +67,10 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   if (hasUnchecked) output.err(UNCHECKED);
   const hasWarnings = isTooLarge || findings.some(({ severity }) => severity === 'warning');
   return hasErrors || empty.length > 0 || (isStrict && hasWarnings) ? 1 : 0;
+}
+
+function isAboutOtherFile({ code, severity, isUnchecked }: Problem): boolean {
+  return code === 'file' && severity === 'information' && isUnchecked !== true;
 }
 
 /** The check of a chart or an overlay covers its files. Those of an overlay that cannot be built are checked one by one. */

@@ -61,6 +61,16 @@ describe('check', () => {
     ]);
   });
 
+  test('lets only errors in the examples beside a chart fail its check', async () => {
+    const custom = 'apiVersion: example.com/v1\nkind: Database\nmetadata: {name: db}\n';
+    const files = { ...SHOP, 'shop/examples/db.yaml': custom, 'shop/tests/web.yaml': 'suite: web\n' };
+    const kubelab = inFolder(files);
+    const { code, out } = await kubelab('check @/shop');
+    expect([code, placesIn(out)]).toEqual([0, ['@/shop/examples/db.yaml:1:13: information', '@/shop/values-prod.yaml:1:1: information']]);
+    expect((await kubelab('check @/shop @/shop/examples/db.yaml')).code).toBe(1);
+    expect((await inFolder({ ...files, 'shop/examples/a.yaml': `${settings}dta: {}\n` })('check @/shop')).code).toBe(1);
+  });
+
   test('takes a packed chart, a template and a values file', async () => {
     const kubelab = inFolder({ ...SHOP, 'cache.tgz': packedCache((text) => text), 'shop/values-prod.yaml': 'replicaCount: -1\n' });
     const lines = ['@/cache.tgz', '@/cache.tgz --set port=0', '@/shop/templates/web.yaml', '@/shop/values-prod.yaml'];
