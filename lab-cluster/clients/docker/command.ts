@@ -32,6 +32,8 @@ export interface DockerCommand {
   readonly flags: readonly string[];
   /** The words after the first operand are a command line. */
   readonly stopsAtOperand?: true;
+  /** The operands that the flag `--all` stands for. */
+  readonly all?: (call: Call) => readonly string[];
   readonly run: (call: Call) => Task<number>;
 }
 

@@ -46,6 +46,20 @@ describe('on the computer', () => {
     expect(output).toBe('localhost/x:1\nError response from daemon: No such image: x:1\n');
   });
 
+  test('podman stops and removes everything with --all', () => {
+    const output = run(`TOOL=podman; build x busybox; podman tag x y; build z 'busybox\\nENV A=1'; build z 'busybox\\nENV A=2'
+      podman run -d x sleep 99 >/dev/null; podman run z true; podman rm --all x; podman stop -a -t 0 | wc -l; podman rm --all | wc -l
+      podman rmi --all | grep -c Deleted; podman ps -aq; podman images -q; podman rmi -a`);
+    expect(output).toBe('Error: no arguments are needed with --all\n2\n2\n3\n');
+  });
+
+  test('a login goes to the file that the variables name', () => {
+    const output = run(`in="login -u erin -p x $R"
+      { podman $in; REGISTRY_AUTH_FILE=a.json podman $in; DOCKER_CONFIG=/tmp/d docker $in; } >/dev/null 2>&1
+      grep -l $R $XDG_RUNTIME_DIR/containers/auth.json a.json /tmp/d/config.json`);
+    expect(output).toBe('/run/user/0/containers/auth.json\na.json\n/tmp/d/config.json\n');
+  });
+
   test.each(['docker save', 'podman save', 'podman save --format oci-archive'])(
     '%s writes files with their digests as names, which load reads',
     (save) => {
@@ -60,6 +74,7 @@ describe('on the computer', () => {
   test.each([
     ['docker compose up', 'docker: kubelab does not simulate "docker compose"'],
     ['podman run -v a:b x', 'Error: kubelab does not simulate the flag -v of "podman run"'],
+    ['curl -s https://$R/v2/_catalog', 'Warning: kubelab does not simulate HTTP requests to registry.lab.example'],
     ['docker tag a', "docker: 'docker tag' requires 2 arguments"],
     ['docker login -u a -p b', 'kubelab cannot reach docker.io'],
     ['build a/b busybox; docker push -q a/b', 'kubelab cannot push to docker.io'],

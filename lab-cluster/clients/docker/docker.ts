@@ -7,7 +7,7 @@ import { toText } from '../../unix/bytes.ts';
 import type { Program } from '../../unix/program.ts';
 import { commands } from './commands/registry.ts';
 import { LocalContainers } from './containers/local-containers.ts';
-import { type Call, type DockerCommand, say, warn } from './command.ts';
+import { type Call, type DockerCommand, hasFlag, say, warn } from './command.ts';
 import { EngineError, type EngineHost, type EngineName } from './engine.ts';
 import { ImageStore } from './image-store.ts';
 
@@ -52,8 +52,13 @@ function* dispatch(call: Call, words: readonly string[]): Task<number> {
     );
     return yield* say(call, usageOf(tool, name, command), '', command.summary, '', 'kubelab simulates these options:', ...flags);
   }
+  const given = { ...call, ...read };
+  if (command.all !== undefined && hasFlag(given, 'all')) {
+    if (read.operands.length > 0) throw new EngineError('no arguments are needed with --all');
+    return yield* command.run({ ...given, operands: command.all(given) });
+  }
   checkOperands(tool, name, command, read.operands.length);
-  return yield* command.run({ ...call, ...read });
+  return yield* command.run(given);
 }
 
 interface Flag {

@@ -41,8 +41,11 @@ export function loginsFor(call: Call, reference: Pick<ImageReference, 'repositor
   return paths.flatMap((path) => loginsIn(readLoginFile(call, path).auths, reference)).slice(0, 1);
 }
 
-export function loginFileOf({ tool, process }: Call): Bytes {
-  return tool === 'podman' ? '/run/containers/0/auth.json' : `${process.environment.get('HOME') ?? '/root'}/.docker/config.json`;
+export function loginFileOf({ tool, process: { environment } }: Call): Bytes {
+  const [ofDocker, runtime] = [environment.get('DOCKER_CONFIG'), environment.get('XDG_RUNTIME_DIR')];
+  if (tool === 'docker') return `${ofDocker || `${environment.get('HOME') ?? '/root'}/.docker`}/config.json`;
+  if (ofDocker) return environment.get('REGISTRY_AUTH_FILE') || `${ofDocker}/config.json`;
+  return environment.get('REGISTRY_AUTH_FILE') || (runtime ? `${runtime}/containers/auth.json` : '/run/containers/0/auth.json');
 }
 
 export function readLoginFile({ process }: Call, path: Bytes): { readonly auths: Readonly<Record<string, unknown>> } {

@@ -40,6 +40,7 @@ export const ENVIRONMENT: ReadonlyMap<Bytes, Bytes> = new Map([
   ['HOME', HOME],
   ['USER', 'root'],
   ['SHELL', '/bin/bash'],
+  ['XDG_RUNTIME_DIR', '/run/user/0'],
 ]);
 
 /** Simplified: the user is root already, so sudo only runs the command. */

@@ -67,7 +67,8 @@ export const stop: DockerCommand = {
   names: ['stop', 'container stop'],
   summary: 'Stop containers',
   operands: 'CONTAINER [CONTAINER...]',
-  flags: ['docker:t|timeout=', 'podman:t|time='],
+  flags: ['docker:t|timeout=', 'podman:t|time=', 'podman:a|all'],
+  all: allContainers,
   run(call) {
     const seconds = wholeNumber(call, call.tool === 'docker' ? 'timeout' : 'time', 10);
     return forOperands(call, function* (word) {
@@ -86,7 +87,8 @@ export const rm: DockerCommand = {
   names: ['rm', 'container rm', 'container remove'],
   summary: 'Remove containers',
   operands: 'CONTAINER [CONTAINER...]',
-  flags: ['f|force'],
+  flags: ['f|force', 'podman:a|all'],
+  all: allContainers,
   run: (call) =>
     forOperands(
       call,
@@ -105,6 +107,10 @@ export const rm: DockerCommand = {
       1,
     ),
 };
+
+function allContainers({ containers }: Call): readonly string[] {
+  return containers.all.map(({ id }) => digits(id));
+}
 
 function wholeNumber(call: Call, flag: string, usual: number): number {
   const text = flagValue(call, flag) ?? String(usual);

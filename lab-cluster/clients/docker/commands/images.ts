@@ -64,7 +64,8 @@ export const rmi: DockerCommand = {
   names: ['rmi', 'image rm', 'image remove'],
   summary: 'Remove images from the computer',
   operands: 'IMAGE [IMAGE...]',
-  flags: ['f|force'],
+  flags: ['f|force', 'podman:a|all'],
+  all: ({ store }) => store.images.flatMap((image) => (store.namesOf(image).length > 0 ? store.namesOf(image) : [digits(image.id)])),
   run: (call) => forOperands(call, (word) => removeImage(call, word), 1),
 };
 

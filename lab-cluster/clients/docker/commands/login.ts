@@ -66,7 +66,7 @@ function serverOf({ operands: [server = 'docker.io'] }: Call): string {
 
 function storeLogins(call: Call, auths: object): void {
   const [{ files }, path] = [call.process, loginFileOf(call)];
-  makeFolders(files, path.slice(0, path.lastIndexOf('/')));
+  if (path.lastIndexOf('/') > 0) makeFolders(files, path.slice(0, path.lastIndexOf('/')));
   files.writeFile(path, toBytes(`${JSON.stringify({ ...readLoginFile(call, path), auths }, undefined, '\t')}\n`));
   files.changeMode(path, 0o600);
 }

@@ -17,6 +17,9 @@ import { readClientPair, verifiedProblem } from './mutual-tls.ts';
 import { describeCertificate, problemOf } from './certificate-lines.ts';
 import type { CurlOptions } from './options.ts';
 
+/** The simulated registry and chart repository. Their clients reach them without a network. */
+const WITHOUT_HTTP = /^(?:registry|charts)\.lab\.example$/;
+
 /** When a transfer reached its steps, in seconds since the start of curl. */
 export interface TransferTimes {
   readonly namelookup: number;
@@ -156,6 +159,8 @@ export class Transfer {
 
   *#resolve(host: Bytes, port: number): Task<Bytes> {
     const found = yield* resolveHost(this.#process, host);
+    if (!found.ok && WITHOUT_HTTP.test(host))
+      yield* this.#process.complain(`Warning: kubelab does not simulate HTTP requests to ${host}. Use docker, podman or helm\n`);
     if (!found.ok) throw new ToolFailure(`Could not resolve host: ${host}`, 6);
     if (!isIpv4(host)) yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
     return found.address;
