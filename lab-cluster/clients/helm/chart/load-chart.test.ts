@@ -72,7 +72,7 @@ it('stops at archives that hold the same archive many times', () => {
   for (let depth = 0; depth < 5; depth++)
     archive = packed({
       'a/Chart.yaml': chartFile('a'),
-      ...Object.fromEntries([...'bcd'].map((name) => [`a/charts/${name}.tgz`, archive])),
+      ...Object.fromEntries(['b', 'c', 'd'].map((name) => [`a/charts/${name}.tgz`, archive])),
     });
   expect(problemOf({ 'a.tgz': archive }, '/shop/a.tgz')).toMatch(/: the simulation limits the archives of a chart to 20000 files$/);
 });

@@ -66,8 +66,8 @@ function hostProblem(host: string): Problem {
 }
 
 function ipv4Problem(text: string): Problem {
-  if (!/^\d+(?:\.\d+){3}$/.test(text)) return 'expected four decimals';
-  return /\b0\d/.test(text) ? 'leading zeros' : parseIp(text) === undefined ? 'decimal must be between 0 and 255' : undefined;
+  if (text.split('.').length !== 4 || text.includes(':')) return 'expected four decimals';
+  return parseIp(text) === undefined ? 'decimal must be between 0 and 255' : undefined;
 }
 
 function urlProblem(text: string): Problem {
