@@ -3,6 +3,7 @@ import { Definitions } from '../clients/manifests/definitions.ts';
 import { roleOfFile } from '../clients/manifests/manifest-file.node.ts';
 import type { Problem } from '../clients/manifests/manifest-types.ts';
 import type { ClusterObjects } from '../clients/manifests/warnings/cluster-objects.ts';
+import { KUSTOMIZATION } from '../clients/manifests/warnings/kustomizations.ts';
 import { unknownNameHint } from '../clients/manifests/warnings/switches.ts';
 import type { CheckArguments } from './arguments.ts';
 import { checkSource, createLocator, lineOf } from './check-file.ts';
@@ -80,6 +81,10 @@ function createPartTest(sources: readonly NamedSource[]): (file: string) => bool
     ...built.flatMap(({ rendered }) => rendered.paths),
     ...sources.flatMap(({ rendered }) => rendered.rendering.documents.map(({ source }) => source)),
   ]);
-  const isOfChart = (file: string): boolean => roleOfFile(file) !== 'manifest' || /\/(?:crds|files)\//.test(keyOf(file));
-  return (file) => parts.has(keyOf(file)) || (isInChart(file, sources) && isOfChart(file));
+  const isOfChart = (file: string, chart: NamedSource): boolean =>
+    isInChart(file, [chart]) &&
+    (roleOfFile(file) !== 'manifest' || /\/(?:crds|files)\//.test(keyOf(file).slice(chart.rendered.source.path.length)));
+  const isKustomization = (file: string): boolean =>
+    KUSTOMIZATION.test(file) && sources.some(({ rendered }) => rendered.paths.includes(file));
+  return (file) => parts.has(keyOf(file)) || isKustomization(keyOf(file)) || sources.some((source) => isOfChart(file, source));
 }

@@ -1,5 +1,5 @@
 // Finds the charts and overlays that the arguments of `kubelab run`, `check` and `draw` name or contain, and renders them.
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Definitions } from '../clients/manifests/definitions.ts';
 import { roleOfFile } from '../clients/manifests/manifest-file.node.ts';
@@ -7,6 +7,7 @@ import { foldersAbove } from '../clients/manifests/warnings/folders.ts';
 import type { SourceFiles } from '../clients/rendering/rendering.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { loadSources } from '../clients/sources/load-sources.ts';
+import { projectFiles } from '../clients/sources/project-files.ts';
 import { basesOf, isComponent, sourceAt, sourceOf } from '../clients/sources/source-of.ts';
 import type { RenderedSource, Source } from '../clients/sources/source-types.ts';
 import { checkManifest } from '../index.ts';
@@ -43,12 +44,12 @@ export function renderNamed(args: SourceArguments, definitions: Definitions): Na
   if (found.length === 0 || errors.length > 0) return { sources: [], plain: errors.length > 0 ? [] : plain, errors };
   const reader = new (loadSources().SourceReader)(checkManifest, definitions);
   const valueFiles = chart?.valueFiles.map(keyOf) ?? [];
-  const links = new Set<string>();
   const sources = found.map(({ named: argument, source }) => {
-    const files = withoutLinksOut(disk, isFolder(argument) ? keyOf(argument) : source.path, valueFiles, links);
+    const files = projectFiles(disk, isFolder(argument) ? keyOf(argument) : source.path, valueFiles);
     const chosen = source.type === 'chart' ? { ...source, valueFiles: [...source.valueFiles, ...valueFiles] } : source;
     return { named: argument, files, rendered: reader.render(chosen, files, { release: chart?.release, set: chart?.set, namespace }) };
   });
+  const links = new Set(sources.flatMap(({ files }) => [...files.linksOut]));
   return { sources, plain, errors: [...links].map((link) => `"${shownPath(link, '.')}" is a link out of its folder, so it is not read`) };
 }
 
@@ -105,20 +106,4 @@ function listed(folder: string): readonly string[] {
   } catch {
     return [];
   }
-}
-
-/** The folder may come from someone else, so a link must stay inside it. A base outside it must contain its own links. */
-function withoutLinksOut(files: SourceFiles, top: string, chosen: readonly string[], links: Set<string>): SourceFiles {
-  const isAllowed = (key: string): boolean => {
-    if (key === top || chosen.includes(key) || !existsSync(key)) return true;
-    const folder = key.startsWith(`${top}/`) ? top : path.dirname(key);
-    const isInside = path.join(realpathSync(key), path.sep).startsWith(path.join(realpathSync(folder), path.sep));
-    if (!isInside) links.add(key);
-    return isInside;
-  };
-  return {
-    text: (key) => (isAllowed(key) ? files.text(key) : undefined),
-    bytes: (key) => (isAllowed(key) ? files.bytes(key) : undefined),
-    names: (key) => (isAllowed(key) ? files.names(key) : undefined),
-  };
 }

@@ -1,4 +1,5 @@
 // Tests `kubelab check`, `draw` and `run` with charts and overlays.
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -91,7 +92,58 @@ describe('check', () => {
     const kubelab = inFolder({ ...SHOP, 'private.txt': 'confidential: 1\n' });
     symlinkSync(path.join(kubelab.folder, 'private.txt'), path.join(kubelab.folder, 'shop/templates/link.txt'));
     const { code, out, err } = await kubelab('check @/shop');
-    expect([code, out.includes('link.txt'), err]).toEqual([1, false, expect.stringContaining('link.txt" is a link out of its folder')]);
+    expect([code, out.includes('confidential'), err]).toEqual([1, false, expect.stringContaining('link.txt" is a link out of its folder')]);
+  });
+});
+
+describe('links in overlays', needsUnix, () => {
+  const FILES = {
+    'private/key': 'confidential',
+    'repo/a.yaml': settings,
+    'repo/far/base/kustomization.yaml': 'resources: [../more]',
+    'repo/far/more/kustomization.yaml': 'resources: [a.yaml]',
+    'repo/far/more/a.yaml': settings,
+    'repo/keys/kustomization.yaml': 'secretGenerator: [{name: a, files: [link/key]}]',
+    'repo/chart/Chart.yaml': 'apiVersion: v2\nname: chart\nversion: 1.0.0\n',
+    'repo/chart/templates/a.yaml': '{{ .Files.Get "link/key" | fail }}',
+    'repo/top/values.yaml': '',
+  };
+
+  test.each([
+    ['resources: [link]', 'top/link', '../a.yaml', '@/repo', "security; file '@/repo/top/link' is not in or below '@/repo/top'"],
+    ['resources: [link]', 'top/link', '.', '@/repo/top', "cycle detected: candidate root '@/repo/top'"],
+    ['resources: [../keys]', 'keys/link', '../../private', '@/repo/top', "security; file '@/repo/keys/link/key'"],
+    ['resources: [link]', 'top/link', '../far/base', '@/repo/top', '/link" is a link out of its folder'],
+    [
+      'helmGlobals: {chartHome: ..}\nhelmCharts: [{name: chart, valuesFile: values.yaml}]',
+      'chart/link',
+      '../../private',
+      '@/repo/top',
+      '/link" is a link out of its folder',
+    ],
+  ])('%j with %s to %s is refused', async (kustomization, link, target, named, message) => {
+    const kubelab = inFolder({ ...FILES, 'repo/top/kustomization.yaml': kustomization });
+    symlinkSync(target, path.join(kubelab.folder, 'repo', link));
+    const { code, out, err } = await kubelab(`check ${named}`);
+    expect([code, out + err, /confidential|not an object/.test(out + err)]).toEqual([1, expect.stringContaining(message), false]);
+  });
+
+  test('in a linked base, .. leads to the parent of the target', async () => {
+    const { 'repo/far/base/kustomization.yaml': base, 'repo/far/more/kustomization.yaml': more } = FILES;
+    const kubelab = inFolder({
+      'kustomization.yaml': 'resources: [link]',
+      'vendor/base/kustomization.yaml': base,
+      'vendor/more/kustomization.yaml': more,
+      'vendor/more/a.yaml': settings,
+    });
+    symlinkSync('vendor/base', path.join(kubelab.folder, 'link'));
+    expect(await kubelab('check @/kustomization.yaml')).toEqual({ code: 0, out: '', err: '' });
+  });
+
+  test('a pipe beside a manifest is not read', async () => {
+    const kubelab = inFolder({ 'a.yaml': settings });
+    execFileSync('mkfifo', [path.join(kubelab.folder, 'kustomization.yaml')]);
+    expect(await kubelab('check @')).toEqual({ code: 0, out: '', err: '' });
   });
 });
 

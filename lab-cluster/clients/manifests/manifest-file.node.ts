@@ -1,5 +1,5 @@
 // Reads manifest files from disk, in the encodings that kubectl accepts, and determines their role from the files around them.
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type FileRole, roleOf } from './file-role.ts';
 
@@ -52,9 +52,11 @@ export function roleOfFile(file: string): FileRole {
   return file === '-' ? 'manifest' : roleOf(path.resolve(file).split(path.sep).join('/'), readIfExists);
 }
 
-function readIfExists(file: string): string | undefined {
+/** For a file that the user has not named. Reading a pipe or a device may never end, nor may a file of the kernel, whose size is 0. */
+export function readIfExists(file: string): string | undefined {
   try {
-    return decodeText(readFileSync(file));
+    const facts = statSync(file, { throwIfNoEntry: false });
+    return facts?.isFile() !== true ? undefined : facts.size === 0 ? '' : readText(file);
   } catch {
     return undefined;
   }

@@ -15,6 +15,8 @@ export interface SourceFiles {
   bytes(path: string): Uint8Array | undefined;
   /** The names in a folder. Undefined if there is no such folder. */
   names(folder: string): readonly string[] | undefined;
+  /** The path without symbolic links. Undefined if nothing is there. Absent if the files have no links. */
+  realPath?(path: string): string | undefined;
 }
 
 /** A value of a chart that went into a field. */

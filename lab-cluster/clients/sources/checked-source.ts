@@ -62,6 +62,10 @@ export class CheckedSource implements Types.RenderedSource {
     return [...this.#parts.paths];
   }
 
+  get isLoaded(): boolean {
+    return this.source.type === 'overlay' || this.#parts.chart !== undefined;
+  }
+
   text(): string {
     return this.#text.text;
   }

@@ -66,6 +66,11 @@ export function kustomizationIn(folder: string, files: SourceFiles): string | un
   return KUSTOMIZATIONS.map((name) => `${folder}/${name}`).find((path) => files.text(path) !== undefined);
 }
 
+/** The Chart.yaml or the kustomization, even if it is missing. */
+export function entryFileOf({ type, path }: Source, files: SourceFiles): string {
+  return type === 'chart' ? `${path}/Chart.yaml` : (kustomizationIn(path, files) ?? `${path}/kustomization.yaml`);
+}
+
 export function isComponent(folder: string, files: SourceFiles): boolean {
   return /^kind:[ \t]*["']?Component\b/m.test(files.text(kustomizationIn(folder, files) ?? '') ?? '');
 }

@@ -13,7 +13,7 @@ import { blameField, type Question } from './chart/field-blame.ts';
 import { blameLayout } from './chart/layout-blame.ts';
 import { fileText, isPacked, lineAround, textAt, withNote } from './places.ts';
 import type { RenderedText, Spot } from './rendered-text.ts';
-import { kustomizationIn, nameOf } from './source-of.ts';
+import { entryFileOf, nameOf } from './source-of.ts';
 import type { FieldSource, Source, SourceProblem } from './source-types.ts';
 
 export interface Rendered {
@@ -161,7 +161,7 @@ export class ProblemPlacer {
   #entry(archive?: string): Place {
     const { source, files } = this.#rendered;
     if (isPacked(source)) return { path: source.path, start: 0, end: 0 };
-    const path = (source.type === 'overlay' ? kustomizationIn(source.path, files) : undefined) ?? `${source.path}/Chart.yaml`;
+    const path = entryFileOf(source, files);
     const text = files.text(path) ?? '';
     const entries = [...text.matchAll(/^[ -]+name: *["']?([\w.-]+)/gm)].filter(([, name]) => nameOf(archive ?? '').startsWith(`${name}-`));
     const longest = entries.sort((a, b) => (b[1]?.length ?? 0) - (a[1]?.length ?? 0))[0];

@@ -49,5 +49,6 @@ function remembering(files: SourceFiles, paths: Set<string>): SourceFiles {
     },
     bytes: (path) => files.bytes(noted(path)),
     names: (folder) => files.names(noted(folder)),
+    realPath: (path) => files.realPath?.(noted(path)),
   };
 }

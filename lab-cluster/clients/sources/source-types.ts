@@ -81,6 +81,8 @@ export interface RenderedSource {
   readonly rendering: Rendering;
   /** The files and folders that were read or looked for. A change of any other file changes no result. */
   readonly paths: readonly string[];
+  /** False for a chart that has an error before all its files are read. */
+  readonly isLoaded: boolean;
   /** The output as one file, to draw it together with others. */
   file(): ManifestFile;
   /** The problems of all its files. Yields after each document. */

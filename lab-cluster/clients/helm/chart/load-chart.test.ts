@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { padded, writeHeader } from '../../../unix/archive/tar-header.ts';
 import { compress } from '../../../unix/compress/gzip-format.ts';
 import { bytesOfString, stringOfBytes } from '../../go-template/strings.ts';
+import { filesInMemory } from '../../rendering/files-in-memory.ts';
 import { filesOfChart, renderTexts, type Texts } from '../render/testing.ts';
 import { loadChart } from './load-chart.ts';
 
@@ -18,6 +19,23 @@ function packed(texts: Texts): string {
   });
   return stringOfBytes([...compress(entries.join('') + '\0'.repeat(1024))].join(''));
 }
+
+it('refuses a folder with an entry that cannot be read, unless .helmignore names it', () => {
+  const messageWith = (ignored: string): string | undefined => {
+    const files = filesInMemory({ '/c/Chart.yaml': chartFile('c'), '/c/.helmignore': ignored });
+    const loaded = loadChart({ ...files, names: (folder) => files.names(folder)?.concat('pipe') }, '/c');
+    return loaded.ok ? undefined : loaded.failure.message.slice(0, 19);
+  };
+  expect(['', 'pipe'].map(messageWith)).toEqual(['cannot load /c/pipe', undefined]);
+});
+
+it('limits the size of all files of a folder', () => {
+  const text = 'x'.repeat(5_000_000);
+  const copies = Object.fromEntries(Array.from({ length: 21 }, (_, at) => [`/c/${at}`, text]));
+  expect(loadChart(filesInMemory({ ...copies, '/c/Chart.yaml': chartFile('c') }), '/c')).toMatchObject({
+    failure: { message: 'the simulation limits the files of a chart to 104857600 bytes' },
+  });
+});
 
 function problemOf(texts: Texts, path: string): string | undefined {
   const loaded = loadChart(filesOfChart(texts), path);

@@ -68,7 +68,18 @@ function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
     throw new ChartError(`unable to detect chart at ${root}/Chart.yaml: open ${root}/Chart.yaml: no such file or directory`);
   const isIgnored = readIgnoreRules(readFile(files, root, '.helmignore'));
   const found: ChartFile[] = [];
-  let entries = 0;
+  let [entries, size] = [0, 0];
+  const add = (name: string): void => {
+    const file = readFile(files, root, name);
+    // Simplified: Helm has another message for each of these causes.
+    if (file === undefined)
+      throw new ChartError(
+        `cannot load ${root}/${name}: it is a link that cannot be followed, no regular file, too large, or not readable`,
+      );
+    size += file.text.length;
+    if (size > MAX_CHART_BYTES) throw new ChartError(`the simulation limits the files of a chart to ${MAX_CHART_BYTES} bytes`);
+    found.push(file);
+  };
   const walk = (prefix: string, names: readonly string[], depth: number): void => {
     entries += names.length;
     if (depth > MAX_NESTING || entries > MAX_FILES)
@@ -76,9 +87,8 @@ function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
     for (const name of names.toSorted().map((last) => prefix + last)) {
       const inside = files.names(`${root}/${name}`);
       if (isIgnored(name, inside === undefined ? 'file' : 'folder')) continue;
-      if (inside !== undefined) walk(`${name}/`, inside, depth + 1);
-      const file = inside === undefined ? readFile(files, root, name) : undefined;
-      if (file !== undefined) found.push(file);
+      if (inside === undefined) add(name);
+      else walk(`${name}/`, inside, depth + 1);
     }
   };
   walk('', files.names(root === '' ? '/' : root) ?? [], 0);

@@ -42,5 +42,9 @@ export function sourceFilesOf({ files }: Pick<Process, 'files'>): SourceFiles {
       const listed = files.list(toBytes(folder));
       return listed.ok ? listed.value.map(toText) : undefined;
     },
+    realPath(path) {
+      const resolved = files.resolve(toBytes(path));
+      return resolved.ok ? toText(resolved.value) : undefined;
+    },
   };
 }

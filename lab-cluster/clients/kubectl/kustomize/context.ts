@@ -24,6 +24,8 @@ export interface BuildOptions {
 /** Bases that name each other twice double the work at each level, and so do copies of copies. */
 const MAX_FOLDERS = 5000;
 const MAX_COPIED_SIZE = 50_000_000;
+/** A kustomization can name one file any number of times. */
+const MAX_READ_SIZE = 100_000_000;
 
 export class Context {
   readonly files: SourceFiles;
@@ -37,6 +39,7 @@ export class Context {
   schemas: MergeSchemas | undefined;
   #folders = 0;
   #copiedSize = 0;
+  #readSize = 0;
 
   constructor(files: SourceFiles, options: BuildOptions) {
     this.files = files;
@@ -66,6 +69,11 @@ export class Context {
   countFolder(): void {
     if (++this.#folders > MAX_FOLDERS)
       fail(`the build reads more than ${MAX_FOLDERS} kustomizations, which is the limit of this kustomize`);
+  }
+
+  countRead(size: number): void {
+    this.#readSize += size;
+    if (this.#readSize > MAX_READ_SIZE) fail('the build reads more than 100 MB of files, which is the limit of this kustomize');
   }
 
   countCopy(size: number): void {

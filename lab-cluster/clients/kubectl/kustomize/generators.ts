@@ -107,7 +107,9 @@ function fileEntry(folder: Folder, source: string, spot: Spot): Entry {
   if (second !== undefined && first === '') fail(`missing key name for file path "${second}" in source "${source}"`);
   if (second === '') fail(`missing file path for key name "${first}" in source "${source}"`);
   const path = allowedPath(folder, second ?? first);
-  const bytes = fromByteArray(folder.ctx.files.bytes(path) ?? missingFile(folder, path));
+  const content = folder.ctx.files.bytes(path) ?? missingFile(folder, path);
+  folder.ctx.countRead(content.length);
+  const bytes = fromByteArray(content);
   return { key: second === undefined ? path.slice(path.lastIndexOf('/') + 1) : first, bytes, spot };
 }
 

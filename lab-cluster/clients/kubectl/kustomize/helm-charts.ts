@@ -57,8 +57,8 @@ export function addChart(folder: Folder, resources: Resources, chart: HelmChart,
 
 function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   const { name = '', version, repo, valuesMerge, valuesInline } = chart;
-  const home = pathIn(folder.path, shared.chartHome || 'charts');
-  const path = pathIn(home, version && repo ? `${name}-${version}/${name}` : name);
+  const written = `${shared.chartHome || 'charts'}/${version && repo ? `${name}-${version}/${name}` : name}`;
+  const path = pathIn(folder.path, written);
   if (folder.ctx.files.names(path) === undefined) {
     if (!repo) fail(`no repo specified for pull, no chart found at '${path}'`);
     refuse(
@@ -72,7 +72,7 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   const base =
     hasInline && valuesMerge === 'replace'
       ? undefined
-      : during(spot, () => readFile(folder, chart.valuesFile || `${path}/values.yaml`, spot));
+      : during(spot, () => readFile(folder, chart.valuesFile || `${written}/values.yaml`, spot));
   let first = base;
   if (hasInline) {
     const written = base && parseDocuments(base, '1.2')[0];

@@ -124,6 +124,21 @@ replacements: [{source: {kind: Deployment}, targets: [{select: {kind: Config.*},
   expect(overlay(fields).documents[0]?.text).toContain(`a: '{"host":"web"}'`);
 });
 
+test('a chart renders on a drive of Windows', () => {
+  const texts = { ...BASE, '/prod/kustomization.yaml': 'helmCharts: [{name: c}]' };
+  const files = filesInMemory(Object.fromEntries(Object.entries(texts).map(([path, text]) => [`c:${path}`, text])));
+  const { failures, documents } = renderOverlay(files, 'c:/prod', { renderChart: loadHelm().renderChartEntry });
+  expect([failures, documents.map(({ source }) => source)]).toEqual([[], ['c:/prod/charts/c/templates/a.yaml']]);
+});
+
+test('a file that is named again and again ends at a limit', () => {
+  const envs = Array.from({ length: 101 }, () => 'long.env').join();
+  const { failures } = overlay(`configMapGenerator: [{name: a, envs: [${envs}]}]`, { '/prod/long.env': `#${'x'.repeat(1_000_000)}` });
+  expect(failures.map(({ message }) => message.split(': ').at(-1))).toEqual([
+    'the build reads more than 100 MB of files, which is the limit of this kustomize',
+  ]);
+});
+
 test('copies of copies end at a limit', () => {
   const doubling = Array.from({ length: 40 }, (_, at) => `- {op: copy, from: /spec, path: /spec/a${at}}\n`).join('');
   const start = `- {op: add, path: /spec/a, value: ${'x'.repeat(100_000)}}\n`;

@@ -1,5 +1,5 @@
 // The fields that kustomize changes unless a configuration adds more. The gaps are kustomize's own: it does not follow the
-// ServiceAccount of a ReplicaSet, for example.
+// ServiceAccount of a ReplicaSet, for example. Models api/internal/konfig/builtinpluginconsts of kustomize.
 import type { FieldSpec } from '../reading/kustomization-types.ts';
 import type { Type } from '../resources.ts';
 

@@ -29,6 +29,7 @@ function apply(ctx: Context, object: Mapping, operation: Node): void {
   };
   const path = textAt(operation, 'path');
   const value = copyOf(nodeAt(operation, 'value') ?? scalar('null', operation.spot, 'null'));
+  ctx.countCopy(sizeOf(value));
   const explained = (work: () => unknown): unknown =>
     during(undefined, work, (message) => `error in ${op} for path: '${path}': ${message}`);
   if (op === 'replace' && path === '' && value.form === 'map') object.fields = value.fields;

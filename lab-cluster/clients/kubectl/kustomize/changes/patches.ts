@@ -7,7 +7,7 @@ import { type Folder, inlineSource, readFile } from '../reading/folder.ts';
 import type { Patch } from '../reading/kustomization-types.ts';
 import { objectsIn } from '../reading/objects.ts';
 import { idOf, idText, rememberId, type Resource, type Resources } from '../resources.ts';
-import { copyOf, isNull, type Mapping, mapIn, type Node, nodeAt, type Source, type Spot } from '../tree/nodes.ts';
+import { copyOf, isNull, type Mapping, mapIn, type Node, nodeAt, sizeOf, type Source, type Spot } from '../tree/nodes.ts';
 import { parseDocuments } from '../tree/parse.ts';
 import { applyOperations } from './json-patch.ts';
 import { builtInSchemas } from './merge-schema.ts';
@@ -143,6 +143,7 @@ function applyMerge(ctx: Context, resources: Resources, resource: Resource, patc
   const keptMetadata = (allowNameChange ? ['namespace'] : ['namespace', 'name']).map(
     (key) => [key, nodeAt(node, 'metadata', key)] as const,
   );
+  ctx.countCopy(sizeOf(patch));
   const merged = merge(node, copyOf(patch), (ctx.schemas ?? builtInSchemas)(idOf(resource)));
   if (merged?.form !== 'map') return resources.remove(resource);
   for (const [owner, fields] of [

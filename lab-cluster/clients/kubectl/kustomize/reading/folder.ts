@@ -1,5 +1,5 @@
 // The folder of one kustomization, and the rules for the files and folders that it may name.
-// Simplified: symbolic links are not resolved, so a link to a file outside the folder is accepted.
+import { isBelow } from '../../../rendering/is-below.ts';
 import type { Context } from '../context.ts';
 import { fail, refuse } from '../failure.ts';
 import type { Source, Spot } from '../tree/nodes.ts';
@@ -23,8 +23,23 @@ export function pathIn(folder: string, entry: string): string {
   return steps.join('/') || '/';
 }
 
-function isBelow(path: string, folder: string): boolean {
-  return `${path}/`.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
+function realPathOf({ files }: Context, path: string): string {
+  return files.realPath?.(path) ?? path;
+}
+
+/** In a linked folder, `..` leads to the parent of the link's target. Otherwise the path stays as the user knows it. */
+function pathOfEntry({ ctx, path }: Folder, entry: string): string {
+  const written = pathIn(path, entry);
+  if (!entry.includes('..')) return written;
+  const meant = pathIn(realPathOf(ctx, path), entry);
+  const [found, wanted] = [written, meant].map((each) => ctx.files.realPath?.(each));
+  return found === wanted ? written : meant;
+}
+
+/** Whether the folder contains the file, and not only a link to it. */
+export function isOwnFile({ ctx, path: folder }: Folder, path: string): boolean {
+  const real = ctx.files.realPath?.(path);
+  return ctx.options.readsAnyFile === true || (real === undefined ? isBelow(path, folder) : isBelow(real, realPathOf(ctx, folder)));
 }
 
 function refuseRemote(entry: string): void {
@@ -34,22 +49,26 @@ function refuseRemote(entry: string): void {
     refuse(`cannot read '${shown}': the simulation has no internet access. Copy it into a folder, and name that folder.`);
 }
 
-export function isFolder({ ctx, path }: Folder, entry: string): boolean {
-  return ctx.files.names(pathIn(path, entry)) !== undefined;
+export function isFolder(folder: Folder, entry: string): boolean {
+  return folder.ctx.files.names(pathOfEntry(folder, entry)) !== undefined;
 }
 
 /** The path of a file that the kustomization may read. */
 export function allowedPath(folder: Folder, entry: string): string {
   refuseRemote(entry);
-  const path = pathIn(folder.path, entry);
-  if (isBelow(path, folder.path) || folder.ctx.options.readsAnyFile === true) return path;
-  if (folder.ctx.files.text(path) === undefined) missingFile(folder, path);
+  const { files } = folder.ctx;
+  const path = pathOfEntry(folder, entry);
+  if (isOwnFile(folder, path)) return path;
+  const isFile = files.names(path) === undefined && (files.realPath?.(path) ?? files.text(path)) !== undefined;
+  if (!isFile) missingFile(folder, path);
   return fail(`security; file '${path}' is not in or below '${folder.path}'`);
 }
 
 export function readFile(folder: Folder, entry: string, through: Spot | undefined): Source {
   const path = allowedPath(folder, entry);
-  return { path, text: folder.ctx.files.text(path) ?? missingFile(folder, path), through };
+  const text = folder.ctx.files.text(path) ?? missingFile(folder, path);
+  folder.ctx.countRead(text.length);
+  return { path, text, through };
 }
 
 export function missingFile({ ctx }: Pick<Folder, 'ctx'>, path: string): never {
@@ -73,12 +92,14 @@ export function openFolder(parent: Folder, entry: string, spot: Spot): Folder {
   refuseRemote(entry);
   if (entry === '') fail('new root cannot be empty');
   if (entry.startsWith('/')) fail(`new root '${entry}' cannot be absolute`);
-  const path = pathIn(parent.path, entry);
-  requireFolder(parent.ctx, path);
+  const { ctx } = parent;
+  const path = pathOfEntry(parent, entry);
+  requireFolder(ctx, path);
+  const real = realPathOf(ctx, path);
   for (let above: Folder | undefined = parent; above !== undefined; above = above.parent)
-    if (isBelow(above.path, path)) fail(`cycle detected: candidate root '${path}' contains visited root '${above.path}'`);
-  parent.ctx.countFolder();
-  return { ctx: parent.ctx, path, parent, entry: spot };
+    if (isBelow(realPathOf(ctx, above.path), real)) fail(`cycle detected: candidate root '${real}' contains visited root '${above.path}'`);
+  ctx.countFolder();
+  return { ctx, path, parent, entry: spot };
 }
 
 /** The path from the folder at the top of the build. */

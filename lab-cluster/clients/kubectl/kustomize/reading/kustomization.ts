@@ -3,7 +3,7 @@ import { during, fail } from '../failure.ts';
 import { mapping, type Source, startOf } from '../tree/nodes.ts';
 import { parseDocuments } from '../tree/parse.ts';
 import { decode, spotOf } from './decode.ts';
-import { type Folder, pathIn } from './folder.ts';
+import { type Folder, isOwnFile, pathIn } from './folder.ts';
 import { KUSTOMIZATION, type Kustomization } from './kustomization-types.ts';
 
 export const KUSTOMIZATION_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -17,10 +17,12 @@ const DEPRECATED = {
   vars: 'replacements',
 } as const;
 
-function findKustomization({ ctx, path: folder, entry }: Folder): Source {
+function findKustomization(own: Folder): Source {
+  const { ctx, path: folder, entry } = own;
   const [source, second] = KUSTOMIZATION_NAMES.flatMap((name) => {
     const path = pathIn(folder, name);
-    const text = ctx.files.text(path);
+    const text = isOwnFile(own, path) ? ctx.files.text(path) : undefined;
+    ctx.countRead(text?.length ?? 0);
     return text === undefined ? [] : [{ path, text, through: entry }];
   });
   if (second !== undefined) fail(`Found multiple kustomization files under: ${folder}\n`, startOf(second));
