@@ -18,7 +18,7 @@ import type { Releases } from './releases.ts';
 import { rerun } from './rerun.ts';
 import type { App } from '../app.ts';
 import type { Spot, Target } from './source-protocol.ts';
-import { rangeOf, unsavedTexts } from './uris.ts';
+import { rangeOf, unsavedTexts, withProject } from './uris.ts';
 import { leavesOf, setTexts } from './value-leaves.ts';
 
 const followMs = 500;
@@ -117,7 +117,7 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
     const { reader, store, clusterView } = this.#app;
     const objects = new Map<string, Applied>();
     const paths: string[] = [];
-    for (const target of this.#targets()) {
+    for (const target of this.#targets().map(withProject)) {
       if (this.#isDisposed) return;
       const check = await reader.call('checkSource', { target, unsaved: unsavedTexts() });
       paths.push(...check.paths);

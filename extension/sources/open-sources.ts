@@ -9,7 +9,7 @@ import type { Releases } from './releases.ts';
 import { rerun } from './rerun.ts';
 import type { App } from '../app.ts';
 import type { Membership, SourceCheck } from './source-protocol.ts';
-import { mayBePart, pathOf, renderedScheme, unsavedTexts } from './uris.ts';
+import { mayBePart, pathOf, renderedScheme, unsavedTexts, withProject } from './uris.ts';
 
 /** Changes on disk and in the cluster reach the checks this often. */
 const followMs = 300;
@@ -98,7 +98,8 @@ export class OpenSources implements vscode.Disposable {
 
   planOf(member: Membership): Plan {
     const releases = this.#releases.installed.filter(({ folder }) => folder === member.home);
-    return planOf(member, this.#choices.of(member.home), releases, this.#app.namespace);
+    const plan = planOf(member, this.#choices.of(member.home), releases, this.#app.namespace);
+    return { ...plan, target: withProject(plan.target) };
   }
 
   /** Undefined before the first check. */

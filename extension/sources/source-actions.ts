@@ -48,10 +48,10 @@ export class SourceActions {
     const { target } = plan;
     const question = { target, unsaved: unsavedTexts() };
     const prepared = { ...question, check: await app.reader.call('checkSource', question) };
-    const { failure } = prepared.check;
+    const { failure, isLoaded } = prepared.check;
     const isChart = target.source.type === 'chart';
     // A chart may need the cluster's objects or kinds, so in a running cluster helm decides.
-    if (failure !== undefined && (!isChart || (verb !== 'delete' && !app.lab.isRunning))) {
+    if (failure !== undefined && (!isChart || (verb !== 'delete' && !(app.lab.isRunning && isLoaded)))) {
       app.log('', `$ ${commandOf(verb, target)}`, failure.message);
       this.#showFailure(prepared, failure);
       return false;

@@ -32,6 +32,8 @@ export interface Target {
   /** Only for a chart. */
   readonly release?: string;
   readonly set?: readonly string[];
+  /** The workspace folder that has the source. No symbolic link out of it is followed. Default: the folder of the source. */
+  readonly project?: string;
 }
 
 export interface Question {
@@ -66,6 +68,8 @@ export interface SourceCheck {
   readonly problems: readonly SpotProblem[];
   readonly objects: readonly ManifestNames[];
   readonly failure: Failure | undefined;
+  /** False if the files of a chart cannot be read. No cluster changes that. */
+  readonly isLoaded: boolean;
   /** False while the worker lacks the settings of the warnings about applications. */
   readonly hasWarnings: boolean;
   /** The files and folders that the result depends on. */

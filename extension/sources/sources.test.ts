@@ -1,5 +1,5 @@
 // Tests charts and overlays as the user meets them in the editor, with the samples.
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import type * as api from 'vscode';
@@ -192,6 +192,32 @@ scenario('overlay', 'applies the overlay of a patch, and asks once for that of a
   await user.runs('applyFile', user.uri('dev/kustomization.yaml'));
   seesProblems(user, 'dev/kustomization.yaml');
 });
+
+// Windows needs special rights for a link to a file, but not for a junction.
+scenario(
+  'links',
+  'follows a link only inside the workspace folder',
+  { isTrusted: false, files: { ...chart, 'shared/note': 'common' } },
+  async (user) => {
+    const link = (target: string, name: string): void => symlinkSync(target, user.uri(name).fsPath, 'junction');
+    const outside = mkdtempSync(`${user.uri('').fsPath}-outside-`);
+    writeFileSync(path.join(outside, 'note'), 'confidential');
+    link(user.uri('shared').fsPath, 'greeter/near');
+    await user.writes(
+      'greeter/templates/note.yaml',
+      `${configMapText('note')}  note: {{ .Files.Get "near/note" }}{{ .Files.Get "far/note" }}\n`,
+    );
+    await user.opens('greeter/templates/note.yaml');
+    await user.answers('only the defaults').runs('previewSource');
+    seesRendered(user, /note:/);
+    link(outside, 'greeter/far');
+    await user.runs('applySource');
+    await user.replaces('  note:', '  text:');
+    await user.quietly(() => user.waits(1));
+    seesRendered(user, /note:|text:/);
+    seesProblems(user, 'greeter/Chart.yaml');
+  },
+);
 
 scenario('samples', 'opens copies of the sample chart and the sample overlay', { hasCluster: false, hasSamples: true }, async (user) => {
   await user.runs('applySource');

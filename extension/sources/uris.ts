@@ -1,7 +1,7 @@
 // Converts between VS Code's documents and the paths that the worker reads.
 import { sep } from 'node:path';
 import { vscode } from '../vscode.ts';
-import type { Spot, Unsaved } from './source-protocol.ts';
+import type { Spot, Target, Unsaved } from './source-protocol.ts';
 
 /** The scheme of the documents with rendered objects. */
 export const renderedScheme = 'kubelab-rendered';
@@ -13,6 +13,11 @@ export function mayBePart({ scheme, path }: vscode.Uri): boolean {
 
 export function pathOf(uri: vscode.Uri): string {
   return uri.fsPath.replaceAll(sep, '/').replace(/(?<=[^:])\/$/, '');
+}
+
+export function withProject(target: Target): Target {
+  const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.file(target.source.path));
+  return folder === undefined ? target : { ...target, project: pathOf(folder.uri) };
 }
 
 export function rangeOf({ start, end }: Spot): vscode.Range {

@@ -14,6 +14,8 @@ interface Kept {
   readonly reads: ReadonlyMap<string, (files: SourceFiles) => boolean>;
 }
 
+type Answer<Method extends keyof SourceFiles> = ReturnType<Required<SourceFiles>[Method]>;
+
 const MAX_KEPT = 8;
 
 /** It reads the files again for each question. That is much faster than rendering, and also right for folders that nothing watches. */
@@ -35,18 +37,16 @@ export class Renderings {
     return kept.rendered;
   }
 
-  #render({ source, ...options }: Target, files: SourceFiles): Kept {
+  #render({ source, project: _, ...options }: Target, files: SourceFiles): Kept {
     const reads = new Map<string, (files: SourceFiles) => boolean>();
     const noting =
       <Method extends keyof SourceFiles>(method: Method) =>
-      (path: string): ReturnType<SourceFiles[Method]> => {
-        const answer = files[method](path);
-        reads.set(`${method} ${path}`, (others) => isDeepStrictEqual(others[method](path), answer));
-        return answer as ReturnType<SourceFiles[Method]>;
+      (path: string): Answer<Method> => {
+        const answer = files[method]?.(path);
+        reads.set(`${method} ${path}`, (others) => isDeepStrictEqual(others[method]?.(path), answer));
+        return answer as Answer<Method>;
       };
-    return {
-      rendered: this.#renderer.render(source, { text: noting('text'), bytes: noting('bytes'), names: noting('names') }, options),
-      reads,
-    };
+    const noted = { text: noting('text'), bytes: noting('bytes'), names: noting('names'), realPath: noting('realPath') };
+    return { rendered: this.#renderer.render(source, noted, options), reads };
   }
 }

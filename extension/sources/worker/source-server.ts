@@ -1,8 +1,10 @@
 // Answers the requests about charts and overlays in the manifest worker, from the disk and the unsaved texts. It loads on first use.
 import { readDocument } from '../../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
-import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
+import { isBelow } from '../../../lab-cluster/clients/rendering/is-below.ts';
 import { diskFiles } from '../../../lab-cluster/clients/sources/disk-files.node.ts';
+import { relativePath } from '../../../lab-cluster/clients/sources/places.ts';
+import { type ProjectFiles, projectFiles } from '../../../lab-cluster/clients/sources/project-files.ts';
 import type { RenderedSource, SourceProblem } from '../../../lab-cluster/clients/sources/source-types.ts';
 import { SLICE_MS } from '../../editor/reading-slices.ts';
 import type { Settings } from '../../editor/workspace-warnings.ts';
@@ -26,7 +28,7 @@ export interface SourceServices {
 }
 
 interface Opened {
-  readonly files: SourceFiles;
+  readonly files: ProjectFiles;
   readonly rendered: RenderedSource;
   readonly spots: Spots;
 }
@@ -35,7 +37,11 @@ export function createSourceHandlers({ reader, settings }: SourceServices): Sour
   const renderings = new Renderings(reader);
   const picture = new SourcePicture();
   const open = ({ target, unsaved }: Question): Opened => {
-    const files = diskFiles((path) => unsaved[path]);
+    const { source, project = source.path } = target;
+    // The user has picked the values files from other folders. Those of the project may be links.
+    const chosen = source.type === 'chart' ? source.valueFiles.filter((path) => !isBelow(path, project)) : [];
+    const disk = diskFiles((path) => unsaved[path]);
+    const files = projectFiles(disk, project, chosen);
     return { files, rendered: renderings.of(target, files), spots: new Spots(files) };
   };
   return {
@@ -90,9 +96,12 @@ async function check(opened: Opened, namespace: string, settings: Settings | und
   const around = settings && { ignored: settings.ignored, images: settings.images, cluster: { namespace, objects: settings.objects } };
   const all = await inSlices(rendered.problems({ purpose: 'editor', ignored: [], ...around }));
   // Without the cluster's objects and the user's images, a warning about the application may be wrong.
-  const problems = all.filter(({ outcome }) => outcome === undefined || settings !== undefined).map((problem) => spots.problem(problem));
+  const problems = all
+    .filter(({ outcome }) => outcome === undefined || settings !== undefined)
+    .map((problem) => spots.problem({ ...problem, message: (STOPS.has(problem.code) && linkMessage(opened)) || problem.message }));
   const hasWarnings = settings !== undefined;
-  return { problems, hasWarnings, objects: objectsIn(rendered).map(namesOf), failure: failureOf(opened), paths: rendered.paths };
+  const { isLoaded, paths } = rendered;
+  return { problems, hasWarnings, objects: objectsIn(rendered).map(namesOf), failure: failureOf(opened), isLoaded, paths };
 }
 
 /** Other requests are answered between the slices. */
@@ -107,9 +116,20 @@ async function inSlices(steps: Generator<void, readonly SourceProblem[]>): Promi
 }
 
 /** A part that the simulation cannot render counts, too: without it, the objects are not those of the real program. */
-function failureOf({ rendered: { rendering }, spots }: Opened): Failure | undefined {
-  const [first] = [...rendering.failures, ...rendering.unknown];
-  return first && { message: first.message, spot: first.origin && spots.of(first.origin.place) };
+function failureOf(opened: Opened): Failure | undefined {
+  const { failures, unknown } = opened.rendered.rendering;
+  const [first] = [...failures, ...unknown];
+  return first && { message: linkMessage(opened) ?? first.message, spot: first.origin && opened.spots.of(first.origin.place) };
+}
+
+/** The codes of the problems that end a rendering. */
+const STOPS = new Set(['helm', 'kustomize']);
+
+/** For helm and kustomize, such a file is only missing. */
+function linkMessage({ files, rendered }: Opened): string | undefined {
+  const [link] = files.linksOut;
+  const advice = 'Open a folder that contains the link and its target.';
+  return link && `"${relativePath(rendered.source.path, link)}" is a link out of the workspace folder, so it is not read. ${advice}`;
 }
 
 function spotsOfFields({ rendered, spots }: Opened, fields: readonly Field[]): readonly (Spot | null)[] {
