@@ -5,6 +5,7 @@ import type { Place, RenderedDocument, Rendering, RenderingFailure, SourceFiles 
 import { type Chart, type ChartFile, fileOf } from './chart/chart.ts';
 import { loadChart } from './chart/load-chart.ts';
 import type { ChartRequest } from './release/release-requests.ts';
+import { DEFAULT_CAPABILITIES } from './render/capabilities.ts';
 import { OutputMemory } from './render/output-memory.ts';
 import { renderChart } from './render/render-chart.ts';
 import type { ChartDocument, ChartRendering, TemplateOutput } from './render/render-types.ts';
@@ -46,15 +47,21 @@ const MAX_MEMORIES = 4;
 /** From the least to the most recently used. */
 const memories = new Map<string, OutputMemory<TemplateOutput>>();
 
+export interface PreviewRequest extends ChartRequest {
+  /** What a cluster serves, such as `batch/v1` and `batch/v1/Job`. Without it, the versions that `helm template` assumes. */
+  readonly apiVersions?: readonly string[];
+}
+
 /** `base` are values between the chart's defaults and the files of the request. */
-export function previewChart(files: SourceFiles, request: ChartRequest, base?: object): ChartPreview {
+export function previewChart(files: SourceFiles, request: PreviewRequest, base?: object): ChartPreview {
   const loading = loadChart(files, request.chart);
   if (!loading.ok) return failed(loading.failure);
   const { chart } = loading;
   try {
     const values = userValuesOf(files, request, base);
     const memory = memoryFor(chart, request, [JSON.stringify(base ?? {}), ...request.valueFiles.map((path) => files.text(path) ?? '')]);
-    const rendering = renderChart(chart, { release: request, values, memory, random: fixedRandom(), nowMs: PREVIEW_MS });
+    const capabilities = { ...DEFAULT_CAPABILITIES, apiVersions: request.apiVersions ?? DEFAULT_CAPABILITIES.apiVersions };
+    const rendering = renderChart(chart, { release: request, capabilities, values, memory, random: fixedRandom(), nowMs: PREVIEW_MS });
     const documents = [...rendering.crds.flatMap(documentsIn), ...rendering.documents, ...rendering.hooks];
     return {
       rendering: { documents, failures: rendering.failures, unknown: rendering.unknown },

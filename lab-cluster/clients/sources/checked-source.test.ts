@@ -115,3 +115,13 @@ test("a problem in the picture has its line in the user's file, without the line
     [{ file: '/shop/values.yaml', line: 12, excerpt: { firstLine: 12, lines: ['greeting: hello'], start: 10, end: 15 } }],
   ]);
 });
+
+test('a chart sees the versions and kinds that a cluster serves', () => {
+  const shop = new ShopFiles();
+  const asked = '"batch/v1" "batch/v1/CronJob" "v1/Pod" "batch/v1beta1" "policy/v1beta1" "apps/v1/Job"';
+  shop.texts.set(
+    '/shop/templates/served.yaml',
+    `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: served\n# served:{{ range list ${asked} }}{{ if $.Capabilities.APIVersions.Has . }} {{ . }}{{ end }}{{ end }}\n`,
+  );
+  expect(/# served:.*/.exec(shop.render('/shop').text())?.[0]).toBe('# served: batch/v1 batch/v1/CronJob v1/Pod');
+});

@@ -1,4 +1,5 @@
 // Renders charts and overlays. It remembers the checks of their documents, so that a keystroke repeats only those that it changes.
+import { builtInCatalog } from '../../api/catalog.ts';
 import { loadHelm } from '../helm/load-helm.ts';
 import { loadKustomize } from '../kubectl/kustomize/load-kustomize.ts';
 import { Definitions } from '../manifests/definitions.ts';
@@ -9,6 +10,9 @@ import { ChartModel } from './chart/chart-model.ts';
 import { CheckedSource } from './checked-source.ts';
 import { releaseNameOf } from './source-of.ts';
 import type { RenderedSource, RenderOptions, Source } from './source-types.ts';
+
+/** The checks predict `helm install`. `helm template` knows no kinds and has removed versions, so charts choose old versions there. */
+const API_VERSIONS = [...new Set(builtInCatalog.kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))];
 
 export class SourceReader {
   readonly #check: CheckObject;
@@ -32,7 +36,7 @@ export class SourceReader {
           renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry),
         }),
       });
-    const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set };
+    const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set, apiVersions: API_VERSIONS };
     const { rendering, loaded } = loadHelm().previewChart(files, request, values);
     return new CheckedSource({ ...common, rendering, chart: loaded && new ChartModel(loaded, source, files) });
   }
