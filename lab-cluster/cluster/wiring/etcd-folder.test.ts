@@ -61,6 +61,10 @@ describe('on a kubeadm node', () => {
     expect(run(NAMES)).toBe('deployment.apps/old\nRunning Running');
     expect(run('etcdctl endpoint status -w json | jq ".[0].Status.header.revision > 1000000"')).toBe('true\n');
 
+    // A running member keeps a folder that is renamed.
+    run("ssh control-plane 'mv /var/lib/etcd /var/lib/etcd.old; sleep 40; mv /var/lib/etcd.old /var/lib/etcd'");
+    expect(run(NAMES)).toBe('deployment.apps/old\nRunning Running');
+
     // A member whose folder is deleted ends, and starts again without data.
     const log = run("ssh control-plane 'rm -r /var/lib/etcd; sleep 60; cat /var/log/pods/*etcd*/etcd/*.log'");
     expect(log).toContain('open /var/lib/etcd/member/snap: no such file or directory');

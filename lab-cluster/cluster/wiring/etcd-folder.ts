@@ -64,18 +64,28 @@ export function openDataFolder(sim: Sim, machines: Machines, container: Componen
   const above = [...place.path.matchAll(/[^/]+/g)].map((part) => place.path.slice(0, part.index + part[0].length));
   for (const each of [...above, ...DATA_FOLDERS.map((inner) => `${place.path}/${inner}`)]) place.files.makeFolder(each, 0o700);
   place.files.writeFile(`${place.path}/${LOG_FILE}`, markText({ id: mark.id }));
-  endWithout(sim, container, `${folder}/member/snap`);
+  endWithout(sim, container, folder);
   return undefined;
 }
 
 /** A member looks for old files every 30 s, and ends if their directory is gone. Until then it works with its open files. */
-function endWithout(sim: Sim, container: ComponentContainer, folder: string): void {
-  sim.clock.after(PURGE_US, true, () => {
+function endWithout(sim: Sim, container: ComponentContainer, dataFolder: string): void {
+  const folder = `${dataFolder}/member/snap`;
+  const inodeOf = (path: string): number | undefined => {
+    const place = container.mounted(path);
+    const facts = place?.files.facts(place.path);
+    return facts?.ok === true ? facts.value.inode : undefined;
+  };
+  const [first, snapshots] = [inodeOf(dataFolder), inodeOf(folder)];
+  const check = (): void => {
     const place = container.mounted(folder);
-    if (place?.files.facts(place.path).ok !== false) return endWithout(sim, container, folder);
+    // A container's mount follows a directory that is renamed on the machine.
+    const isMoved = inodeOf(dataFolder) !== first && snapshots !== undefined && place?.volume.has(snapshots) === true;
+    if (place === undefined || isMoved || inodeOf(folder) !== undefined) return void sim.clock.after(PURGE_US, true, check);
     container.print(etcdLine(sim, 'fatal', 'failed to purge snap db file', `open ${folder}: no such file or directory`));
     container.ended(sim.startedBy, 1);
-  });
+  };
+  sim.clock.after(PURGE_US, true, check);
 }
 
 /** The member's next start takes the data that the machine has then, whatever its directory. */

@@ -92,6 +92,12 @@ export class Volume {
     return this;
   }
 
+  /** Whether the inode still has a name somewhere. */
+  has(number: number): boolean {
+    const inode = this.#own.get(number);
+    return inode === undefined ? this.#base?.has(number) === true : inode.links > 0;
+  }
+
   get(number: number): Inode {
     const inode = this.#own.get(number) ?? this.#base?.get(number);
     invariant(inode !== undefined, () => `no inode ${number}`);

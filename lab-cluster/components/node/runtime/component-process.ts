@@ -147,6 +147,7 @@ function findMounted(
     .replace(/^\/?(.*?)\/?$/s, '/$1');
   const hostPath = hasHostFiles(machine) && found.volume === hostFiles(machine) ? inside : undefined;
   return {
+    volume: found.volume,
     files: filesOf(found.volume, { nowS: Math.floor(clock.calendar.dateUs(clock.nowUs) / 1_000_000) }),
     path: inside,
     isReadOnly: mount.isReadOnly === true || found.isReadOnly,

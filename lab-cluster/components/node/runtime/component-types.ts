@@ -2,6 +2,7 @@
 import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import type { Files } from '../../../unix/files/files.ts';
+import type { Volume } from '../../../unix/files/volume.ts';
 import type { Process } from '../../../unix/program.ts';
 import type { ComponentName } from '../images/image-definition.ts';
 import type { CriSandbox, ProbeAction } from './cri.ts';
@@ -24,6 +25,7 @@ export interface ComponentProcess {
 }
 
 interface MountedPath {
+  readonly volume: Volume;
   readonly files: Files;
   readonly path: string;
   readonly isReadOnly: boolean;
