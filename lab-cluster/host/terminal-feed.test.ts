@@ -164,3 +164,17 @@ test('keeps its shell through a rewind and a new cluster', async () => {
   await lab.call('start', { seed: 2 }, 1);
   expect(await type('sleep 1; echo $name; kubectl get pods\r', 2000)).toContain('\nkept\nNo resources found');
 });
+
+test('tells a cluster of the images that were only built, before the editor applies a pod', async () => {
+  const { timeUs } = await lab.ask('pause', null);
+  await lab.ask('resume', null);
+  await pass(1000);
+  await type('echo FROM busybox | docker build -q -t team/app:1 -f - .\r');
+  await lab.ask('rewind', { timeUs });
+  const path = '/api/v1/namespaces/default/pods';
+  const body = { metadata: { name: 'own' }, spec: { containers: [{ name: 'own', image: 'team/app:1' }] } };
+  await lab.call('api', { method: 'POST', path, body }, 4000);
+  expect((await lab.ask('api', { method: 'GET', path: `${path}/own` })).body).toMatchObject({
+    status: { containerStatuses: [{ state: { waiting: { reason: expect.stringMatching(/ImagePull/) } } }] },
+  });
+});

@@ -86,6 +86,11 @@ export class TerminalFeed implements LabFeature {
     this.update();
   }
 
+  /** The cluster may have started, or gone back in time, since the user built an image. */
+  announceImages(): void {
+    for (const { computer } of this.#computers.values()) computer.announceImages();
+  }
+
   /** Lets the computers run soon. */
   update(): void {
     if (this.#computers.size > 0 && this.#timer?.isSoon !== true) this.#schedule(0, true);

@@ -75,6 +75,7 @@ describe('on the computer', () => {
     ['docker compose up', 'docker: kubelab does not simulate "docker compose"'],
     ['podman run -v a:b x', 'Error: kubelab does not simulate the flag -v of "podman run"'],
     ['curl -s https://$R/v2/_catalog', 'Warning: kubelab does not simulate HTTP requests to registry.lab.example'],
+    ['docker run --rm=maybe x', 'invalid argument "maybe" for "--rm" flag'],
     ['docker tag a', "docker: 'docker tag' requires 2 arguments"],
     ['docker login -u a -p b', 'kubelab cannot reach docker.io'],
     ['build a/b busybox; docker push -q a/b', 'kubelab cannot push to docker.io'],
@@ -91,6 +92,12 @@ describe('in the cluster', () => {
     expect(run('kubectl get pods local never --no-headers | tr -s " " | cut -d" " -f3')).toBe('ErrImagePull\nErrImageNeverPull\n');
     for (const name of ['local', 'never'])
       expect(run(`kubelab why pod/${name}`)).toContain(`team/local:1 of container ${name} exists only on the computer`);
+  });
+
+  test('a tag that the user gave is not assumed to exist in a public repository', () => {
+    const names = ['tomcat:mine', 'tomcat:1.0', 'grafana/grafana:mine', 'tomcat', 'grafana/grafana:11.1.0', 'nginx:1.27'];
+    run(`for name in ${names.join(' ')}; do build $name busybox; done`);
+    expect(names.filter((name) => 'missing' in (cluster.parts.images.find(name) ?? {}))).toEqual(names.slice(0, 3));
   });
 
   test('a pod gets the settings of the Dockerfile, and its own replace them', () => {

@@ -86,7 +86,7 @@ function readArguments(tool: EngineName, name: string, command: DockerCommand, w
   });
   for (const token of tokens) {
     if (token.type === 'operand') operands.push(token.word);
-    else if (token.type === 'flag') flags.set(token.flag.long, [...(flags.get(token.flag.long) ?? []), token.value ?? 'true']);
+    else if (token.type === 'flag') flags.set(token.flag.long, [...(flags.get(token.flag.long) ?? []), valueOf(token.flag, token.value)]);
     else if (token.type !== 'dashes') {
       const list = known.map(({ long }) => `--${long}`).join(', ');
       const text =
@@ -97,6 +97,15 @@ function readArguments(tool: EngineName, name: string, command: DockerCommand, w
     }
   }
   return { flags, operands };
+}
+
+/** A switch gets `true` or `false`. */
+function valueOf({ letter, long, hasValue }: Flag, value = 'true'): string {
+  if (hasValue) return value;
+  if (/^(?:1|t|T|true|True|TRUE)$/.test(value)) return 'true';
+  if (/^(?:0|f|F|false|False|FALSE)$/.test(value)) return 'false';
+  const text = `invalid argument "${value}" for "${letter ? `-${letter}, ` : ''}--${long}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`;
+  throw new EngineError(text, text, USAGE_ERROR);
 }
 
 function checkOperands(tool: EngineName, name: string, command: DockerCommand, count: number): void {

@@ -18,7 +18,7 @@ import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
 import { reportingAnswers, reportingConnections } from './answers.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
-import { announcingImages, createEngines } from './programs/docker.ts';
+import { announceImages, announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
 import { createHelm } from './programs/helm.ts';
 import { createKustomize } from './programs/kustomize.ts';
@@ -75,7 +75,7 @@ export class Computer {
       ...createEngines(link, { sim, cpuClock }, () => this.files),
       createKustomize(link),
       createKubelab(link),
-      createSsh(link),
+      announcingImages(createSsh(link), link),
       createCrictl(link),
       ...createEtcdTools(link),
       sudo,
@@ -111,6 +111,11 @@ export class Computer {
     const { calendar, nowUs } = this.kernel;
     const seconds = Math.trunc((this.#link.dateMs * 1000 - calendar.dateUs(nowUs)) / 1_000_000);
     if (seconds !== 0) calendar.setForward(nowUs, seconds);
+  }
+
+  /** Tells the cluster which images exist only here. */
+  announceImages(): void {
+    announceImages(this.#link, this.files);
   }
 
   /** `path` is absolute. */

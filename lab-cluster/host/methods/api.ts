@@ -1,5 +1,6 @@
 // Sends a Kubernetes API request. A GET reads the store; every other request is an input, which a rewind runs again.
 import { Keeper } from '../keeper.ts';
+import { TerminalFeed } from '../terminal-feed.ts';
 import { type ApiRequest, type ApiResponse, storesObjects, type UserInfo } from '../../index.ts';
 import { check, type ChecksOf, isMap, isText, isTexts, optional, text, texts } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -30,6 +31,7 @@ export const api = defineMethod({
   run(lab, request): ApiResponse | Promise<ApiResponse> {
     if (request.method === 'GET') return lab.cluster.read(request);
     if (lab.feature(Keeper).problem !== undefined && storesObjects(request)) throw new Error(lab.feature(Keeper).problem);
+    if (storesObjects(request)) lab.feature(TerminalFeed).announceImages();
     return lab.waitForAnswer((cluster, resolve) => {
       cluster.apply({ type: 'api', request }, (output) => output.type === 'api' && resolve(output.response));
     });

@@ -91,10 +91,14 @@ export class ImageCatalogue {
     if (pushed !== undefined) return { ...reference, ...this.describe(pushed) };
     if (isOnRegistry(reference) && !this.#userImages.has(repository)) return { ...reference, missing: 'tag' };
     const found = this.#lookUp(reference);
-    // Nothing suggests that a registry has an unknown image whose name the user has given to one on the computer.
-    const isGuess = 'definition' in found && found.definition.isUnlisted === true && !repository.startsWith('docker.io/library/');
-    if (!isGuess || !this.registry.isLocalName(full)) return found;
-    return { ...reference, missing: /^localhost[:/]/.test(repository) ? 'refused' : 'repository' };
+    // Nothing suggests that a registry has an unknown image or tag whose name the user has given to one on the computer.
+    if ('missing' in found || !this.registry.isLocalName(full)) return found;
+    const { tags, isUnlisted = false } = found.definition;
+    const isOfficial = repository.startsWith('docker.io/library/');
+    if (isUnlisted && !isOfficial) return { ...reference, missing: /^localhost[:/]/.test(repository) ? 'refused' : 'repository' };
+    // Users often choose a name such as hello-world:1.0 by chance, but hardly that of a project's release.
+    const isUsualTag = reference.tag === 'latest' || (!isOfficial && /^v?\d+\.\d+/.test(reference.tag));
+    return tags !== undefined || isUsualTag || this.#userImages.has(repository) ? found : { ...reference, missing: 'tag' };
   }
 
   #lookUp(reference: ImageReference): FoundImage {

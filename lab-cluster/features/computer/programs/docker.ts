@@ -39,7 +39,7 @@ export function announcingImages(tool: Tool, link: ComputerLink): Tool {
   };
 }
 
-function announceImages(link: ComputerLink, files: Files): void {
+export function announceImages(link: ComputerLink, files: Files): void {
   const names = namesIn(files).filter((name) => catalogueOf(link)?.registry.isLocalName(name) === false);
   if (names.length > 0) link.applyFault({ type: 'registry', change: 'built', names });
 }
