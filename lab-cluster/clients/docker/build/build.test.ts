@@ -99,6 +99,9 @@ ERROR: failed to build: failed to solve: failed to compute cache key: failed to 
     ['FROM busybox\nUSER app\nRUN id', 'unable to find user app'],
     ['FROM busybox\nUSER 5\nRUN touch /x', 'Permission denied'],
     ['FROM busybox AS a\nCOPY --from=a /x /y', 'circular dependency detected on stage: a'],
+    ['FROM busybox\nHEALTHCHECK curl localhost', 'Unknown type "CURL" in HEALTHCHECK (try CMD)'],
+    ['FROM busybox\nADD --checksum=sha256:00 a.txt /', 'checksum requires HTTP(S) or Git sources'],
+    ['FROM busybox\nRUN --mount=type=cache,target=/x,shared=locked true', "unexpected key 'shared' in 'shared=locked'"],
     ['FROM alpine\nRUN apt-get update', 'apt-get: not found'],
     ['FROM debian\nRUN apt-get install -y git', 'E: Unable to locate package git'],
     ['FROM debian\nRUN apt-get update && apt-get install git', 'Abort.'],
@@ -143,10 +146,25 @@ describe('a build names what it only assumes', () => {
     expect(computer.run('docker build -q . 2>&1 | grep -v -e ^sha256 -e "not simulated"').stdout).toBe(lines);
   });
 
-  test('and still fails at the start of a script that no step can have created', () => {
-    const computer = computerWith('FROM python:3.12\nWORKDIR /app\nRUN pip install flask\nCMD ["python", "ap.py"]\n');
-    expect(computer.run('docker build -q -t x . >/dev/null 2>&1; docker run x').exitCode).toBe(2);
+  test.each([
+    ['["python", "ap.py"]', 2],
+    ['python ap.py', 2],
+    ['["pyhton", "app.py"]', 127],
+    ['["app.py"]', 127],
+  ])('and still fails at the start of CMD %s, which no step can have repaired', (command, exitCode) => {
+    const computer = computerWith(`FROM python:3.12\nWORKDIR /app\nCOPY a.txt app.py\nRUN pip install flask\nCMD ${command}\n`);
+    expect(computer.run('docker build -q -t x . >/dev/null 2>&1; docker run x').exitCode).toBe(exitCode);
   });
+});
+
+test.each([
+  ['CMD ["nginx"]', ''],
+  ['CMD nginx', ''],
+  ['CMD ["nginx", "-g", "daemon off;"]', 'x\n'],
+  ['RUN echo "daemon off;" >> /etc/nginx/nginx.conf\nCMD ["nginx"]', 'x\n'],
+])('nginx keeps its container running only in the foreground: %j', (steps, running) => {
+  const script = 'docker build -q -t x . >/dev/null; docker run -d x >/dev/null; sleep 1; docker ps --format {{.Image}}';
+  expect(computerWith(`FROM nginx\n${steps}\n`).run(script).output).toBe(running);
 });
 
 test.each([

@@ -66,6 +66,7 @@ export function* copyStep(order: CopyOrder, volume: Volume): Task<Unknowns> {
       steps.add(`the download of ADD (line ${at.line})`);
       places.add(target);
     } else {
+      if (at.flags.some(([flag]) => flag === 'checksum')) throw new BuildError('checksum requires HTTP(S) or Git sources');
       const found = piecesOf(source, toBytes(name));
       const unknown = unknownsOf(order, name, found);
       if (found.length === 0 && unknown === undefined && !isPattern(name)) throw notFound(source, name);

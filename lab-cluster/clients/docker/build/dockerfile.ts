@@ -158,6 +158,9 @@ function check(at: Instruction): void {
   const words = list ?? text.split(/\s+/).filter((word) => word !== '');
   if ((keyword === 'COPY' || keyword === 'ADD') && words.length < 2)
     throw parseError(at, `${keyword} requires at least two arguments, but only one was provided. Destination could not be determined`);
+  if (keyword === 'HEALTHCHECK' && !/^(?:CMD\s|NONE$|$)/i.test(text))
+    throw parseError(at, `Unknown type "${words[0]?.toUpperCase()}" in HEALTHCHECK (try CMD)`);
+  if (keyword === 'SHELL' && list?.length === 0) throw parseError(at, 'SHELL requires at least one argument');
   if (keyword === 'SHELL' && list === undefined) throw parseError(at, 'SHELL requires the arguments to be in JSON form');
   if ((keyword === 'ENV' || keyword === 'LABEL') && words.length === 1 && !text.includes('='))
     throw parseError(at, `${keyword} must have two arguments`);

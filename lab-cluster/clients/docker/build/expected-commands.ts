@@ -2,7 +2,7 @@
 import { mayBeCreated } from '../../../components/node/images/built/built-image.ts';
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
 import { putFile, UNKNOWN_PROGRAM } from '../../../components/node/runtime/image-files.ts';
-import { namedCommands } from '../../../components/node/runtime/named-commands.ts';
+import { isMisspelt, namedCommands } from '../../../components/node/runtime/named-commands.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Files } from '../../../unix/files/files.ts';
 import type { Volume } from '../../../unix/files/volume.ts';
@@ -25,13 +25,6 @@ const FURTHER_COMMANDS: readonly (readonly [base: RegExp, commands: RegExp])[] =
 ];
 /** Scripts that only start a tool for builds. */
 const LAUNCHERS = /\/(?:mvnw|gradlew|configure)$/;
-const COMMON = 'apk apt-get chmod chown curl echo mkdir npm pip python python3 touch useradd adduser wget yarn'.split(' ');
-
-/** Whether the name is a common command with swapped or doubled letters. */
-export function isMisspelt(name: string): boolean {
-  const letters = (word: string): string => [...new Set(word)].sort().join('');
-  return !COMMON.includes(name) && COMMON.some((common) => letters(common) === letters(name));
-}
 
 export function mayHaveCommand(stage: Stage, name: string): boolean {
   if (isMisspelt(name) || PACKAGE_MANAGERS.includes(name)) return false;

@@ -14,6 +14,7 @@ import {
   UNKNOWN_PROGRAM,
 } from '../../../components/node/runtime/image-files.ts';
 import { isolatedNetwork } from '../../../components/node/runtime/isolated-network.ts';
+import { isMisspelt } from '../../../components/node/runtime/named-commands.ts';
 import { runcError } from '../../../components/node/runtime/products/low-level.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { Volume } from '../../../unix/files/volume.ts';
@@ -25,7 +26,7 @@ import type { Call } from '../command.ts';
 import { type Assume, assumeCommand, pathsIn, SYSTEM_PLACES } from './assumed-commands.ts';
 import { copyForMount, notFound, type Source } from './copy-step.ts';
 import { BuildError, type Instruction } from './dockerfile.ts';
-import { ExpectedCommands, isMisspelt, mayHaveCommand } from './expected-commands.ts';
+import { ExpectedCommands, mayHaveCommand } from './expected-commands.ts';
 import { managePackages, PACKAGE_MANAGERS } from './packages.ts';
 import { accountOf, filesOfStage, folderOfStage, mayExist, type Stage } from './stage.ts';
 import { expandWord, type Scope } from './words.ts';
@@ -55,6 +56,7 @@ const STAND_INS = [
   ...ETCD_TOOLS,
 ];
 const INTERPRETERS = ['python', 'python3', 'node', 'nodejs'];
+const MOUNT_KEYS = /^(?:type|from|source|src|target|dst|destination|readonly|ro|readwrite|rw|required|size|id|sharing|mode|uid|gid|env)$/;
 const HEREDOC_FOLDER = '/dev/pipes';
 const KEPT_ERROR_BYTES = 2_000;
 const INTERRUPTED = 130;
@@ -96,6 +98,8 @@ export function mountOptions({ flags }: Instruction, scope: Scope): readonly Rea
 /** Simplified: a cache starts empty in each step. Secrets and agents are never given, so their mounts stay absent. */
 export function mountOf(options: ReadonlyMap<string, string>, stage: Stage, source: Source): readonly MountRequest[] {
   const type = options.get('type') ?? 'bind';
+  const unknown = [...options].find(([key]) => !MOUNT_KEYS.test(key));
+  if (unknown !== undefined) throw new BuildError(`unexpected key '${unknown[0]}' in '${unknown.join('=')}'`);
   if (type === 'secret' || type === 'ssh') {
     if ((options.get('required') ?? 'false') !== 'false') throw new BuildError(`${type} ${options.get('id') ?? 'default'}: not found`);
     return [];

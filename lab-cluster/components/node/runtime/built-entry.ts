@@ -12,7 +12,7 @@ import type { ContainerConfig } from './cri.ts';
 import { type EntryPoint, entryPointOf, isShell } from './entry-point.ts';
 import { CLIENT_PROGRAM, DEFAULT_PATH, imageFiles, UNKNOWN_PROGRAM } from './image-files.ts';
 import { imageProgram } from './image-program.ts';
-import { namedCommands } from './named-commands.ts';
+import { isMisspelt, namedCommands } from './named-commands.ts';
 import { scriptOf } from './understood.ts';
 
 const STAND_INS: ReadonlySet<string> = new Set(['absent', CLIENT_PROGRAM, UNKNOWN_PROGRAM]);
@@ -53,8 +53,26 @@ export function builtImageProblem({ built }: ImageDefinition, { command, args, u
 export function plannedEntry(...[image, config, options]: Parameters<typeof entryPointOf>): EntryPoint {
   if (image.built === undefined) return entryPointOf(image, config, options);
   const argv = [...config.command, ...config.args];
+  // Simplified: only the end of the first process is seen, which ends the container.
+  if (isDetachingNginx(image, config, argv)) return { argv: ['true'] };
   if (config.command.length === 0 || !needsPlaceholder(image, config, argv, 0)) return entryPointOf(image, config, options);
   return { program: imageProgram(unlistedImage(image.repository), config, argv.slice(1)), argv };
+}
+
+/** A CMD replaces the option `daemon off` of the base, and without it nginx goes into the background. */
+function isDetachingNginx({ repository, files }: ImageDefinition, { mounts }: ContainerConfig, argv: readonly string[]): boolean {
+  return (
+    repository === 'docker.io/library/nginx' &&
+    /^(?:\/usr\/sbin\/)?nginx$/.test(simpleCommand(argv).join(' ')) &&
+    !mounts.some(({ path }) => isWithin('/etc/nginx/nginx.conf', path)) &&
+    !Object.values(files).some((text) => /\bdaemon\s+off\b/.test(text))
+  );
+}
+
+/** The words of `sh -c 'python app.py'` are `python` and `app.py`. Other command lines stay as they are. */
+function simpleCommand(words: readonly string[]): readonly string[] {
+  const [shell = '', option, script = ''] = words;
+  return isShell(shell) && option === '-c' && /^[\w ./:=-]+$/.test(script) ? script.trim().split(/ +/) : words;
 }
 
 /** Whether a command line starts a program that the simulation does not have, or one that may need packages which it did not install. */
@@ -63,6 +81,9 @@ function needsPlaceholder(image: ImageDefinition, config: ContainerConfig, words
   const hasUnknownFiles = unknowns.places.length > 0;
   const isUnknown = (name: string): boolean => {
     const found = locate(image, config, name);
+    // No package brings a misspelt command, or a script of the working folder whose `./` is missing.
+    if (found === undefined && (isMisspelt(name) || (/\.\w+$/.test(name) && locate(image, config, `./${name}`) !== undefined)))
+      return false;
     if (found === undefined) return !BUILTINS.test(name) && pathsOf(config, name).some((path) => mayBeCreated(unknowns, path));
     const program = programNameOf(found.content);
     if (program !== undefined && INTERPRETERS.test(program)) return hasUnknownFiles && !lacksScript(image, config, words);
@@ -77,7 +98,7 @@ function needsPlaceholder(image: ImageDefinition, config: ContainerConfig, words
 
 /** The real interpreter fails without its script, whatever packages it has. */
 function lacksScript(image: ImageDefinition, config: ContainerConfig, words: readonly string[]): boolean {
-  const script = scriptOf(words);
+  const script = scriptOf(simpleCommand(words));
   if (script === undefined || !/\.(?:py|[cm]?js)$/.test(script) || image.built === undefined) return false;
   const path = absolute(config, script);
   const isMounted = config.mounts.some((mount) => isWithin(path, mount.path));
