@@ -1,6 +1,7 @@
 // A file with the state of a cluster: the first batch has everything, and every flush adds a batch with the changes.
 import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { SavedState } from '../../../index.ts';
@@ -22,7 +23,7 @@ export class StateLog {
   #generation: number | undefined;
   /** The leases and files in the last batch that had them, as JSON. */
   #leases = '';
-  #files = '';
+  #files: SavedState['files'] | undefined;
 
   /** Resolves when the whole state is on disk. The simulation continues in the meantime. */
   static async create(file: string, head: StateHead, state: SavedState): Promise<StateLog> {
@@ -112,10 +113,11 @@ export class StateLog {
   *#encode({ timeUs, starts, files, etcd }: SavedState): Generator<Buffer> {
     const { term, index, revision } = etcd;
     const leasesText = JSON.stringify(etcd.leases);
-    const filesText = JSON.stringify(files);
-    const changed = { ...(leasesText !== this.#leases && { leases: etcd.leases }), ...(filesText !== this.#files && { files }) };
+    // Pushed images make these texts too long to copy for each write.
+    const isSame = this.#files !== undefined && isDeepStrictEqual(files, this.#files);
+    const changed = { ...(leasesText !== this.#leases && { leases: etcd.leases }), ...(!isSame && { files }) };
     this.#leases = leasesText;
-    this.#files = filesText;
+    this.#files = files;
     this.#batches++;
     const about = { batch: this.#batches, term, index, revision, timeUs, starts, ...changed };
     if (etcd.history === undefined) return yield* encodeBatch(about, etcd.keys);
