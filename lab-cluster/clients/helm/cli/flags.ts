@@ -42,7 +42,12 @@ export const globalFlags = {
   'kube-token': { type: 'string', help: 'The bearer token for the API server.' },
   kubeconfig: { type: 'string', help: 'The kubeconfig file to use.' },
   namespace: { type: 'string', short: 'n', help: 'The namespace of the release.' },
-  qps: { type: 'string', help: 'Has no effect: this helm does not limit its requests.' },
+  qps: {
+    type: 'string',
+    help: 'Has no effect: this helm does not limit its requests.',
+    problem: (value) =>
+      Number.isNaN(Number(value || 'none')) ? `strconv.ParseFloat: parsing ${goQuote(value)}: invalid syntax` : undefined,
+  },
   'registry-config': { type: 'string', help: 'The file with logins to registries.', notSimulated: 'no registry has charts' },
   'repository-cache': {
     type: 'string',
