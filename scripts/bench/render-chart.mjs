@@ -12,9 +12,12 @@ const files = {
 const nowMs = () => (clock === 'cpu' ? (process.cpuUsage().user + process.cpuUsage().system) / 1000 : performance.now());
 
 let helm;
+let round = 0;
 function render() {
   helm ??= createRequire(import.meta.url)('../../dist/helm/helm.cjs')({}).helm;
-  const request = { name: 'demo', namespace: 'default', chart: folder.replaceAll('\\', '/'), valueFiles: [] };
+  // With the same values again, a preview would reuse the output of all templates.
+  const set = [`round=${round++}`];
+  const request = { name: 'demo', namespace: 'default', chart: folder.replaceAll('\\', '/'), valueFiles: [], set };
   const { documents, failures } = helm.previewChart(files, request).rendering;
   if (failures.length > 0) throw new Error(failures[0].message);
   return documents;
@@ -22,7 +25,7 @@ function render() {
 
 function meanMs(rounds, act) {
   const began = nowMs();
-  for (let round = 0; round < rounds; round++) act();
+  for (let left = rounds; left > 0; left--) act();
   return (nowMs() - began) / rounds;
 }
 
