@@ -1,9 +1,8 @@
 // A file with the state of a cluster: the first batch has everything, and every flush adds a batch with the changes.
 import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { isDeepStrictEqual, promisify } from 'node:util';
 import type { SavedState } from '../../../index.ts';
 import { flushDirectory, renameOver } from './durable-files.ts';
 import { encodeBatch, encodeHead, type StateHead } from './state-format.ts';
