@@ -49,7 +49,7 @@ function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'c
   const container = {
     argv: [...installed.filter((word) => !drop.some((flag) => word.startsWith(`--${flag}=`))), ...add],
     imageTag: 'v1.34.3',
-    mounted: (path: string) => ({ files, path, hostPath: path, isReadOnly: false }),
+    mounted: (path: string) => ({ volume: hostFiles(machine), files, path, hostPath: path, isReadOnly: false }),
     listen: () => {},
     print: (line: string) => void lines.push(line),
     ended: (_: unknown, exitCode: number) => void (code = exitCode),
