@@ -48,6 +48,12 @@ test.each<[string, string, string, Pod]>([
   ['waiting', 'ContainersNotReady', 'it runs and was never ready', pod(notReady(5, runsSince10))],
   [
     'waiting',
+    'ContainersNotReady',
+    'it is a static pod that ran before its first status',
+    pod({ ...notReady(14, runsSince10), startTime: '2026-01-01T00:00:14Z' }),
+  ],
+  [
+    'waiting',
     'Init:0/1',
     'an init container runs',
     pod({ ...waits('PodInitializing'), initContainerStatuses: [runsSince10] }, { inits: 1 }),

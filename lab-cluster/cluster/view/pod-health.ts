@@ -81,7 +81,8 @@ export function containerFailure({ state }: ContainerStatus): string | undefined
  */
 function hasLostReadiness(pod: Pod): boolean {
   const since = podCondition(pod, 'Ready')?.lastTransitionTime;
-  if (since === undefined) return false;
+  // The first status of a mirror pod is written after its containers have started.
+  if (since === undefined || since === pod.status.startTime) return false;
   return (pod.status.containerStatuses ?? []).some(({ ready, state }) => {
     const startedAt = state?.running?.startedAt;
     return !ready && startedAt !== undefined && dateOf(startedAt) < dateOf(since);
