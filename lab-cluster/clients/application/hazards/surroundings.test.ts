@@ -108,6 +108,12 @@ describe('capacity', () => {
     expect(hazardsIn(documents)).toEqual([]);
   });
 
+  test('a quota of pods is compared with the replicas', () => {
+    expect(sentencesIn([quota('pods: 2'), replicas(3)])).toEqual([
+      expect.stringMatching(/^ResourceQuota \S+ allows only 2 pods, and it asks for 3\. Ask for less, or raise the quota$/),
+    ]);
+  });
+
   test('a quota that is too small does not break the pods that already run', () => {
     const { around } = applicationOf([quota('pods: 2'), replicas(3)].join('\n---\n'), { scope: 'cluster' });
     const objects = around.objects.map((one) => ({

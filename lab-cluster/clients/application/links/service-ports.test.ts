@@ -1,5 +1,6 @@
 // Tests the links from the ports of a Service to what its pods listen on.
 import { expect, test } from 'vitest';
+import { PROXY_OF } from '../../../api/gateway/types.ts';
 import { brokenLines, editLines, linkLines, manifest, service, workload } from './testing.ts';
 
 const OWN = 'image: example/api';
@@ -21,6 +22,16 @@ test.each([
   expect(brokenLines([to(port), workload('web', container)])).toEqual([
     `port-not-listening fails ${AT} it sends to port ${port}, but ${fact}, and nothing on ${port}`,
   ]);
+});
+
+test("the Service of a Gateway's proxy may have any port", () => {
+  const spec = 'spec: {selector: {app: web}, ports: [{port: 80}]}';
+  const brokenWith = (annotations: string) =>
+    brokenLines([
+      `{apiVersion: v1, kind: Service, metadata: {name: web, annotations: {${annotations}}}, ${spec}}`,
+      workload('web', 'image: "kubelab/gateway-proxy:1"'),
+    ]).length;
+  expect([brokenWith(''), brokenWith(`${PROXY_OF}: default/public`)]).toEqual([1, 0]);
 });
 
 test('the quick fix names the port of the program', () => {

@@ -1,6 +1,7 @@
 // Links each port of a Service to the port of the pods, and checks that a program listens there.
 import type { ContainerPort } from '../../../api/core/pod/spec/container.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
+import { PROXY_OF } from '../../../api/gateway/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { settingsOf } from '../container-settings.ts';
@@ -42,6 +43,8 @@ export const servicePorts = defineRule<Link, Service>({
     const hasWorkingPort = replies.some((all) => all.some(isServed));
     return ports.map((port, index) => {
       const need = { ...selectorNeed(service), path: ['spec', 'ports', index, 'targetPort'], part: String(targetOf(port)) };
+      // The proxy of a Gateway opens the ports of its listeners, which its pod does not declare.
+      if (service.metadata.annotations?.[PROXY_OF] !== undefined) return wholeLink(need, owners);
       const all = replies[index] ?? [];
       const served = all.find(isServed);
       // Clients of a headless Service connect with the pods directly, and its ports are often placeholders.

@@ -72,7 +72,9 @@ function missingRoom(quota: ResourceQuota, pod: Pod, { object, path }: Workload,
         outcome: 'fails',
         state: fitting > 0 ? `gets only ${counted(fitting, 'pod')}` : object.kind === 'Pod' ? 'is rejected' : 'gets no pods',
         path: fitting > 0 ? ['spec', 'replicas'] : [...path, 'spec', 'containers', 0, 'resources'],
-        because: `${nameOf(quota)} allows ${name} ${hard}, and ${counted(replicas, 'pod')} would use ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`,
+        because: /^(?:count\/)?pods$/.test(name)
+          ? `${nameOf(quota)} allows only ${counted(fitting, 'pod')}, and it asks for ${replicas}`
+          : `${nameOf(quota)} allows ${name} ${hard}, and ${counted(replicas, 'pod')} would use ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`,
         note: rows(['Needs', `${name} ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`], ['Quota', [hard]]),
         repair: { text: 'Ask for less, or raise the quota' },
       },
