@@ -88,7 +88,7 @@ tasks:
       kubectl apply -f claim.yaml
       sleep 1
       kubectl describe pvc counter-data
-    explanation: "`Pending` is no error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs."
+    explanation: "`Pending` is no error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. The picture draws a claim when a pod uses it."
     trace: { object: pvc/counter-data }
 
   - title: Use the claim

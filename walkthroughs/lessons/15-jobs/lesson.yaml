@@ -116,7 +116,7 @@ tasks:
     solution: |
       sed -i 's/"0 3 /"* * /' backup.yaml
       kubectl apply -f backup.yaml
-    explanation: The CronJob is stored, and nothing runs yet. Its controller waits for the next full minute.
+    explanation: The CronJob itself runs nothing. Its controller waits for the next full minute, and then creates a Job.
 
   - title: Let five minutes pass
     text: After your answer, five minutes of the cluster's time pass at once. The CronJob creates a Job in each.

@@ -8,9 +8,12 @@ start: |
   sleep 30
 tasks:
   - title: Choose the tool
-    text: The pod `report` has had the status `ContainerCreating` for a while. After your answer, kubectl lists the pods and asks for its log.
+    text: |
+      The picture names some faults, but a real cluster has no picture. In this lesson you find each cause with kubectl.
+
+      The pod `report` has had the status `ContainerCreating` for a while. After your answer, kubectl lists the pods and asks for its log.
     question:
-      ask: Where do you find the cause?
+      ask: Where does kubectl show the cause?
       choices:
         - text: In its log
           why: A log is the output of a container, and none has started.
