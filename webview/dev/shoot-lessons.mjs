@@ -1,18 +1,23 @@
 // Plays lessons with their own solutions, and makes contact sheets with the picture of each task at its size in a window of 1280 x 720.
 // A lesson's task is shown when it is solved, a drill at its start. Names choose folders: lessons/06, drills.
-// node webview/dev/shoot-lessons.mjs OUT [NAME …]
+// node webview/dev/shoot-lessons.mjs OUT [--theme light] [--wait MS] [NAME …]
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 import { servePage } from './serve-page.mjs';
 
-const [out = 'out/lessons', ...wishes] = process.argv.slice(2);
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { theme: { type: 'string', default: 'dark' }, wait: { type: 'string', default: '700' } },
+});
+const [out = 'out/lessons', ...wishes] = positionals;
 const sizes = { withFile: { width: 496, height: 370 }, lesson: { width: 570, height: 370 }, drill: { width: 810, height: 305 } };
 const sheet = { width: 1760, pictures: 12 };
 const names = ['lessons', 'drills']
   .flatMap((list) => readdirSync(path.join('walkthroughs', list)).map((name) => `${list}/${name}`))
   .filter((name) => wishes.length === 0 || wishes.some((wish) => name.startsWith(wish)));
 const site = await servePage(out);
-const { page, errors } = await site.open('state=lab&workers=1&do=wait~0', sizes.lesson);
+const { page, errors } = await site.open(`state=lab&theme=${values.theme}&workers=1&do=wait~0`, sizes.lesson);
 await page.emulateMedia({ reducedMotion: 'reduce' });
 const shots = [];
 let sheets = 0;
@@ -33,7 +38,8 @@ for (const name of names) {
     // The view replays a request. The learner sees its result afterwards.
     await page.waitForTimeout(200);
     await page.evaluate(() => globalThis.live.send({ type: 'showLive' }));
-    await page.waitForTimeout(700);
+    // On a busy computer, the problems and the Application picture follow up to five seconds later.
+    await page.waitForTimeout(Number(values.wait));
     shots.push({ caption: `${name}, ${index + 1}: ${title}`, png: await page.screenshot() });
     if (shots.length === sheet.pictures) await saveSheet();
   }

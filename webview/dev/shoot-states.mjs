@@ -31,7 +31,7 @@ const stories = [
       sizes: [small],
       do: [shell('kubectl run client --image=curlimages/curl --command -- sleep infinity'), 'skip~20000', curl, 'skip~4000'],
     },
-    { name: 'selector', sizes: [small], do: [shell('kubectl expose deployment web --port=80 --selector=app=wbe'), 'skip~9000'] },
+    { name: 'selector', sizes: [small], do: [shell('kubectl expose deployment web --port=80 --selector=app=wbe'), 'skip~15000'] },
     { name: 'request', sizes: [small], do: [select('web', 'web'), 'skip~70000', curl], isFollowed: true },
   ],
   [
