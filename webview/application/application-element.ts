@@ -23,6 +23,8 @@ import { emptyPicture, legList, textView } from './picture-texts.ts';
 import { type PictureTools, wideFrom } from './picture-tools.ts';
 
 const legendHeight = 28;
+/** A request that is scrolled into view has a margin above it, and its numbers reach below its cards. */
+const aroundRequest = 20;
 /** A lower picture has no legend. */
 const legendFrom = 480;
 /** Moving beads make the browser paint the picture in each frame, which takes too long with more cards. */
@@ -81,7 +83,7 @@ export class ApplicationElement extends ViewElement {
     const isFolded = state.drawing.toggled.some((name) => hidden.namespaces.some((row) => row.name === name && row.isFolded));
     // The diagram of another instant is on its way.
     const isStale = state.preview === undefined && state.application?.isPast !== (state.cursor.at === 'past');
-    const legRoom = height + foot - drawing.requestHeight * scale;
+    const legRoom = height + foot - drawing.requestHeight * scale - aroundRequest;
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
       height=${Math.floor(view.height * scale)} viewBox="0 0 ${view.width} ${view.height}" preserveAspectRatio="xMinYMin slice"></svg>`;
     return html`<kl-picture-tools .conductor=${conductor} .choices=${state.drawing} .hiddenParts=${hidden} .level=${scene.layout.level}

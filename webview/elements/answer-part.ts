@@ -13,7 +13,7 @@ export interface AnswerOptions {
   readonly shape: AnswerShape;
   /** Lines for the sentence; 0 if there is no limit. */
   readonly lines: number;
-  /** Three lines in a smaller font take the room of two. */
+  /** A smaller font makes room for one more line. */
   readonly isDense: boolean;
   readonly showsFacts: boolean;
   readonly isExplained: boolean;

@@ -20,7 +20,7 @@ export function buildSteps({ components, nodes, loops, namespaces }: Picture): L
   ];
 }
 
-/** `hasHints`: false in an exam. */
+/** `hasHints`: false in a lesson, drill or exam, whose task says what to do. */
 export function buildPanel(
   boot: LabState['boot'],
   { side, hasHints }: { readonly side: boolean; readonly hasHints: boolean },

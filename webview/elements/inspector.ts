@@ -1,7 +1,7 @@
 // The answer and the explanation of the subject. Its definition in subjects/ says what they show.
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { needsThirdLine } from '../layout/answer-room.ts';
+import { needsMoreLines } from '../layout/answer-room.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { answerOf, canClose, explanationColumns, subjectKey } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
@@ -45,10 +45,10 @@ export class InspectorElement extends ViewElement {
     const { state, conductor, lines, showsFacts } = this;
     const answer = answerOf(state);
     const buttons = { hasNavigation: !canClose(state) && answer.place !== '', offer: answer.offer?.label };
-    const isDense = this.hasFixedHeight && shape === 'wrapped' && needsThirdLine(answer.text, buttons, this.width, measuredFont());
+    const isDense = this.hasFixedHeight && shape === 'wrapped' && needsMoreLines(answer.text, buttons, this.width, measuredFont(), lines);
     return answerPart(answer, {
       shape,
-      lines: isDense ? 3 : lines,
+      lines: isDense ? lines + 1 : lines,
       isDense,
       showsFacts,
       isExplained: this.showsExplanation,

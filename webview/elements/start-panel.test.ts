@@ -1,10 +1,11 @@
 // Tests what the view shows while no cluster runs: how to start one, the progress, a failure, and the outline of the cluster.
 import { expect, test } from 'vitest';
 import { labState } from '../dev/scene.ts';
-import { empty, failed } from '../dev/written.ts';
+import { empty, failed, ordinary } from '../dev/written.ts';
 import { button, click, draw, openBrowser, texts } from '../testing/browser.ts';
 import { openView } from '../testing/open-view.ts';
 import { outline, Story } from '../testing/outline.ts';
+import { small } from '../testing/pictures.ts';
 import { readyParts } from './ghost-parts.ts';
 import { ghostStage } from './ghost-stage.ts';
 import { startPanel } from './start-panel.ts';
@@ -39,6 +40,15 @@ test('its buttons start a cluster and open the sample, and a low panel has no ou
   expect(view.sent()).toEqual([{ type: 'startCluster' }, { type: 'openSample' }, { type: 'startCluster' }]);
   await view.resize(600, 400);
   expect(outline('.stage')).toEqual([]);
+});
+
+test('machines without a cluster show the commands that build one, but not beside a lesson', async () => {
+  const view = await openView(ordinary);
+  const router = { name: 'router', host: 'router', up: true, restarts: 0, watches: [], controllers: [] };
+  await view.picture({ ...small, nodes: [], pods: [], loops: [], components: [router] });
+  expect(texts('.build-commands code')[0]).toBe('ssh control-plane');
+  await view.receive({ type: 'lesson', strip: { place: 'Task 1', title: 'Prepare', hidesCauses: false } });
+  expect(texts('.start-panel')).toEqual(['These machines have no cluster yet']);
 });
 
 test.each(['sideways', 'upright'] as const)('a part of the %s outline is dashed until it is ready', async (form) => {

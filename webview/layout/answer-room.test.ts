@@ -1,6 +1,6 @@
 // Tests how many lines an answer needs, with a font whose characters are all 6.5 px wide.
 import { describe, expect, it } from 'vitest';
-import { answerLines, needsThirdLine } from './answer-room.ts';
+import { answerLines, linesKeptForSteps, needsMoreLines } from './answer-room.ts';
 import { createFont } from './font.ts';
 
 const font = createFont('even', () => 50);
@@ -33,6 +33,13 @@ describe('an answer in a row of fixed height', () => {
     [true, undefined, true],
     [false, 'Send again', true],
   ])('with arrows: %s and the button %s needs a third line: %s', (hasNavigation, offer, expected) => {
-    expect(needsThirdLine('word '.repeat(22).trim(), { hasNavigation, offer }, 510, font)).toBe(expected);
+    expect(needsMoreLines('word '.repeat(22).trim(), { hasNavigation, offer }, 510, font)).toBe(expected);
+  });
+});
+
+describe('the lines kept for the steps of a request', () => {
+  it('are fewer only where the font can become smaller', () => {
+    expect([3, 4, 6].map((needed) => linesKeptForSteps(needed, 'wrapped', true))).toEqual([2, 3, 3]);
+    expect([linesKeptForSteps(6, 'wrapped', false), linesKeptForSteps(6, 'tall', true)]).toEqual([6, 6]);
   });
 });

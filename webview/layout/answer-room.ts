@@ -24,19 +24,25 @@ export function answerLines(texts: readonly string[], shape: AnswerShape, width:
   return Math.min(maxAnswerLines, Math.max(1, ...texts.map((text) => wrappedLines(text, room, font))));
 }
 
+/** In a low panel, the picture needs the room more than a step that is not shown. The smaller font gives a step one more line. */
+export function linesKeptForSteps(lines: number, shape: AnswerShape, isLow: boolean): number {
+  return shape === 'wrapped' && isLow ? Math.min(3, lines - 1) : lines;
+}
+
 /** The widths beside a `wrapped` answer: icon and padding, the arrows with their place, "Details", and the padding of a button. */
 const besideWrapped = { fixed: 60, navigation: 126, why: 70, button: 12 };
 
-/** Whether a `wrapped` answer needs a third line. Its row has a fixed height, so it then gets a smaller font. */
-export function needsThirdLine(
+/** Whether a `wrapped` answer needs more than `lines`. In a row of fixed height, it then gets a smaller font and one more line. */
+export function needsMoreLines(
   text: string,
   buttons: { hasNavigation: boolean; offer: string | undefined },
   width: number,
   font: Font,
+  lines = 2,
 ): boolean {
   const actions = besideWrapped.why + (buttons.offer === undefined ? 0 : font.width(buttons.offer, 13) + besideWrapped.button);
   const room = width - besideWrapped.fixed - Math.max(actions, buttons.hasNavigation ? besideWrapped.navigation : 0);
-  return wrappedLines(text, Math.max(1, room), font) > 2;
+  return wrappedLines(text, Math.max(1, room), font) > lines;
 }
 
 function wrappedLines(text: string, room: number, font: Font): number {

@@ -81,6 +81,7 @@ const lineHeight = 40;
 const answerLine = 19;
 /** Lower panels show neither facts nor workloads. */
 const factsFrom = 560;
+export const isLowPanel = (height: number): boolean => height < factsFrom;
 const factLine = 17;
 const factsOf = ({ extraLines = 0, hasRepair = false }: PanelInput) => 79 + extraLines * factLine + (hasRepair ? 26 : 0);
 /** Height of an opened trace. Further lanes scroll. */
@@ -215,7 +216,7 @@ function stackedRows(input: PanelInput, room: number): Heights {
 /** With less height, the open trace becomes one line first. Then the workloads are left out, then the facts. */
 function uprightRows(input: PanelInput, room: number): Heights {
   const { width, height, lanes, hasFacts, isExplained, isTraceOpen } = input;
-  const isTall = height >= factsFrom;
+  const isTall = !isLowPanel(height);
   const showsFacts = isTall && hasFacts;
   const below = room - lineHeight;
   const loopsHeight = isTall ? 44 : 0;

@@ -21,6 +21,8 @@ export interface UprightInput {
   readonly clients: number;
   /** The members of etcd. Default: 1. */
   readonly members?: number;
+  /** Marks at the clients show their instances, so the clients matter more than the members. Default: true. */
+  readonly hasInstances?: boolean;
   /** The picture shows the way of a packet below the nodes, and no clients. */
   readonly packet: boolean;
   /** The packet comes from outside the cluster, so the client and the load balancer need room, too. Default: true. */

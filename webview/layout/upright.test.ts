@@ -82,6 +82,7 @@ describe('the upright picture', () => {
       packet: fc.boolean(),
       waiting,
       members: fc.integer({ min: 1, max: 7 }),
+      hasInstances: fc.boolean(),
     });
     fc.assert(
       fc.property(anything, (part) => {
@@ -89,6 +90,14 @@ describe('the upright picture', () => {
       }),
       { numRuns: 500 },
     );
+  });
+
+  it('keeps the members of etcd below a strip of faults, unless the clients show their instances', () => {
+    const forms = [false, true].map((hasInstances) => layoutUpright(input({ width: 570, height: 184, members: 3, hasInstances })));
+    expect(forms.map(({ strip, folded }) => [strip?.members.length, folded])).toEqual([
+      [3, true],
+      [undefined, false],
+    ]);
   });
 
   it('shows the way of a packet in a panel above an open terminal, without overlaps', () => {

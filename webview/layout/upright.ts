@@ -19,6 +19,7 @@ const barHeights = { ports: 54, tight: 70, low: 30 };
 /** The lines above and below the bar are longer in a high picture. */
 const edges = { low: { clients: 15, nodes: 12 }, high: { clients: 26, nodes: 20 } };
 const highFrom = 360;
+const alwaysClientsFrom = 240;
 /** With the free resources beside the name, and below it. */
 const headerHeights = { beside: 25, below: 43 };
 const minNode = headerHeights.beside + podRow + 2;
@@ -65,13 +66,15 @@ export function layoutUpright(input: UprightInput): UprightGeometry {
 /** `low` has clients, but no texts at the ports. `folded` has no clients. */
 type ControlForm = 'whole' | 'low' | 'folded' | 'none';
 
-/** The clients matter more than the strip of etcd's members, and that more than the texts at the ports. */
+/** The strip of etcd's members matters more than the texts at the ports. If only etcd is replicated, it also matters more than the clients. */
 function fittingControlPlane(input: UprightInput, nodesLeast: number) {
   const strip = memberStrip(input.members ?? 1, input.width);
   const forms = ['whole', 'low'] as const;
   const withStrip = (form: ControlForm) =>
     strip === undefined ? [] : [{ ...controlPlane(input, top + 2 + strip.h + stripGap, form), strip: movedTo(strip, top + 2) }];
-  const ways = [...forms.flatMap(withStrip), ...forms.map((form) => controlPlane(input, top, form))];
+  const stripForms: readonly ControlForm[] =
+    input.hasInstances === false && input.height < alwaysClientsFrom ? [...forms, 'folded'] : forms;
+  const ways = [...stripForms.flatMap(withStrip), ...forms.map((form) => controlPlane(input, top, form))];
   // Below a strip, the texts at the ports must leave a second row of pods.
   const least = (way: (typeof ways)[number]) => nodesLeast + (way.strip !== undefined && way.hasPortText ? podRow : 0);
   return ways.find((way) => way.nodesY + least(way) <= input.height) ?? controlPlane(input, top, 'folded');

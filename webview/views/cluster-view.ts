@@ -14,7 +14,7 @@ import { copyFocusedName } from '../elements/short-name.ts';
 import { startPanel } from '../elements/start-panel.ts';
 import { ViewElement } from '../elements/view-element.ts';
 import type { Font } from '../layout/font.ts';
-import { answerShapeOf, type Form, layoutPanel, type PanelLayout } from '../layout/panel.ts';
+import { answerShapeOf, isLowPanel, type Form, layoutPanel, type PanelLayout } from '../layout/panel.ts';
 import { minControlHeight, usualNodesHeight } from '../layout/stage.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { withFaults } from '../store/faults.ts';
@@ -228,7 +228,7 @@ export class ClusterView extends ViewElement {
     const explanation =
       built === undefined
         ? startPanel(view.lab, panel.side, { start: this.conductor.startCluster, sample: this.conductor.openSample })
-        : buildPanel(built, { side: panel.side, hasHints: view.lesson?.hidesCauses !== true });
+        : buildPanel(built, { side: panel.side, hasHints: view.lesson === undefined });
     return html`${panel.stageHeight > 0 ? outline : nothing}
       ${explanation}`;
   }
@@ -257,7 +257,7 @@ export class ClusterView extends ViewElement {
       return hiddenCauses(side);
     }
     const shape = isRest && !side ? undefined : answerShapeOf(this.width, this.height);
-    return html`<kl-inspector .conductor=${this.conductor} .state=${view} .shape=${shape} .lines=${panel.answerLines}
+    return html`<kl-inspector .conductor=${this.conductor} .state=${view} .shape=${shape} .lines=${panel.answerLines} .hasFixedHeight=${isLowPanel(this.height)}
       .width=${panel.inspectorWidth} .canExplain=${this.#canExplain} .showsFacts=${side ? hasFacts(view) : panel.showsFacts}
       .showsExplanation=${isRest || panel.showsRest} .style=${side ? 'grid-column:2;grid-row:2/-1' : ''}></kl-inspector>`;
   }

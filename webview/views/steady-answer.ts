@@ -1,7 +1,7 @@
 // Decides how much room the answer gets. A replay has the same room as the cluster at rest, so that the picture below does not move.
-import { answerLines, extraFactLines } from '../layout/answer-room.ts';
+import { answerLines, extraFactLines, linesKeptForSteps } from '../layout/answer-room.ts';
 import type { Font } from '../layout/font.ts';
-import { answerShapeOf, type PanelInput } from '../layout/panel.ts';
+import { answerShapeOf, isLowPanel, type PanelInput } from '../layout/panel.ts';
 import { memo } from '../store/memo.ts';
 import { shownSteps } from '../store/numbered-steps.ts';
 import type { RequestStep } from '../store/request-steps.ts';
@@ -15,7 +15,7 @@ export function createSteadyAnswer(): (view: ViewState, width: number, height: n
   const linesOf = (texts: readonly string[], width: number, height: number, font: Font) =>
     answerLines(texts, answerShapeOf(width, height), width, font);
   const stepLines = memo((steps: readonly RequestStep[], width: number, height: number, font: Font) =>
-    linesOf(steps.map(stepText), width, height, font),
+    linesKeptForSteps(linesOf(steps.map(stepText), width, height, font), answerShapeOf(width, height), isLowPanel(height)),
   );
   let atRest = { around: [] as ReturnType<typeof neighbours>, hasFacts: false };
   return (view, width, height, font) => {

@@ -6,7 +6,7 @@ import type { UprightColumn, UprightGeometry } from '../layout/upright-types.ts'
 import { uprightRoute, type UprightRoute } from '../layout/upright-packet.ts';
 import { hasRoomForNames } from '../layout/upright-stack.ts';
 import { actingMember, etcdVerdict } from '../store/etcd.ts';
-import { isComponentDown } from '../store/instances.ts';
+import { apiServer, instancesOf, isComponentDown } from '../store/instances.ts';
 import { type Lit, type LitPath, litPath, nothingLit } from '../store/touched-places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { placeOf } from '../store/places.ts';
@@ -81,6 +81,7 @@ export function uprightModel(input: UprightInput): UprightModel {
     columns: [...nodes.map((node) => columnOf(node, touched?.entry, font)), ...(rest === undefined ? [] : [restColumnOf(rest, font)])],
     clients: clients.length,
     members: picture.etcd.length,
+    hasInstances: instancesOf(picture.components, apiServer).length > 1,
     packet: walk !== undefined,
     fromOutside: walk !== undefined && isFromOutside(walk),
     waiting: waiting.map((pod) => podWish(pod, font)),
