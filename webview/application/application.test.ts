@@ -35,12 +35,12 @@ describe('the answer', () => {
     [
       'names what is assumed',
       shopScene(shop, callsToDb(60, 0), assumed),
-      'All 2 workloads are ready and no call fails. The simulation assumes how 1 of them behaves.',
+      'Both workloads are ready and no call fails. The simulation assumes how 1 of them behaves.',
     ],
     [
       'says that it cannot see calls that no setting names',
       shopScene({ ...shop, lines: shop.lines.filter(({ role }) => role !== 'calls') }, {}, assumed),
-      'All 2 workloads are ready. The simulation assumes how 1 of them behaves, and cannot see what it calls.',
+      'Both workloads are ready. The simulation assumes how 1 of them behaves, and cannot see what it calls.',
     ],
     [
       'counts a workload in a namespace that only begins like those of the cluster',
@@ -65,13 +65,29 @@ describe('the answer', () => {
     [
       'does not say "ready" while calls fail',
       shopScene(shop, callsToDb(60, 2)),
-      'From web to db in the last 60 s: 2 of 60 calls were refused.',
+      'In the last 60 s, 2 of 60 calls from web to db were refused.',
     ],
     ['names a broken link', shopScene(brokenShop), 'Service db has no endpoints: no pod has the label app=bd; app=db exists.'],
     [
       'leaves a long cause to the facts',
       shopScene(brokenShop, {}, { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), because: 'long '.repeat(20) })) }),
       'Service db has no endpoints. The selector matches no pod.',
+    ],
+    [
+      'puts the missing name into the title of a note',
+      shopScene(
+        {
+          ...brokenShop,
+          problems: brokenShop.problems.map((note) => ({
+            ...note,
+            title: 'No port has this name.',
+            wrong: { label: 'Wants', value: 'sql' },
+          })),
+        },
+        {},
+        { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), because: 'long '.repeat(20) })) },
+      ),
+      'Service db has no endpoints. No port has the name sql.',
     ],
     ['names the callers of a broken link', shopScene(brokenShop, callsToDb(60, 60)), 'Service db has no endpoints. Calls from web fail.'],
     [

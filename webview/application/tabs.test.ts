@@ -124,5 +124,5 @@ test('the view follows every change of the diagram only while it is on screen, a
 test('the answer beside the Cluster picture does not say "ready" while calls fail', async () => {
   const view = await connect(shopScene(shop, callsToDb(60, 2)), { tab: 'cluster' });
   await pass();
-  expect(answerOf(view.state)).toMatchObject({ tone: 'bad', text: 'From **web** to **db** in the last 60 s: 2 of 60 calls were refused.' });
+  expect(answerOf(view.state)).toMatchObject({ tone: 'bad', text: 'In the last 60 s, 2 of 60 calls from **web** to **db** were refused.' });
 });

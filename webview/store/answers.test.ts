@@ -54,6 +54,7 @@ test('each problem has a sentence, its facts, and the object or process that can
     'a node does not answer': rows({ ...lost, ...down('kubelet/node-1') }),
     'its kubelet is down': rows({ ...lost, ...down('kubelet/node-2') }),
     'its machine is off': rows({ ...lost, ...down(...machine), pods: [] }),
+    'its machine is off, and it is still Ready': rows(down(...machine)),
     'a node without processes is not ready': rows({ nodes: [node('node-9', 0, 0, { ready: 'False', state: 'NotReady' })] }),
     'a node has no network plugin, and a machine has not joined': rows({
       nodes: [node('node-1', 0, 0, { ready: 'False', state: 'NotReady', lacksNetwork: true })],
@@ -118,6 +119,7 @@ test('without a problem, the answer says what the newest request led to, or how 
     );
   const exec = (code: number) =>
     the.episodeOf('exec', [span(1, 0, 'runtime', 'containerd/node-1', 'exec', old, 0, 1, { code, did: 'ran ls' })]);
+  const site = 'websites.lab.example/shop/a';
   const two = loops(the.loop('web', 2, 2), the.loop('api', 1, 1));
   const scenes: Readonly<Record<string, ViewState>> = {
     'no workload of the user': the.stateWith({ pods: rolling, ...loops(the.loop('dns', 0, 1, { namespace: 'kube-system' })) }),
@@ -129,6 +131,21 @@ test('without a problem, the answer says what the newest request led to, or how 
     'its only pod starts': the.stateWith(loops(the.loop('web', 0, 1))),
     'three pods start': the.stateWith(loops(the.loop('web', 2, 3))),
     'a workload is ready': after(web),
+    'its pods start, and the request has later effects': after(
+      request(
+        'apply',
+        [the.WEB],
+        span(5, 1, 'sync', 'kubelet/node-1', 'sync', fresh, 11, 800),
+        span(6, 5, 'reconcile', 'horizontal-pod-autoscaler', 'reconcile', 'horizontalpodautoscalers/shop/api', 900, 5000),
+      ),
+    ),
+    'a component only reads afterwards': after(
+      request('restart', ['nodes/node-1'], span(5, 1, 'request', 'kubelet/node-1', 'list', 'services', 11, 12, { code: 200 })),
+    ),
+    'a custom object is stored': after(
+      request('apply', [site], span(5, 1, 'serve', 'kube-apiserver', 'create', site, 1, 9, { code: 201, did: 'stored Website a' })),
+      { assumptions: [{ object: site, title: 'Website a', texts: ['No controller is known.'], next: '' }] },
+    ),
     'with one pod': after(web, loops(the.loop('web', 1, 1))),
     'with none': after(web, loops(the.loop('web', 0, 0))),
     'just under a minute later': after(web, {}, { timeUs: origin + 60_009_999 }),

@@ -1,9 +1,9 @@
 // What the answer says about the application beyond the cluster's objects: the calls that fail, and what a broken link does to them.
-import type { Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
+import type { Diagram, Problem as Note } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { Answer, Offer } from './answer.ts';
 import { knownApplication, noteOf, shownApplication } from './application.ts';
 import { affectedCalls, type FailingCall, failingCalls, failureText } from './calls.ts';
-import { begun, plural, sentence } from './format.ts';
+import { allWorkloads, begun, plural, sentence } from './format.ts';
 import { isSystem } from './loops.ts';
 import { trafficTargets } from './object-choices.ts';
 import type { Problem } from './problems.ts';
@@ -16,7 +16,8 @@ export function withFailingCalls(view: ViewData, answer: Answer): Answer {
   const [worst, ...others] = application === undefined ? [] : failingCalls(application.diagram, application.traffic);
   if (worst === undefined) return answer;
   const more = others.length === 0 ? '' : ` Calls also failed on ${plural(others.length, 'other link')}.`;
-  const text = `From **${worst.from.name}** to **${worst.to.name}** in the last 60 s: ${failureText(worst).replace(/^\w/, (first) => first.toLowerCase())}${more}`;
+  const failure = failureText(worst, `from **${worst.from.name}** to **${worst.to.name}**`);
+  const text = `In the last 60 s, ${failure.replace(/^\w/, (first) => first.toLowerCase())}${more}`;
   if (answer.icon === 'clock') return { ...answer, text: `${answer.text} ${text}` };
   return { ...answer, icon: 'warning', tone: 'bad', text, offer: undefined };
 }
@@ -39,7 +40,7 @@ export function calmText(view: ViewData, own: readonly { readonly name: string }
   const application = shownApplication(view);
   if (application === undefined || own[0] === undefined) return undefined;
   const { diagram, traffic } = application;
-  const ready = own.length === 1 ? `**${own[0].name}** is ready` : `All **${own.length} workloads** are ready`;
+  const ready = own.length === 1 ? `**${own[0].name}** is ready` : `${allWorkloads(own.length)} are ready`;
   const calls = Object.values(traffic).some(({ total }) => total > 0) ? ' and no call fails' : '';
   const who =
     own.length === 1 ? 'it behaves' : assumed === own.length ? 'they behave' : `${assumed} of them behave${assumed === 1 ? 's' : ''}`;
@@ -75,11 +76,16 @@ export function withApplication(view: ViewData, problem: Problem, answer: Answer
   const isWhole = row === undefined || (direct.length === 0 && answer.text.length <= longestWhole);
   const text = isWhole
     ? answer.text
-    : `**${row.title}** ${row.state}. ${direct.every(({ from }) => from.key === note.card) ? note.title : `Calls from ${callers(direct)} fail.`}`;
+    : `**${row.title}** ${row.state}. ${direct.every(({ from }) => from.key === note.card) ? titleWithName(note) : `Calls from ${callers(direct)} fail.`}`;
   const saw = isWhole ? note.title : sentence(begun(row.because, [problem.object]));
   return direct.length === 0
     ? { ...marked, text, factTitles: ['Observed', 'To do'], saw, decided: repair }
     : { ...marked, text, factTitles: ['Observed', 'Result', 'To do'], saw, decided: failureText(sum(direct)), wrote: repair };
+}
+
+/** Beside another object's name, "this name" would mean that one. */
+function titleWithName({ title, wrong }: Note): string {
+  return title.replace('this name', /^[\w.-]+$/.test(wrong?.value ?? '') ? `the name **${wrong?.value}**` : 'the name that it uses');
 }
 
 /** Only the Application picture shows traffic, so only there a selected Service or route offers it beside the answer. */

@@ -50,9 +50,10 @@ export function callText({ evidence, label, isAssumed }: Line, counts: LineTraff
 }
 
 /** `All 600 calls were refused.` */
-export function failureText({ total, failed, failure }: Pick<LineTraffic, 'total' | 'failed' | 'failure'>): string {
-  const subject =
+export function failureText({ total, failed, failure }: Pick<LineTraffic, 'total' | 'failed' | 'failure'>, between = ''): string {
+  const calls =
     total === 1 ? 'The only call' : failed === total ? `All ${count(total)} calls` : `${count(failed)} of ${count(total)} calls`;
+  const subject = between === '' ? calls : `${calls} ${between}`;
   if (failure === 'refused') return `${subject} ${failed === 1 ? 'was' : 'were'} refused.`;
   if (failure === 'timed out') return `${subject} timed out.`;
   return failure.startsWith('status ') ? `${subject} got ${failure}.` : `${subject} failed${failure === '' ? '' : `: ${failure}`}.`;

@@ -12,6 +12,7 @@ describe('the reason of a rejected request', () => {
       'The server refused (422): Deployment.apps "web" is invalid: spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`',
       'spec.template.metadata.labels is invalid: `selector` does not match template `labels`',
     ],
+    ['spec.domain: Invalid value: "string": cannot be changed', 'spec.domain is invalid: cannot be changed'],
     ['pods "a" is forbidden: exceeded quota: small', 'exceeded quota: small'],
     ["Rejected: Node didn't have enough resource: cpu", "Node didn't have enough resource: cpu"],
   ])('names the field and the rule: %s', (said, reason) => {

@@ -49,6 +49,11 @@ export function begun(text: string, objects: readonly string[]): string {
   return first === '' || isName ? text : text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
+/** For two or more. The noun is between two asterisks. */
+export function allWorkloads(amount: number): string {
+  return amount === 2 ? 'Both **workloads**' : `All **${amount} workloads**`;
+}
+
 const shortKinds: Readonly<Record<string, string>> = {
   deployments: 'deploy',
   replicasets: 'rs',

@@ -10,7 +10,7 @@ import { stepText } from './step-text.ts';
 import type { TraceModel } from './trace-model.ts';
 import { asAssumed, ownAssumptions } from './verdicts.ts';
 import type { ViewData } from './view-data.ts';
-import { nameOf, plural, span } from './format.ts';
+import { allWorkloads, nameOf, plural, span } from './format.ts';
 
 /** A request that ended longer ago is no news: then the answer describes the whole cluster. */
 const newsUs = 60_000_000;
@@ -41,7 +41,9 @@ export function outcomeAnswer(view: ViewData): Answer {
   }
   const written = new Set(trace.steps.filter(({ trigger }) => trigger === 'start').map(({ spans }) => spans[0]?.object));
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
-  return isAssumed ? asAssumed(outcome) : outcome;
+  // The API server has really stored the object.
+  const isStored = outcome.text.startsWith('**API server** stored ');
+  return isAssumed ? asAssumed(outcome, isStored ? 'Its effect' : 'This') : outcome;
 }
 
 /** All of the user's workloads are ready. The tick also needs endpoints for every Service, and a result without assumptions. */
@@ -70,7 +72,7 @@ function readyText(own: readonly LoopRow[], assumed: number): string {
   if (own.length <= 1) {
     return own[0] === undefined ? 'The cluster is ready.' : `**${own[0].name}** is ready${assumed > 0 ? ', but that is **assumed**' : ''}.`;
   }
-  return `All **${own.length} workloads** are ready${assumed === 0 ? '' : `, **${assumed === own.length ? 'all' : assumed} of them assumed**`}.`;
+  return `${allWorkloads(own.length)} are ready${assumed === 0 ? '' : `, **${assumed === own.length ? 'all' : assumed} of them assumed**`}.`;
 }
 
 /** `**Service web** has`, or `**Service web** and 2 more have`. */
@@ -108,7 +110,8 @@ function outcomeOf(picture: Picture, trace: TraceModel): Answer | undefined {
   if (outcome !== undefined) {
     return outcome;
   }
-  const last = stepsThatMatter(trace).at(-1);
+  // A read is no result.
+  const last = stepsThatMatter(trace).findLast(({ span: main, verb }) => main.did !== '' || !/^(?:get|list|watch)$/.test(verb));
   if (last === undefined) {
     return undefined;
   }
@@ -133,14 +136,21 @@ function workloadOutcome({ loops }: Picture, trace: TraceModel, object: string):
   }
   const { name, desired } = loop;
   const pods = desired === 1 ? 'Its pod runs' : desired === 2 ? 'Both pods run' : `All ${plural(desired, 'pod')} run`;
-  const later = `${span(trace.endUs - trace.startUs)} after your request`;
+  const later = delayText(trace, loop);
   const texts: Readonly<Record<string, string>> = {
-    Job: `Job **${name}** is complete, ${later}.`,
+    Job: `Job **${name}** is complete${later}.`,
     CronJob: `CronJob **${name}** is stored. It creates Jobs by its schedule.`,
   };
-  const text =
-    texts[loop.kind] ?? (desired === 0 ? `**${name}** wants no pods, and has none.` : `**${name}** is ready. ${pods}, ${later}.`);
+  const text = texts[loop.kind] ?? (desired === 0 ? `**${name}** wants no pods, and has none.` : `**${name}** is ready. ${pods}${later}.`);
   return { ...plainAnswer, icon: 'check', tone: 'ok', text, place: 'Now' };
+}
+
+/** The time until the last step about a pod of the workload. Empty if the request left its pods alone. */
+function delayText({ steps, startUs }: TraceModel, { namespace, name }: LoopRow): string {
+  const ends = steps
+    .flatMap(({ spans, requests }) => [...spans, ...requests])
+    .flatMap(({ object, endUs }) => (object.startsWith(`pods/${namespace}/${name}-`) && endUs >= 0 ? [endUs] : []));
+  return ends.length === 0 ? '' : `, ${span(Math.max(...ends) - startUs)} after your request`;
 }
 
 /** After the user deleted a pod, its controller creates another one. */

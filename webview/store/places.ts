@@ -175,7 +175,7 @@ function computePlace(component: string): Place {
     };
   }
   const isController = name.endsWith('-controller') || name.replace('-controller', '') in controllerTitles;
-  const title = controllerTitle(name);
+  const title = controllerTitle(name.replace(/^generic-/, ''));
   return isController
     ? { key: name, kind: 'controller', node: '', title: `${title} controller`, laneKey: name, lane: `${title} ctrl` }
     : { key: component, kind: 'other', node: '', title, laneKey: component, lane: title };

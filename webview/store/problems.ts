@@ -151,15 +151,21 @@ function memberProblems(picture: Picture): readonly Problem[] {
     }));
 }
 
+const nodeDecisions: Readonly<Record<NodeRow['ready'], string>> = {
+  True: 'Wait for its next heartbeat',
+  Unknown: 'Delete its pods after 5 minutes, so that others replace them',
+  False: '',
+};
+
 function nodeProblems({ nodes, podsByNode, components }: Picture): readonly Problem[] {
   const isDown = (process: string) => components.some(({ name, up }) => name === process && !up);
   return nodes
-    .filter((node) => node.ready !== 'True')
+    .filter((node) => node.ready !== 'True' || isOff(node.name, components))
     .map((node) => ({
       object: `nodes/${node.name}`,
-      text: `${isOff(node.name, components) ? `You switched off **${node.name}**, so it does not answer.` : nodeText(node, isDown(`kubelet/${node.name}`))} It has ${someOrNo(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`,
+      text: `${isOff(node.name, components) ? offText(node) : nodeText(node, isDown(`kubelet/${node.name}`))} It has ${someOrNo(podsByNode.get(node.name)?.length ?? 0, 'pod')}.`,
       saw: node.state,
-      decided: node.ready === 'Unknown' ? 'Delete its pods after 5 minutes, so that others replace them' : '',
+      decided: nodeDecisions[node.ready],
       wrote: '',
       manifest: '',
       process: '',
@@ -169,6 +175,10 @@ function nodeProblems({ nodes, podsByNode, components }: Picture): readonly Prob
 function isOff(machine: string, components: Picture['components']): boolean {
   const own = components.filter(({ host }) => host === machine);
   return own.length > 0 && own.every(({ up }) => !up);
+}
+
+function offText({ name, ready }: NodeRow): string {
+  return `You switched off **${name}**, ${ready === 'True' ? 'but it still counts as Ready' : 'so it does not answer'}.`;
 }
 
 function nodeText({ name, ready, lacksNetwork }: NodeRow, isKubeletDown: boolean): string {
@@ -181,10 +191,12 @@ function nodeText({ name, ready, lacksNetwork }: NodeRow, isKubeletDown: boolean
 
 function processProblems({ components, nodes, etcd }: Picture): readonly Problem[] {
   const joined = new Set(nodes.map(({ name }) => name));
-  // The kubelet of a machine that has not joined has nothing to do.
+  // The kubelet of a machine that has not joined has nothing to do. A node that is off is one problem, with all its agents.
+  const isLeftOut = ({ name, host }: Picture['components'][number]): boolean =>
+    joined.has(host) ? placeOf(name).node === host && isOff(host, components) : placeOf(name).kind === 'kubelet';
   return components
-    .filter(({ name, host }) => joined.has(host) || placeOf(name).kind !== 'kubelet')
     .filter((row) => row.problem !== undefined || (!row.up && !(etcd.length > 1 && etcd.some(({ name }) => name === row.name))))
+    .filter((row) => !isLeftOut(row))
     .map((row) => ({
       object: '',
       text:

@@ -42,7 +42,7 @@ test.each<[string, Partial<ClusterPicture>, string]>([
   [
     'one assumed workload of two',
     { loops: [assumedLoop, the.loop('db', 1, 1)], assumptions: [assumption] },
-    `assumed : All 2 workloads are ready, 1 of them assumed. ${CALM}`,
+    `assumed : Both workloads are ready, 1 of them assumed. ${CALM}`,
   ],
   [
     'an assumed object without pods',
@@ -108,7 +108,7 @@ test.each<[Partial<PacketWalk>, string]>([
   [{ assumed: assumption }, 'assumed : it answered. This is only assumed.'],
 ])('the verdict on a request is what the client got: %j', (part, expected) => {
   const walk = the.walkOf(['client', 'node-2', 'x2kqp@node-2'], part);
-  expect(headline({}, { subject: { kind: 'packet', walk } }).replace(/The rules .*, and /, '')).toBe(expected);
+  expect(headline({}, { subject: { kind: 'packet', walk } }).replace(/The rules .*? and /, 'it ')).toBe(expected);
 });
 
 test('workloads, pods and the text view have words for both verdicts, and a drill hides only the broken links', async () => {

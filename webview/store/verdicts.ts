@@ -64,6 +64,6 @@ export function ownAssumptions({ assumptions = [] }: Picture): readonly Assumpti
 }
 
 /** An assumed result is neither good nor bad, so it loses the tick. A failure keeps its look. The explanation says what is assumed. */
-export function asAssumed(answer: Answer): Answer {
-  return answer.tone === 'bad' ? answer : { ...answer, icon: 'assumed', tone: '', text: `${answer.text} This is only **assumed**.` };
+export function asAssumed(answer: Answer, subject = 'This'): Answer {
+  return answer.tone === 'bad' ? answer : { ...answer, icon: 'assumed', tone: '', text: `${answer.text} ${subject} is only **assumed**.` };
 }

@@ -76,5 +76,5 @@ function chosenPodText({ chain, hops, outcome, reply }: PacketWalk): string | un
     return undefined;
   }
   const name = nameOf(pod.place);
-  return `The rules of **Service ${nameOf(chain.service)}** chose **${name}** on ${pod.node}, and it ${reply?.text ?? 'answered'}.`;
+  return `The rules of **Service ${nameOf(chain.service)}** chose **${name}**, which runs on ${pod.node} and ${reply?.text ?? 'answered'}.`;
 }

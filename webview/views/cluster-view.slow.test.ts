@@ -77,7 +77,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Send a packet'));
   await wait();
   expect([answer(), texts('.answer-facts dd')[1]]).toEqual([
-    'The rules of Service web chose web-… on node-N, and it answered.',
+    'The rules of Service web chose web-…, which runs on node-N and answered.',
     'Take one of the 2 ready pods of the Service at random.',
   ]);
   await press('/');

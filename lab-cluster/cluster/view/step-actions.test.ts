@@ -1,8 +1,10 @@
 // Tests the short text that says what a step did: from the component itself, or derived from its request.
 import { describe, expect, test } from 'vitest';
+import { builtInCatalog } from '../../api/catalog.ts';
 import type { ApiRequest, Cluster } from '../../index.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
+import { phrase } from './step-actions.ts';
 
 const path = '/apis/apps/v1/namespaces/default/deployments';
 
@@ -30,6 +32,13 @@ describe('a step', () => {
         'kubelet/NODE: started the container of POD',
       ]),
     );
+  });
+
+  test('tells a report of the status from a change', () => {
+    expect(['pods/shop/web/status', 'pods/shop/web'].map((object) => phrase('patch', object, builtInCatalog))).toEqual([
+      'reported the status of Pod web',
+      'changed Pod web',
+    ]);
   });
 
   test('gives the reason when the API server rejects the request', () => {

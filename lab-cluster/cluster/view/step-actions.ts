@@ -154,6 +154,7 @@ export function deed({ verb, object, code }: Pick<SpanRow, 'verb' | 'object' | '
 /** `applied Deployment web`, or an empty text for a verb that changes nothing. */
 export function phrase(verb: string, object: string, catalog: Catalog): string {
   const { subresource } = parseObject(object, catalog);
+  if (subresource === 'status' && PAST[verb] === 'changed') return `reported the status of ${targetTitle(object, catalog)}`;
   const past = subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
   if (past === undefined) return '';
   return `${past} ${targetTitle(object, catalog)}`;

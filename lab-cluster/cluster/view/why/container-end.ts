@@ -86,7 +86,7 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
     (event) => isAboutContainer(name)(event) && !event.message?.startsWith('Readiness'),
   );
   return {
-    because: `the kubelet restarts container ${name}, because ${lowerFirst(failure?.message?.trim() ?? 'its liveness probe failed')}`,
+    because: `the kubelet restarts container ${name}, because its ${lowerFirst(failure?.message?.trim() ?? 'liveness probe failed')}`,
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
     next: `Check path, port and delays of the probe: kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,
     symptom: { kind: 'probe', container: name, lines: [failure?.message?.trim() ?? ''] },

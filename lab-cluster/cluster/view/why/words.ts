@@ -27,6 +27,11 @@ export function lowerFirst(text: string): string {
   return `${text.slice(0, 1).toLowerCase()}${text.slice(1)}`;
 }
 
+/** Lets a sentence continue another one. Names such as `CoreDNS` and kinds such as `Service` keep their capital. */
+export function asClause(text: string): string {
+  return /^(?:The|No|An?) /.test(text) ? lowerFirst(text) : text;
+}
+
 /** ` -n shop`, or empty for the namespace `default`. */
 export function inNamespace({ namespace = '' }: { readonly namespace?: string }): string {
   return namespaceOption(namespace);

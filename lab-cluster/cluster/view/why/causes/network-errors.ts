@@ -3,6 +3,7 @@ import type { Service } from '../../../../api/core/service/types.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { podsBehind } from '../owned-pods.ts';
+import { asClause } from '../words.ts';
 import type { Cause, Failure } from './failure.ts';
 
 /** The forms of nginx, BusyBox, curl, Go, Node, Java, Python and the clients of databases. */
@@ -54,7 +55,8 @@ function unresolved(service: Service, parts: readonly string[], { pod, source, a
   if (dnsPolicy === 'Default' || dnsPolicy === 'None')
     return { because: `with dnsPolicy ${dnsPolicy} the pod does not use the cluster's DNS server`, next: 'Remove dnsPolicy' };
   const lost = source.lostRequestOf(pod);
-  if (lost?.isUnexplained === true) return { because: lost.verdict, next: 'Let the pod reach CoreDNS on port 53, with UDP and TCP' };
+  if (lost?.isUnexplained === true)
+    return { because: asClause(lost.verdict), next: 'Let the pod reach CoreDNS on port 53, with UDP and TCP' };
   const { name } = service.metadata;
   if (service.spec.clusterIP !== 'None')
     return parts[0] === name
