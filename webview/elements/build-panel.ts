@@ -1,5 +1,5 @@
 // Replaces the explanation while the machines have no cluster: what to type, and which parts kubeadm has brought to life.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Picture } from '../store/picture.ts';
 import { addStyles } from '../theme/styles.ts';
@@ -34,7 +34,7 @@ export function buildPanel(
   const hasBegun = boot.some(({ done }) => done);
   return html`<div class="inspector ${side ? 'side' : 'below'}"><div class="start-panel">
     <b>${hasBegun ? 'The control plane is starting' : 'These machines have no cluster yet'}</b>
-    ${hasBegun ? bootList({ boot }) : hasHints ? hints : nothing}
+    ${hasHints && !hasBegun ? hints : bootList({ boot })}
   </div></div>`;
 }
 

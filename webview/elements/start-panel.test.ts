@@ -48,7 +48,8 @@ test('machines without a cluster show the commands that build one, but not besid
   await view.picture({ ...small, nodes: [], pods: [], loops: [], components: [router] });
   expect(texts('.build-commands code')[0]).toBe('ssh control-plane');
   await view.receive({ type: 'lesson', strip: { place: 'Task 1', title: 'Prepare', hidesCauses: false } });
-  expect(texts('.start-panel')).toEqual(['These machines have no cluster yet']);
+  expect(texts('.build-commands')).toEqual([]);
+  expect(texts('.start-panel')[0]?.match(/not started/g)).toHaveLength(5);
 });
 
 test.each(['sideways', 'upright'] as const)('a part of the %s outline is dashed until it is ready', async (form) => {
