@@ -14,7 +14,7 @@ tasks:
       helm template greeter ./greeter
       ```
 
-      Install the folder as the release `greeter`, with `helm install` or with **Apply** above the file.
+      Install the folder as the release `greeter`, with `helm install` or with the first link above the file.
     goals:
       - title: The release greeter has a ready pod
         all:
