@@ -32,7 +32,10 @@ goals:
     points: 0
     object: deployment/<app>
     namespace: <namespace>
-    has: { spec: { template: { spec: { securityContext: { runAsNonRoot: true, runAsUser: null }, containers: [{ securityContext: null }] } } } }
+    has:
+      {
+        spec: { template: { spec: { securityContext: { runAsNonRoot: true, runAsUser: null }, containers: [{ securityContext: null }] } } },
+      }
   - title: The pod runs the new image
     points: 2
     object: pods

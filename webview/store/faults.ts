@@ -20,7 +20,7 @@ export function withFaults(picture: Picture, faults: readonly FaultMark[]): Pict
 }
 
 /** A node without a network plugin is not ready either, but its kubelet answers and its pods run. */
-export function isLost({ ready, lacksNetwork }: NodeRow): boolean {
+function isLost({ ready, lacksNetwork }: NodeRow): boolean {
   return ready === 'Unknown' || (ready === 'False' && lacksNetwork !== true);
 }
 

@@ -144,5 +144,7 @@ test('builds a kustomization from texts, and reads nothing from the internet', (
     'a/b.yaml': '{apiVersion: v1, kind: Pod, metadata: {name: b}}',
   };
   expect(kustomizeFiles(files, 'a')).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: a-b\n');
-  expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.test]' }, '')).toThrow('the simulation has no internet access');
+  expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.test]' }, '')).toThrow(
+    'the simulation has no internet access',
+  );
 });

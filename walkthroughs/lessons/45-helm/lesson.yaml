@@ -48,7 +48,12 @@ tasks:
           - object: configmap/site-web
             where: "object.data['index.html'].startsWith('Hello from my values')"
           - object: deployment/site-web
-            has: { metadata: { labels: { helm.sh/chart: web-1.1.0 } }, spec: { replicas: 2 }, status: { updatedReplicas: 2, readyReplicas: 2 } }
+            has:
+              {
+                metadata: { labels: { helm.sh/chart: web-1.1.0 } },
+                spec: { replicas: 2 },
+                status: { updatedReplicas: 2, readyReplicas: 2 },
+              }
     hints:
       - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
         say: An upgrade takes the newest chart, too. Run it again with `--version 1.1.0`.

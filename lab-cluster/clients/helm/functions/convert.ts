@@ -45,7 +45,7 @@ export function int64Of(value: GoValue): bigint {
 }
 
 /** Go's conversion on amd64, where a float that does not fit becomes the smallest integer. */
-export function truncated(value: number): bigint {
+function truncated(value: number): bigint {
   return Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : MIN_INT64;
 }
 

@@ -7,7 +7,7 @@ export function objectsIn(source: Source): readonly Mapping[] {
   return objectsAmong(parseDocuments(source, '1.2'));
 }
 
-export function objectsAmong(documents: readonly Node[]): readonly Mapping[] {
+function objectsAmong(documents: readonly Node[]): readonly Mapping[] {
   const objects: Mapping[] = [];
   // The items of Lists come after all other objects.
   const queue = [...documents];

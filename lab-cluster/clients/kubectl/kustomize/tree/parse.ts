@@ -21,7 +21,7 @@ export function parseDocuments(source: Source, version: '1.1' | '1.2'): readonly
 }
 
 /** `line` counts from 0. Behind the text, it is the last line. */
-export function lineOf(source: Source, line: number): Spot {
+function lineOf(source: Source, line: number): Spot {
   const text = source.text.trimEnd();
   let start = 0;
   for (let count = 0; count < line && text.includes('\n', start); count++) start = text.indexOf('\n', start) + 1;
