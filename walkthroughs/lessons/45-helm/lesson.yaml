@@ -58,6 +58,9 @@ tasks:
       - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
         say: An upgrade takes the newest chart, too. Run it again with `--version 1.1.0`.
         mistake: helm upgrade site lab/web -f site.yaml
+      - when: { printed: cannot reuse a name that is still in use }
+        say: The release `site` exists already. `helm upgrade` changes it.
+        mistake: helm install site lab/web --version 1.1.0 -f site.yaml
       - say: Run `helm upgrade site lab/web --version 1.1.0 -f site.yaml`.
     solution: helm upgrade site lab/web --version 1.1.0 -f site.yaml
     explanation: Each upgrade makes a new **revision** of the release. `helm get values site` shows the values that you gave it.

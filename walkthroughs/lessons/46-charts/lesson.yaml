@@ -25,6 +25,9 @@ tasks:
       - when: { all: [{ object: deployment/greeter }, { object: secrets, labels: owner=helm, count: 0 }] }
         say: The objects exist, but Helm has no release for them. Click **Undo**, and use `helm install`.
         mistake: helm template greeter ./greeter | kubectl apply -f -
+      - when: { printed: must either provide a name }
+        say: "`helm install` needs the name of the release first, and then the chart."
+        mistake: helm install ./greeter
       - say: Run `helm install greeter ./greeter`.
     solution: helm install greeter ./greeter
     explanation: "`.Release.Name` is the name that you chose, and `.Values` has the values. With the release's name in every object, one namespace can hold the chart several times."
