@@ -52,11 +52,14 @@ export function addData(folder: Folder, resource: Resource, generator: DataGener
   )) {
     if (keys.has(key)) fail(`configmap ${name} illegally repeats the key \`${key}\``, spot);
     keys.add(key);
-    const text = utf8Text(bytes);
-    const isText = kind === 'ConfigMap' && utf8ByteText(text) === bytes;
+    const isText = kind === 'ConfigMap' && isUtf8(bytes);
     const field = isText || kind === 'Secret' ? 'data' : 'binaryData';
-    mapIn(resource.node, field, resource.node.spot).fields.set(key, scalar(isText ? text : wrappedBase64(bytes), spot));
+    mapIn(resource.node, field, resource.node.spot).fields.set(key, scalar(isText ? utf8Text(bytes) : wrappedBase64(bytes), spot));
   }
+}
+
+function isUtf8(bytes: string): boolean {
+  return utf8ByteText(utf8Text(bytes)) === bytes;
 }
 
 /** kustomize breaks a long value into lines, and these count for the hash. */
@@ -94,6 +97,10 @@ function entriesOf(folder: Folder, kind: string, generator: DataGenerator): read
 
 function linesOf(folder: Folder, path: string, through: Spot): readonly Entry[] {
   const source = readFile(folder, path, through);
+  const bytes = folder.ctx.files.bytes(source.path) ?? new Uint8Array();
+  const isAscii = bytes.length === source.text.length && !/[^ -~\s]/.test(source.text);
+  // Simplified: kustomize also prints the line, which may be a secret.
+  if (!isAscii && !isUtf8(fromByteArray(bytes))) fail('a line has invalid utf8 bytes');
   return [...source.text.matchAll(/[^\s][^\n]*/g)].flatMap(({ 0: line, index: start }) => {
     const [key, value = ''] = cut(line.replace(/\r$/, ''), '=');
     const spot = { source, start, valueStart: Math.min(start + key.length + 1, start + line.length - 1), end: start + line.length };

@@ -124,6 +124,15 @@ replacements: [{source: {kind: Deployment}, targets: [{select: {kind: Config.*},
   expect(overlay(fields).documents[0]?.text).toContain(`a: '{"host":"web"}'`);
 });
 
+test('an env file must be UTF-8, with or without a byte order mark', () => {
+  const messagesFor = (bytes: readonly number[]): readonly string[] => {
+    const files = { '/a/kustomization.yaml': 'secretGenerator: [{name: a, envs: [a.env]}]', '/a/a.env': Uint8Array.from(bytes) };
+    return renderOverlay(filesInMemory(files), '/a').failures.map(({ message }) => message);
+  };
+  expect(messagesFor([0xef, 0xbb, 0xbf, 65, 61, 0xc3, 0xa4])).toEqual([]);
+  expect(messagesFor([0xff, 0xfe, 65, 0, 61, 0])).toEqual(['loading KV pairs: env source files: [a.env]: a line has invalid utf8 bytes']);
+});
+
 test('a chart renders on a drive of Windows', () => {
   const texts = { ...BASE, '/prod/kustomization.yaml': 'helmCharts: [{name: c}]' };
   const files = filesInMemory(Object.fromEntries(Object.entries(texts).map(([path, text]) => [`c:${path}`, text])));
@@ -131,9 +140,8 @@ test('a chart renders on a drive of Windows', () => {
   expect([failures, documents.map(({ source }) => source)]).toEqual([[], ['c:/prod/charts/c/templates/a.yaml']]);
 });
 
-test('a file that is named again and again ends at a limit', () => {
-  const envs = Array.from({ length: 101 }, () => 'long.env').join();
-  const { failures } = overlay(`configMapGenerator: [{name: a, envs: [${envs}]}]`, { '/prod/long.env': `#${'x'.repeat(1_000_000)}` });
+test('the size of the files that are read has a limit', () => {
+  const { failures } = overlay('configMapGenerator: [{name: a, envs: [long.env]}]', { '/prod/long.env': 'x'.repeat(100_000_000) });
   expect(failures.map(({ message }) => message.split(': ').at(-1))).toEqual([
     'the build reads more than 100 MB of files, which is the limit of this kustomize',
   ]);
