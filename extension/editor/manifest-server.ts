@@ -122,10 +122,11 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
       const hasNewDefinitions = files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true);
       return { count: workspace.update(files), hasNewDefinitions };
     },
-    sourceOf: ({ path, unsaved }) =>
+    sourceOf: ({ path, unsaved, project }) =>
       membershipOf(
         path,
         diskFiles((file) => unsaved[file]),
+        project,
       ),
     sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
     clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),

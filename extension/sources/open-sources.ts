@@ -9,7 +9,7 @@ import type { Releases } from './releases.ts';
 import { rerun } from './rerun.ts';
 import type { App } from '../app.ts';
 import type { Membership, SourceCheck } from './source-protocol.ts';
-import { mayBePart, pathOf, renderedScheme, unsavedTexts, withProject } from './uris.ts';
+import { mayBePart, pathOf, projectOf, renderedScheme, unsavedTexts, withProject } from './uris.ts';
 
 /** Changes on disk and in the cluster reach the checks this often. */
 const followMs = 300;
@@ -109,7 +109,8 @@ export class OpenSources implements vscode.Disposable {
 
   /** Also knows the values files that the user has chosen from other folders. */
   async membershipOf(path: string): Promise<Membership | undefined> {
-    const ask = (about: string): Promise<Membership | null> => this.#app.reader.call('sourceOf', { path: about, unsaved: unsavedTexts() });
+    const ask = (about: string): Promise<Membership | null> =>
+      this.#app.reader.call('sourceOf', { path: about, unsaved: unsavedTexts(), ...projectOf(about) });
     const own = await ask(path);
     const chart = own === null ? this.#choices.chartWith(path) : undefined;
     const other = chart === undefined ? null : await ask(chart);

@@ -5,6 +5,7 @@ import type { ReleaseResult } from '../../lab-cluster/clients/helm/release/relea
 import { applyManifests, deleteManifests, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { type ManifestNames, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { overlayCommand } from '../../lab-cluster/clients/sources/places.ts';
 import type { ChartSource } from '../../lab-cluster/clients/sources/source-types.ts';
 import { showOutcomes, showRequest, verdictsOf } from '../commands/apply-run.ts';
 import { confirmDeletion } from '../commands/confirm-deletion.ts';
@@ -19,7 +20,7 @@ import { type Plan, releaseOf } from './plan.ts';
 import type { Releases } from './releases.ts';
 import type { App } from '../app.ts';
 import type { SourceDiagnostics } from './source-diagnostics.ts';
-import type { Failure, Question, SourceCheck, Spot, Target } from './source-protocol.ts';
+import type { Failure, Question, SourceCheck, Spot } from './source-protocol.ts';
 import type { Verb } from './source-support.ts';
 import { unsavedTexts } from './uris.ts';
 
@@ -52,7 +53,7 @@ export class SourceActions {
     const isChart = target.source.type === 'chart';
     // A chart may need the cluster's objects or kinds, so in a running cluster helm decides.
     if (failure !== undefined && (!isChart || (verb !== 'delete' && !(app.lab.isRunning && isLoaded)))) {
-      app.log('', `$ ${commandOf(verb, target)}`, failure.message);
+      app.log('', `$ ${commandOf(verb, prepared)}`, failure.message);
       this.#showFailure(prepared, failure);
       return false;
     }
@@ -62,7 +63,7 @@ export class SourceActions {
     }
     if (!(await app.ensureCluster()) || !(await this.#confirm(verb, plan, prepared))) return false;
     await before?.();
-    const command = commandOf(verb, target);
+    const command = commandOf(verb, prepared);
     app.log('', `$ ${command}`);
     const progress = { location: vscode.ProgressLocation.Window, title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}` };
     const sent = await vscode.window.withProgress(progress, () =>
@@ -195,7 +196,7 @@ export class SourceActions {
 }
 
 /** The command of the terminal that does the same. */
-function commandOf(verb: Verb, { source, release, namespace }: Target): string {
+function commandOf(verb: Verb, { target: { source, release, namespace }, check }: Prepared): string {
   const shown = (path: string): string => {
     const uri = vscode.Uri.file(path);
     const isRoot = String(vscode.workspace.getWorkspaceFolder(uri)?.uri) === String(uri);
@@ -203,7 +204,7 @@ function commandOf(verb: Verb, { source, release, namespace }: Target): string {
     return /\s/.test(name) ? `'${name}'` : name;
   };
   const place = namespace === 'default' ? '' : ` -n ${namespace}`;
-  if (source.type === 'overlay') return `kubectl ${verb} -k ${shown(source.path)}${place}`;
+  if (source.type === 'overlay') return overlayCommand(verb, shown(source.path), check.paths) + place;
   if (verb === 'delete') return `helm uninstall ${release}${place}`;
   const values = source.valueFiles.map((path) => ` -f ${shown(path)}`).join('') || ' --reset-values';
   const flags = `${place && `${place} --create-namespace`}${verb === 'diff' ? ' --dry-run=server' : ''}`;

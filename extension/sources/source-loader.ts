@@ -4,7 +4,7 @@ import { loadSourceEditor } from './load-source-editor.ts';
 import type { App } from '../app.ts';
 import type { SourceEditor } from './source-editor.ts';
 import type { SourceSupport } from './source-support.ts';
-import { mayBePart, pathOf, renderedScheme, unsavedTexts } from './uris.ts';
+import { mayBePart, pathOf, projectOf, renderedScheme, unsavedTexts } from './uris.ts';
 
 /** The key of the user's choices in the workspace's state. */
 const CHOICES = 'sourceChoices';
@@ -64,7 +64,7 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
     const isChosen = JSON.stringify(this.#saved() ?? null).includes(JSON.stringify(path));
     const member = isChosen
       ? await this.load().membershipOf(path)
-      : await this.#app().reader.call('sourceOf', { path, unsaved: unsavedTexts() });
+      : await this.#app().reader.call('sourceOf', { path, unsaved: unsavedTexts(), ...projectOf(path) });
     return member && this.#subscriptions !== undefined ? this.load() : undefined;
   }
 

@@ -124,8 +124,8 @@ export interface SourceMethods {
 }
 
 export interface SearchMethods {
-  /** Null for a file that is applied as it is. */
-  sourceOf: { params: { readonly path: string; readonly unsaved: Unsaved }; result: Membership | null };
+  /** Null for a file that is applied as it is. The search for overlays stays inside `project`. */
+  sourceOf: { params: { readonly path: string; readonly unsaved: Unsaved; readonly project?: string }; result: Membership | null };
   /** The charts and kustomizations in these folders and below them. */
   sourcesIn: { params: { readonly folders: readonly string[] }; result: readonly Source[] };
 }

@@ -15,9 +15,14 @@ export function pathOf(uri: vscode.Uri): string {
   return uri.fsPath.replaceAll(sep, '/').replace(/(?<=[^:])\/$/, '');
 }
 
+/** The workspace folder that has the file or folder, as a part of a request. */
+export function projectOf(path: string): Pick<Target, 'project'> {
+  const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.file(path));
+  return folder === undefined ? {} : { project: pathOf(folder.uri) };
+}
+
 export function withProject(target: Target): Target {
-  const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.file(target.source.path));
-  return folder === undefined ? target : { ...target, project: pathOf(folder.uri) };
+  return { ...target, ...projectOf(target.source.path) };
 }
 
 export function rangeOf({ start, end }: Spot): vscode.Range {

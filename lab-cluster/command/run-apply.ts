@@ -5,6 +5,7 @@ import { applyManifests, type Outcome } from '../clients/kubectl/apply.ts';
 import { readObjects } from '../clients/kubectl/read-objects.ts';
 import { RestMapper, storedResources } from '../clients/kubectl/resources.ts';
 import { CHART_WARNINGS } from '../clients/manifests/warnings/switches.ts';
+import { overlayCommand } from '../clients/sources/places.ts';
 import { releaseNameOf } from '../clients/sources/source-of.ts';
 import type { ChartSource, SourceProblem } from '../clients/sources/source-types.ts';
 import type { Output } from '../host/node/terminal-output.ts';
@@ -88,7 +89,7 @@ export class Applier {
   }
 
   async #applyOverlay({ rendered }: NamedSource, shown: string): Promise<Result> {
-    this.#output.out(`$ kubectl apply -k ${shown}${this.#namespaceFlag}`);
+    this.#output.out(`$ ${overlayCommand('apply', shown, rendered.paths)}${this.#namespaceFlag}`);
     const outcomes = await this.#apply(readObjects(rendered.text(), shown).objects, shown);
     return { ok: outcomes.every(({ ok }) => ok), outcomes };
   }

@@ -140,6 +140,12 @@ describe('links in overlays', needsUnix, () => {
     expect(await kubelab('check @/kustomization.yaml')).toEqual({ code: 0, out: '', err: '' });
   });
 
+  test('two links to the own folder end with an error', async () => {
+    const kubelab = inFolder({ 'kustomization.yaml': 'resources: [a, b]' });
+    for (const name of ['a', 'b']) symlinkSync('.', path.join(kubelab.folder, name));
+    expect(await kubelab('check @')).toMatchObject({ code: 1, out: expect.stringContaining('cycle detected') });
+  });
+
   test('a pipe beside a manifest is not read', async () => {
     const kubelab = inFolder({ 'a.yaml': settings });
     execFileSync('mkfifo', [path.join(kubelab.folder, 'kustomization.yaml')]);

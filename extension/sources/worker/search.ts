@@ -3,6 +3,7 @@ import { stringAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { readDocument } from '../../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { KUSTOMIZATIONS, roleOf } from '../../../lab-cluster/clients/manifests/file-role.ts';
 import { foldersAbove } from '../../../lab-cluster/clients/manifests/warnings/folders.ts';
+import { isBelow } from '../../../lab-cluster/clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
 import {
   isComponent,
@@ -20,7 +21,9 @@ import type { Membership } from '../source-protocol.ts';
 const MAX_VISITED = 20_000;
 
 /** A complete manifest of a base, or a definition in `crds/`, is applied as it is. */
-export function membershipOf(path: string, files: SourceFiles): Membership | null {
+export function membershipOf(path: string, all: SourceFiles, project = ''): Membership | null {
+  // The folders beside a workspace are private, and may be on a slow network drive.
+  const files: SourceFiles = { ...all, names: (folder) => (project === '' || isBelow(folder, project) ? all.names(folder) : undefined) };
   const source = sourceOf(path, files);
   if (source === undefined) return null;
   const isWhole = sourceAt(path, files) !== undefined || files.names(path) !== undefined;

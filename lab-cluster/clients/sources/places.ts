@@ -46,6 +46,12 @@ export function changed(text: string, change: TextChange): string {
   return text.slice(0, change.start) + change.text + text.slice(change.end);
 }
 
+/** The command that does the same with an overlay, whose build has read `paths`. `kubectl -k` cannot render charts. */
+export function overlayCommand(verb: string, folder: string, paths: readonly string[]): string {
+  const hasCharts = paths.some((path) => path.endsWith('/Chart.yaml'));
+  return hasCharts ? `kustomize build --enable-helm ${folder} | kubectl ${verb} -f -` : `kubectl ${verb} -k ${folder}`;
+}
+
 /** Adds a sentence to a message that may lack its full stop. */
 export function withNote(message: string, note: string | undefined): string {
   return note === undefined ? message : `${message.trimEnd().replace(/(?<![.?!])$/, '.')} ${note}`;

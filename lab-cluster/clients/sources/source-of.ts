@@ -77,10 +77,13 @@ export function isComponent(folder: string, files: SourceFiles): boolean {
 
 /** The folders of the kustomizations that this one uses, directly or not. */
 export function basesOf({ path }: OverlaySource, files: SourceFiles): readonly string[] {
-  const folders = new Set([path]);
-  for (const folder of folders)
-    for (const part of namedPaths(folder, files)) if (kustomizationIn(part, files) !== undefined) folders.add(part);
-  return [...folders].slice(1);
+  // Links can give one folder any number of names.
+  const keyOf = (folder: string): string => files.realPath?.(folder) ?? folder;
+  const folders = new Map([[keyOf(path), path]]);
+  for (const folder of folders.values())
+    for (const part of namedPaths(folder, files))
+      if (kustomizationIn(part, files) !== undefined && !folders.has(keyOf(part))) folders.set(keyOf(part), part);
+  return [...folders.values()].slice(1);
 }
 
 export function nameOf(path: string): string {
