@@ -1,3 +1,4 @@
+// Tests which folders the search for overlays visits.
 import { expect, test } from 'vitest';
 import { filesInMemory } from '../../../lab-cluster/clients/rendering/files-in-memory.ts';
 import { membershipOf } from './search.ts';

@@ -1,3 +1,4 @@
+// Tests the texts that name an overlay.
 import { expect, test } from 'vitest';
 import { overlayCommand } from './places.ts';
 
