@@ -19,7 +19,7 @@ import { roleOfFile } from '../../lab-cluster/clients/manifests/manifest-file.no
 import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
 import { diskFiles } from '../../lab-cluster/clients/sources/disk-files.node.ts';
 import { loadSources } from '../../lab-cluster/clients/sources/load-sources.ts';
-import type { SourceMethods } from '../sources/source-protocol.ts';
+import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 import { loadSourceServer } from '../sources/worker/load-source-server.ts';
 import { membershipOf, sourcesIn } from '../sources/worker/search.ts';
 import { OpenManifests } from './open-manifests.ts';
@@ -60,6 +60,14 @@ export function createManifestServer(post: (answer: object) => void): (request: 
     }
   };
 }
+
+const searchHandlers: Pick<Handlers, keyof SearchMethods> = {
+  sourceOf({ path, unsaved, project }) {
+    const files = diskFiles((file) => unsaved[file]);
+    return membershipOf(path, files, project);
+  },
+  sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
+};
 
 function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarnings): Handlers {
   const reader = new ManifestReader(checkManifest, customDefinitions);
@@ -122,13 +130,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
       const hasNewDefinitions = files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true);
       return { count: workspace.update(files), hasNewDefinitions };
     },
-    sourceOf: ({ path, unsaved, project }) =>
-      membershipOf(
-        path,
-        diskFiles((file) => unsaved[file]),
-        project,
-      ),
-    sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
+    ...searchHandlers,
     clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),
   };
 }
