@@ -49,7 +49,7 @@ describe('the upright picture', () => {
       'three members': { rows: the.threeMembers, selected: 'etcd-1' },
       'a member votes': { rows: the.threeMembers, episode: the.election, step: 3 },
       'five members above a folded bar': { rows: fiveMembers, width: 410, height: 250 },
-      'a low picture': { rows: the.threeMembers, height: 180, selected: 'etcd-1' },
+      'a low picture': { rows: the.threeMembers, height: 178, selected: 'etcd-1' },
       'a low picture with five members': { rows: fiveMembers, height: 180, width: 420 },
       'no quorum during a step': { rows: the.noQuorum, height: 180, width: 420, ...at(2) },
     });
