@@ -9,7 +9,7 @@ const runner = new ScriptRunner(bootedCluster(), {
     'base/pod.yaml':
       '{ apiVersion: v1, kind: Pod, metadata: { name: p }, spec: { containers: [{ name: c, image: nginx, envFrom: [{ configMapRef: { name: settings } }] }] } }',
     'test/kustomization.yaml': "resources: [../base]\nnamePrefix: test-\nimages: [{ name: nginx, newTag: '1.28' }]\n",
-    'odd/kustomization.yaml': 'helmCharts: []\n',
+    'odd/kustomization.yaml': 'helmCharts: [{ name: web }]\n',
   },
 });
 const output = (script: string): string => runner.run(script).output;
@@ -96,6 +96,6 @@ test('diff exits with 1 until the kustomization is applied, and the pod finds it
   expect(output("kubectl get pod test-p -o jsonpath='{.spec..image} {..configMapRef.name}'")).toMatch(/^nginx:1.28 test-settings-\w{10}$/);
 });
 
-test('kustomize names a field that it does not implement', () => {
-  expect(output('kubectl kustomize odd')).toContain('does not know the field "helmCharts"');
+test('kustomize renders no chart without its flag', () => {
+  expect(output('kubectl kustomize odd')).toContain('must specify --enable-helm');
 });
