@@ -35,6 +35,8 @@ export function lessonPage(page: Page): Promise<Frame> {
 export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
   const { title, chapter } = lessonText(part, number);
   await openSideBar(page, 'Lessons');
+  // The tooltip of the icon would cover a row.
+  await page.mouse.move(200, 600);
   await retry(async (timeout) => {
     // The tree draws only the rows in sight, so all chapters are collapsed first.
     await page.locator('.part.sidebar .monaco-list-row').first().waitFor({ timeout });
