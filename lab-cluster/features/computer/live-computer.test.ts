@@ -102,7 +102,7 @@ describe('a terminal', () => {
 
   test('greets the user, and starts in its shared folder or at home', () => {
     const editor = new Editor();
-    expect(editor.open(2)).toBe('A simulated computer with kubectl (or k), curl and ssh.\n~ $ ');
+    expect(editor.open(2)).toBe('A simulated computer with kubectl (or k), helm, curl and ssh.\n~ $ ');
     editor.open(3, { key: 'a', name: 'other' });
     editor.open(4, { key: 'b', name: '../shop' });
     editor.open(5, { key: 'c', name: 'shop' });

@@ -31,7 +31,7 @@ const BASHRC = `alias k=kubectl
 alias ll='ls -l'
 PS1='\\[\\e[1m\\]\\W\\[\\e[0m\\] $ '
 `;
-const WELCOME = 'A simulated computer with kubectl (or k), curl and ssh.';
+const WELCOME = 'A simulated computer with kubectl (or k), helm, curl and ssh.';
 
 export class LiveComputer {
   readonly #host: LiveHost;

@@ -61,6 +61,9 @@ tasks:
       - when: { printed: cannot reuse a name that is still in use }
         say: The release `site` exists already. `helm upgrade` changes it.
         mistake: helm install site lab/web --version 1.1.0 -f site.yaml
+      - when: { printed: repo lab not found }
+        say: This computer does not know the repository. Run `helm repo add lab https://charts.lab.example`.
+        mistake: helm repo remove lab; helm upgrade site lab/web --version 1.1.0 -f site.yaml
       - say: Run `helm upgrade site lab/web --version 1.1.0 -f site.yaml`.
     solution: helm upgrade site lab/web --version 1.1.0 -f site.yaml
     explanation: Each upgrade makes a new **revision** of the release. `helm get values site` shows the values that you gave it.
@@ -80,7 +83,8 @@ tasks:
           right: true
           why: The upgrade starts from the defaults of the chart, and adds only the values of this command.
       outcome: |
-        helm upgrade site lab/web --version 1.1.0 --set image.tag=1.28 --wait > /dev/null
+        helm repo add lab https://charts.lab.example > /dev/null
+        helm upgrade site lab/web --version 1.1.0 --set image.tag=1.28 > /dev/null
         helm get values site
     explanation: Your message is gone, too. So keep your values in a file, and name it in every upgrade.
     trace: { object: deployment/site-web }

@@ -74,7 +74,7 @@ tasks:
         - text: The API server rejects the Deployment
           right: true
           why: "`value: 2030` is a number in YAML, and the field needs a string."
-      outcome: helm upgrade greeter ./greeter --set greeting=2030 || true
+      outcome: helm upgrade greeter ./greeter --set greeting=2030 2>&1 | grep ^Error
     explanation: The same happens with `true`, `no` and `1.28`. The message names a field of the result, and not your line. Write such a value into `values.yaml`, and the editor underlines it.
 
   - title: Quote it
