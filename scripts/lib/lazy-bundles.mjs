@@ -48,7 +48,7 @@ export const lazyBundles = [
     entry: 'lab-cluster/clients/docker/docker.ts',
     file: 'computer/docker.cjs',
     loaders: [{ source: 'lab-cluster/clients/docker/load-docker.ts', load: 'loadDocker', exported: 'createEngine' }],
-    ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast$|^vscode-languageserver-`),
+    ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast|^vscode-languageserver-`),
   }),
   lazyBundle({
     what: 'kustomize',

@@ -106,7 +106,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // A container on the computer has the same files and programs as one on a node.
   'lab-cluster/clients/docker': {
     ours: lab('base', 'unix', 'api', 'components/node', 'clients/go-template'),
-    packages: ['dockerfile-ast'],
+    packages: ['dockerfile-ast', 'dockerfile-ast/lib/util.js'],
   },
   // Its sessions are those of `kubectl exec`.
   'lab-cluster/clients/ssh': component('unix', 'clients/kubectl'),

@@ -1,6 +1,7 @@
 // Reads a Dockerfile into its stages and instructions, and finds the mistakes that stop a build before its first step.
 // Models BuildKit's frontend/dockerfile/parser and instructions.
 import { DockerfileParser } from 'dockerfile-ast';
+import { Util } from 'dockerfile-ast/lib/util.js';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { parsed } from '../../../components/node/images/built/image-registry.ts';
 
@@ -71,6 +72,9 @@ const KEYWORDS: ReadonlyMap<string, readonly string[]> = new Map<string, readonl
 ] as const);
 const ONE_ARGUMENT = ['MAINTAINER', 'STOPSIGNAL', 'USER', 'WORKDIR'];
 const MAX_CHARACTERS = 200_000;
+
+// The parser's own test needs Node's Buffer, which a browser lacks.
+Util.isUTF8BOM = (character) => character === '\ufeff';
 
 export function readDockerfile(given: string): Dockerfile {
   if (given.length > MAX_CHARACTERS) throw new BuildError(`kubelab reads Dockerfiles of at most ${MAX_CHARACTERS} characters`);
