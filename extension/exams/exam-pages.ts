@@ -41,7 +41,6 @@ export function introOf(
     minutes: EXAM_MINUTES,
     passPercent: PASS_PERCENT,
     domains: curricula[exam].map(({ title, weight }) => ({ title, weight })),
-    missing: missingIn(exam),
     ...facts,
     last: last?.exam !== undefined && isFinished(last) ? { exam: last.exam, percent: scoreOf(last.exam, last.tasks).percent } : undefined,
   };
@@ -67,7 +66,6 @@ export function pageOf(sitting: Sitting, { dateMs, lessons, wanted, isBusy, noti
     passPercent: PASS_PERCENT,
     usedMs: EXAM_MINUTES * 60_000 - leftMs,
     isTimeUp: end.reason === 'time is up',
-    missing: missingIn(exam),
     tasks: tasks.map((each) => gradedOf(each, lessons)),
   };
 }
@@ -90,8 +88,4 @@ function gradedOf({ file: _, results, problem, ...task }: SatTask, lessons: read
   const entry = lessons.find(({ id }) => id === `lessons/${task.lesson}`);
   const lesson = entry && { id: entry.id, title: `${entryName(entry)}: ${entry.title}` };
   return { ...task, results, problem, ...pointsOf({ goals: task.goals, results: results ?? [] }), lesson };
-}
-
-function missingIn(exam: ExamName): readonly string[] {
-  return curricula[exam].flatMap(({ items }) => items.flatMap(({ missing }) => missing ?? []));
 }

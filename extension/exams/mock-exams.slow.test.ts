@@ -15,7 +15,7 @@ const PAINT = 'kubectl create configmap wall --from-literal=colour=red';
 
 function lineOf(page: ExamPage | undefined): unknown {
   if (page?.kind === 'task') return { ...page, leftMs: `${Math.ceil(page.leftMs / 60_000)} min` };
-  if (page?.kind === 'intro') return [page.kind, page.exam, page.seed, page.missing, page.bestPercent, page.last];
+  if (page?.kind === 'intro') return [page.kind, page.exam, page.seed, page.bestPercent, page.last];
   if (page?.kind === 'practice') return [page.kind, page.task.points, page.task.results];
   return page?.kind === 'review' ? [page.kind, page.score, page.tasks.map(({ title, points, lesson }) => [title, points, lesson])] : page;
 }

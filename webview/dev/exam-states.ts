@@ -45,7 +45,7 @@ function taskOf(points: number, index: number): GradedTask {
   };
 }
 
-const common = { exam: 'CKA', seed: 48_213, minutes: 120, passPercent: 66, missing: ['Helm'], isBusy: false, notice: '' } as const;
+const common = { exam: 'CKA', seed: 48_213, minutes: 120, passPercent: 66, isBusy: false, notice: '' } as const;
 const marks = Array.from({ length: 17 }, (_, index) => ({ isSeen: index < 8, isFlagged: index === 2 || index === 6, weight: 6 }));
 const pages: Readonly<Record<string, ExamPage>> = {
   intro: {

@@ -41,11 +41,7 @@ export function notice(sentence: string): Part {
   return sentence === '' ? nothing : html`<p class="note wrong" role="alert">${sentence}</p>`;
 }
 
-/** What the real exam has that the mock lacks. */
-export function differences(missing: readonly string[]): TemplateResult {
-  return html`The real exam uses a later Kubernetes than the 1.34 here.
-    ${missing.length === 0 ? nothing : `It also asks for ${missing.join(' and ')}, which no task here does yet.`}`;
-}
+export const VERSION_NOTE = 'The real exam uses a later Kubernetes than the 1.34 here.';
 
 /** `1:59:07` */
 export function clockText(ms: number): string {

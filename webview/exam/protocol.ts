@@ -11,8 +11,6 @@ export interface IntroPage {
   readonly minutes: number;
   readonly passPercent: number;
   readonly domains: readonly { readonly title: string; readonly weight: number }[];
-  /** The topics of the real exam that no task asks for. */
-  readonly missing: readonly string[];
   readonly bestPercent: number | undefined;
   /** The exam whose review is saved. A new one replaces it. */
   readonly last: { readonly exam: ExamName; readonly percent: number } | undefined;
@@ -63,7 +61,6 @@ export interface ReviewPage {
   readonly passPercent: number;
   readonly usedMs: number;
   readonly isTimeUp: boolean;
-  readonly missing: readonly string[];
   readonly tasks: readonly GradedTask[];
 }
 

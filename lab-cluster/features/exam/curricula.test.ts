@@ -49,11 +49,7 @@ function labelsOf({ id }: CurriculumItem, list: string): readonly string[] {
 function gapRows(exam: ExamName): readonly string[] {
   return itemsOf(exam).flatMap((item) => {
     const empty = LISTS.filter((list) => list !== 'drills' && labelsOf(item, list).length === 0);
-    const gaps = [
-      ...(empty.length === 0 ? [] : [`No ${empty.join(' and no ')} yet.`]),
-      ...(item.missing === undefined ? [] : [`Nothing covers ${item.missing}, which the simulation lacks.`]),
-    ];
-    return gaps.length === 0 ? [] : [`| ${exam} | ${item.text} | ${gaps.join(' ')} |`];
+    return empty.length === 0 ? [] : [`| ${exam} | ${item.text} | No ${empty.join(' and no ')} yet. |`];
   });
 }
 

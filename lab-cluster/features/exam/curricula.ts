@@ -6,8 +6,6 @@ export interface CurriculumItem {
   /** How tasks name it: `cka/rbac`. */
   readonly id: string;
   readonly text: string;
-  /** The part of the item that the simulation lacks, so that no task asks for it. */
-  readonly missing?: string;
 }
 
 export interface Domain {
