@@ -1,4 +1,5 @@
 // Bundles TypeScript programs into single files for Node 20.
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { build } from 'esbuild';
@@ -10,8 +11,7 @@ import { dist, root } from './paths.mjs';
  */
 export async function bundleForNode(entry, checkout = root) {
   const outfile = path.join(checkout, 'dist', entry.replace(/\.ts$/, '.mjs'));
-  const contents = await readFile(path.join(root, entry), 'utf8');
-  const resolveDir = path.dirname(path.join(checkout, entry));
+  const { contents, resolveDir } = placedIn(checkout, entry, await readFile(path.join(root, entry), 'utf8'));
   await build({
     absWorkingDir: checkout,
     stdin: { contents, resolveDir, sourcefile: path.basename(entry), loader: 'ts' },
@@ -25,6 +25,13 @@ export async function bundleForNode(entry, checkout = root) {
     logLevel: 'warning',
   });
   return outfile;
+}
+
+/** Commit 4d571cf, which the benchmarks compare with, has them in `lab-cluster/bench/` and their fixtures in `lab-cluster/testing/`. */
+function placedIn(checkout, entry, contents) {
+  const earlier = path.join(checkout, 'lab-cluster/bench');
+  if (!existsSync(earlier)) return { contents, resolveDir: path.dirname(path.join(checkout, entry)) };
+  return { contents: contents.replaceAll("'../../", "'../").replaceAll("'../fixtures/", "'../testing/"), resolveDir: earlier };
 }
 
 /** Bundles a program that runs inside the extension host. */
