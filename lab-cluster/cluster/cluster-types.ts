@@ -227,7 +227,7 @@ export interface Cluster {
   nextUs(): Micros | undefined;
   runUntil(untilUs: Micros): void;
   /** Runs until the cluster is idle. Returns false if that takes more than `limitUs` virtual microseconds. */
-  runToIdle(limitUs: Micros): boolean;
+  runToIdle(limitUs: Micros, stepped?: () => void): boolean;
   apply(input: Input, answer?: (output: Output) => void): void;
   act<Result>(action: Action<Result>, answer?: (result: Result) => void): void;
 
@@ -280,4 +280,6 @@ export interface Cluster {
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
   episode(root: SpanId, limit: number): Episode;
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[];
+  /** The same spans one by one, so that a long trace is never in memory as a whole. The cluster must not run meanwhile. */
+  eachSpan(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow>;
 }

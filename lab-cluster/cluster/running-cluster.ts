@@ -184,7 +184,7 @@ export class RunningCluster implements Cluster {
     this.#kernel.runUntil(untilUs);
   }
 
-  runToIdle(limitUs: Micros): boolean {
+  runToIdle(limitUs: Micros, stepped?: () => void): boolean {
     const endUs = this.nowUs + limitUs;
     while (!this.idle) {
       const next = this.nextUs();
@@ -193,6 +193,7 @@ export class RunningCluster implements Cluster {
         return false;
       }
       this.step();
+      stepped?.();
     }
     return true;
   }
@@ -354,7 +355,7 @@ export class RunningCluster implements Cluster {
     const record = this.#kernel.trace.get(root);
     if (record === undefined) return { root, title: 'no longer in the trace', startUs: 0, spans: [], truncated: true };
     const step = spanRow(record);
-    const later = this.#rows(record.startUs, this.nowUs, step.background);
+    const later = this.eachSpan(record.startUs, this.nowUs, step.background);
     const file = this.#roots.fileAt(root);
     if (file !== undefined) return collectFileEpisode(file, step, later, limit, this.#store.catalog);
     if (step.kind === 'input') return collectEpisode(step, later, limit, this.#store.catalog);
@@ -363,20 +364,20 @@ export class RunningCluster implements Cluster {
 
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[] {
     const rows: SpanRow[] = [];
-    for (const row of this.#rows(fromUs, toUs, background)) {
+    for (const row of this.eachSpan(fromUs, toUs, background)) {
       if (rows.length >= limit) break;
       rows.push(row);
     }
     return rows;
   }
 
+  *eachSpan(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow> {
+    for (const record of this.#kernel.trace.between(fromUs, toUs, background)) yield spanRow(record);
+  }
+
   #log(input: Input): void {
     this.#archive?.catchUp();
     this.#inputLog.add({ eventCount: this.eventCount, atUs: this.nowUs, input });
-  }
-
-  *#rows(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow> {
-    for (const record of this.#kernel.trace.between(fromUs, toUs, background)) yield spanRow(record);
   }
 
   #request(input: Input & { type: 'api' }, answer: (output: Output) => void): void {

@@ -43,7 +43,8 @@ async function printed(columns: number | undefined, ...flags: readonly string[])
   writeFileSync(file, manifests);
   const args = parseArguments(['run', file, ...flags]);
   let text = '';
-  const write = (more: string): void => void (text += more);
+  // The line of progress depends on the computer's speed.
+  const write = (more: string): void => void (text += more.startsWith('\r') ? '' : more);
   const terminal = terminalOf({ isTTY: columns !== undefined, columns: columns ?? 0, write }, { NO_COLOR: '1' });
   if (args.command === 'run') await run(args, { out: (line) => write(`${line}\n`), err: (line) => write(`${line}\n`), terminal });
   return text;
@@ -76,7 +77,11 @@ test.each([
 
 test('a narrow terminal gets the actor in the sentence, and a long word in pieces', () => {
   const lines: string[] = [];
-  const screen = new RunScreen({ columns: 30, write: (parts) => void lines.push(parts.map(({ text }) => text).join('')) });
+  const screen = new RunScreen({
+    columns: 30,
+    showProgress() {},
+    write: (parts) => void lines.push(parts.map(({ text }) => text).join('')),
+  });
   screen.steps([{ startUs: 9_500_000, actor: 'Runtime', text: `pulled ${'x'.repeat(30)}`, more: '2 times', hasFailed: false }]);
   expect(lines).toEqual(['9.5 s   Runtime pulled', `        ${'x'.repeat(22)}`, `        ${'x'.repeat(8)} (2 times)`]);
 });

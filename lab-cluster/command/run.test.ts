@@ -3,8 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { deploymentManifest } from '../testing/fixtures/manifests.ts';
 import { parseArguments } from './arguments.ts';
-import { run } from './run.ts';
+import { droppedStepLines, run } from './run.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -42,6 +44,19 @@ async function kubelab(text: string, ...flags: readonly string[]): Promise<Ended
 }
 
 describe('kubelab run', () => {
+  test('says that steps are missing only when the trace has dropped some of the run', () => {
+    const linesAfter = (pods: number): readonly string[] => {
+      const cluster = bootedCluster({ traceLimit: 4096 });
+      const startUs = cluster.nowUs;
+      const request = { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', headers: {} } as const;
+      cluster.apply({ type: 'api', request: { ...request, body: deploymentManifest('web', pods) } });
+      cluster.runToIdle(600_000_000);
+      return droppedStepLines(cluster, startUs);
+    };
+    expect(linesAfter(1)).toEqual([]);
+    expect(linesAfter(100)).toEqual([expect.stringMatching(/^The trace is full, so the steps before [\d.]+ s are not shown/)]);
+  });
+
   test.each([
     ['a tab', configMap('a').replace('  name', '\tname'), 'error parsing', ':4:1: error: YAML does not allow tabs'],
     ['a code fence', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`, 'error parsing', ':1:1: error: This line belongs to Markdown'],

@@ -19,6 +19,7 @@ import { type Until, parseCondition } from './condition.ts';
 import { readImageFolder } from './image-folder.ts';
 import { Applier } from './run-apply.ts';
 import { readRunInputs } from './run-inputs.ts';
+import { RunProgress } from './run-progress.ts';
 import { RunScreen } from './run-screen.ts';
 import { outsideLines } from './service-lines.ts';
 import { bootToIdle } from './start-cluster.ts';
@@ -29,6 +30,8 @@ const RUN_LIMIT_US = 600_000_000;
 const FAILOVER_US = 370_000_000;
 /** On a terminal, a file with more objects gets one line for all that were created. */
 const MAX_LISTED = 8;
+/** Nothing looks back from a run, except the reasons of its verdicts, which read recent revisions. */
+const ARCHIVE_BYTES = 8 * 1024 * 1024;
 
 /** Returns the exit code: 0 if the manifests were applied and the condition was met, otherwise 1. */
 export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
@@ -54,9 +57,11 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     runtime: args.runtime,
     images,
     ...historyLimits(),
+    archiveBytes: ARCHIVE_BYTES,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   });
+  const progress = new RunProgress(cluster, output.terminal);
   if (!bootToIdle(cluster)) {
     output.err('error: the cluster did not start');
     return 1;
@@ -74,11 +79,13 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   say(`cluster ready at ${seconds(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`, 'faint');
   const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
   const { ok: applied, objects } = await new Applier(cluster, args, options).applyAll(inputs);
-  const reached = runToEnd(cluster, until);
+  const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
   const end = outcome(cluster, until, reached);
-  const failure = reached && args.fail !== undefined ? failNode(cluster, args.fail) : [];
-  const spans = cluster.spans(startUs, cluster.nowUs, Number.POSITIVE_INFINITY, false);
+  const { fail } = args;
+  const failure = reached && fail !== undefined ? progress.during(`without ${fail}`, (stepped) => failNode(cluster, fail, stepped)) : [];
+  const spans = cluster.eachSpan(startUs, cluster.nowUs, false);
   say('');
+  for (const line of droppedStepLines(cluster, startUs)) say(line, 'risky');
   if (screen === undefined) for (const line of spanLines(spans)) say(line);
   else screen.steps(runSteps(spans));
   say('');
@@ -103,9 +110,9 @@ function ownImages({ images }: RunArguments, output: Output): readonly ImageDefi
   }
 }
 
-function runToEnd(cluster: Cluster, until: Until | undefined): boolean {
+function runToEnd(cluster: Cluster, until: Until | undefined, stepped: () => void): boolean {
   const limitUs = cluster.nowUs + (until?.limitUs ?? RUN_LIMIT_US);
-  if (until === undefined) return cluster.runToIdle(RUN_LIMIT_US);
+  if (until === undefined) return cluster.runToIdle(RUN_LIMIT_US, stepped);
   // A condition about an object can change only with a revision; a duration changes with time.
   let looked = -1;
   for (;;) {
@@ -119,16 +126,26 @@ function runToEnd(cluster: Cluster, until: Until | undefined): boolean {
       return until.isMet(cluster);
     }
     cluster.step();
+    stepped();
   }
 }
 
 /** Without heartbeats, a node is not ready after 50 s. Its pods are evicted 300 s later. */
-function failNode(cluster: Cluster, machine: string): readonly string[] {
+function failNode(cluster: Cluster, machine: string, stepped: () => void): readonly string[] {
   const offMs = cluster.dateMs;
   cluster.apply({ type: 'machine', machine, change: 'switchOff' });
-  cluster.runUntil(cluster.nowUs + FAILOVER_US);
-  cluster.runToIdle(RUN_LIMIT_US);
+  const endUs = cluster.nowUs + FAILOVER_US;
+  while ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs && cluster.step()) stepped();
+  cluster.runUntil(endUs);
+  cluster.runToIdle(RUN_LIMIT_US, stepped);
   return [`${machine} switched off; idle again at ${seconds(cluster.nowUs)} virtual`, ...failureLines(cluster, machine, offMs)];
+}
+
+/** The trace keeps only its newest spans. */
+export function droppedStepLines(cluster: Cluster, startUs: number): readonly string[] {
+  const [oldest] = cluster.spans(0, cluster.nowUs, 1, false);
+  if (oldest === undefined || oldest.startUs < startUs) return [];
+  return [`The trace is full, so the steps before ${seconds(oldest.startUs)} are not shown or counted.`];
 }
 
 function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): string {

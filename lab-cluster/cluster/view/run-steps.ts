@@ -31,8 +31,12 @@ const FOLLOWERS: ReadonlySet<string> = new Set(['endpointslice-controller', 'kub
 const REJECTED: readonly number[] = [400, 403, 422];
 const FAILURE = /^(?:could not|found no|rejects)\b/;
 
-export function runSteps(spans: readonly SpanRow[]): readonly RunStep[] {
-  const all = spans.flatMap((span) => deedOf(span) ?? []);
+export function runSteps(spans: Iterable<SpanRow>): readonly RunStep[] {
+  const all: Deed[] = [];
+  for (const span of spans) {
+    const deed = deedOf(span);
+    if (deed !== undefined) all.push(deed);
+  }
   // The add-ons also act during a run, for example when the metrics server becomes ready.
   const isSystem = ({ span }: Deed): boolean => parseObject(span.object).namespace === 'kube-system';
   const isConcerned = all.some((deed) => deed.span.kind === 'input' && isSystem(deed));

@@ -15,16 +15,25 @@ export function storedRow(trace: TraceReader, id: SpanId): SpanRow | undefined {
   return record && spanRow(record);
 }
 
-export function spanRow({ end, ...fields }: SpanRecord): SpanRow {
+/** It names each field: with a spread, V8 gives every row a shape of its own, which costs much time and memory. */
+export function spanRow({ id, cause, kind, component, host, verb, object, startUs, endUs, end }: SpanRecord): SpanRow {
   return {
-    ...fields,
+    id,
+    cause,
+    kind,
+    component,
+    host,
+    verb,
+    object,
+    startUs,
+    endUs,
     revision: end.revision ?? 0,
     code: end.code ?? 0,
-    background: fields.id % 2 === 1,
+    background: id % 2 === 1,
     did: end.did ?? '',
     saw: end.saw ?? '',
     decided: end.decided ?? '',
     wrote: end.wrote ?? '',
-    ...(fields.kind === 'webhook' && end.detail !== undefined && { webhook: end.detail as WebhookDetail }),
+    ...(kind === 'webhook' && end.detail !== undefined && { webhook: end.detail as WebhookDetail }),
   };
 }

@@ -1,4 +1,4 @@
-// Writes the lines of the `kubelab` command to its terminal. It adds colours, and no other control sequence passes it.
+// Writes the lines of the `kubelab` command to its terminal. It adds colours and erases the line of progress. No other control sequence passes it.
 import { printable } from '../../base/text/printable.ts';
 
 /** Receives the printed lines. Tests collect them. */
@@ -13,6 +13,8 @@ export interface Terminal {
   readonly columns: number;
   /** Writes one line. */
   write(parts: readonly TonedText[]): void;
+  /** Replaces the last, unfinished line. An empty text removes it. */
+  showProgress(text: string): void;
 }
 
 export interface TonedText {
@@ -42,8 +44,16 @@ interface Stream {
 
 export function terminalOf(stream: Stream, environment: Readonly<Record<string, string | undefined>>): Terminal | undefined {
   if (stream.isTTY !== true) return undefined;
-  const hasColour = !environment['NO_COLOR'] && environment['TERM'] !== 'dumb';
+  const isDumb = environment['TERM'] === 'dumb';
+  const hasColour = !environment['NO_COLOR'] && !isDumb;
+  const columns = stream.columns || DEFAULT_COLUMNS;
   const styled = ({ text, tone }: TonedText): string =>
     hasColour && tone !== 'plain' && text.trim() !== '' ? `\x1b[${STYLES[tone]}m${printable(text)}\x1b[0m` : printable(text);
-  return { columns: stream.columns || DEFAULT_COLUMNS, write: (parts) => void stream.write(`${parts.map(styled).join('')}\n`) };
+  return {
+    columns,
+    write: (parts) => void stream.write(`${parts.map(styled).join('')}\n`),
+    showProgress(text) {
+      if (!isDumb) stream.write(`\r\x1b[K${styled({ text: text.slice(0, columns - 1), tone: 'faint' })}`);
+    },
+  };
 }
