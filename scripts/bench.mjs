@@ -6,6 +6,7 @@ import { measureCharts } from './bench/charts.mjs';
 import { measureChartTyping } from './bench/chart-typing.mjs';
 import { measureCustom } from './bench/custom.mjs';
 import { measureDrawing, measureHiddenView } from './bench/drawing.mjs';
+import { measureLargeRun } from './bench/large-run.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
@@ -30,6 +31,7 @@ Measures this version of kubelab, and prints a table.
                   webernetes  the same pods in webernetes, another simulator
                   idle        a cluster without work
                   presets     a whole kubelab run of the sample, with three presets
+                  run         a whole kubelab run with 5,000 pods: CPU time and peak memory
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
@@ -48,7 +50,7 @@ Measures this version of kubelab, and prints a table.
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, containers, idle, presets, hidden, paint, data and sizes.
+  --before FILE   also measure another version, in the parts scale, containers, idle, presets, run, hidden, paint, data and sizes.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -69,6 +71,7 @@ const parts = {
   webernetes: () => measureWebernetes({ quick, say }),
   idle: () => measureIdle({ quick, other }),
   presets: () => measurePresets({ quick, say, other }),
+  run: () => measureLargeRun({ quick, say, other }),
   etcd: () => measureEtcd({ quick, say }),
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),
