@@ -8,10 +8,24 @@ import { defineController, watch, type Tools } from '../define-controller.ts';
 interface Memory {
   /** Node names by range number, for ranges that this process assigned and the informer may not show yet. */
   readonly assigned: Map<number, string>;
+  /** The informer shows a node for each range below this number. */
+  takenBelow: number;
 }
 
-/** Simplified: with the installer's flags, the ranges start at 10.244.0.0 and go on beyond its /16, so that large clusters fit. */
-const USUAL = { first: 0x0af40000, count: 12 * 256, nodeBits: 24 };
+/** `count` ranges from the address `first` on. Number 0 is the range at `offset`, and the first range follows the last. */
+interface Ranges {
+  readonly first: number;
+  readonly count: number;
+  readonly offset: number;
+  readonly nodeBits: number;
+}
+
+/**
+ * Simplified: with the installer's flags, the ranges start at 10.244.0.0 and go on beyond its /16, so that large clusters fit.
+ * After 10.255.255.0 they continue at 10.224.0.0, and so remain private addresses.
+ */
+export const USUAL: Ranges = { first: 0x0ae00000, count: 32 * 256, offset: 20 * 256, nodeBits: 24 };
+const BY_RANGE = 'podCIDR';
 
 export const nodeIpamController = defineController<Memory>({
   name: 'node-ipam-controller',
@@ -20,7 +34,7 @@ export const nodeIpamController = defineController<Memory>({
   watches: [watch(nodes)],
   // One worker, so that no range is assigned twice.
   workers: 1,
-  memory: () => ({ assigned: new Map() }),
+  memory: createMemory,
   *reconcile(tools, ctx, name) {
     const node = tools.informer(nodes).get(name);
     if (node === undefined) {
@@ -45,23 +59,40 @@ export const nodeIpamController = defineController<Memory>({
   },
 });
 
+function createMemory(tools: Tools): Memory {
+  const memory: Memory = { assigned: new Map(), takenBelow: 0 };
+  const informer = tools.informer(nodes);
+  informer.addIndex(BY_RANGE, ({ spec }) => (spec.podCIDR === undefined ? [] : [spec.podCIDR]));
+  informer.handle({
+    update(node, previous) {
+      // After a new list, a node that was deleted and created again arrives as an update.
+      if (previous.spec.podCIDR !== undefined && previous.spec.podCIDR !== node.spec.podCIDR) memory.takenBelow = 0;
+    },
+    delete() {
+      memory.takenBelow = 0;
+    },
+  });
+  return memory;
+}
+
 function firstFree(tools: Tools<Memory>, name: string): number | undefined {
-  const taken = new Set<string>();
-  for (const node of tools.informer(nodes).list()) if (node.spec.podCIDR !== undefined) taken.add(node.spec.podCIDR);
+  const { memory } = tools;
   const ranges = rangesOf(tools);
-  for (let number = 0; number < ranges.count; number++) {
-    const owner = tools.memory.assigned.get(number);
-    if (!taken.has(rangeText(ranges, number)) && (owner === undefined || owner === name)) return number;
+  const isTaken = (number: number): boolean => tools.informer(nodes).byIndex(BY_RANGE, rangeText(ranges, number)).length > 0;
+  while (memory.takenBelow < ranges.count && isTaken(memory.takenBelow)) memory.takenBelow++;
+  for (let number = memory.takenBelow; number < ranges.count; number++) {
+    const owner = memory.assigned.get(number);
+    if ((owner === undefined || owner === name) && !isTaken(number)) return number;
   }
   return undefined;
 }
 
-function rangesOf({ podRanges }: Tools<Memory>): typeof USUAL {
+function rangesOf({ podRanges }: Tools<Memory>): Ranges {
   const range = podRanges && parseRange(podRanges.cidr);
   if (podRanges === undefined || range === undefined) return USUAL;
-  return { first: range.first, count: range.size / 2 ** (32 - podRanges.nodeBits), nodeBits: podRanges.nodeBits };
+  return { first: range.first, count: range.size / 2 ** (32 - podRanges.nodeBits), offset: 0, nodeBits: podRanges.nodeBits };
 }
 
-function rangeText({ first, nodeBits }: typeof USUAL, number: number): string {
-  return `${formatAddress(first + number * 2 ** (32 - nodeBits))}/${nodeBits}`;
+export function rangeText({ first, count, offset, nodeBits }: Ranges, number: number): string {
+  return `${formatAddress(first + ((offset + number) % count) * 2 ** (32 - nodeBits))}/${nodeBits}`;
 }
