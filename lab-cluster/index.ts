@@ -42,7 +42,7 @@ export { type Frame, framesOfNewestStep, framesOfWrite } from './features/debug/
 export { finishFrames, lastWrite, revisionOfValue } from './features/debug/search.ts';
 export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
-export { createBootCheck } from './cluster/observe/boot-check.ts';
+export { bootLimitUs, createBootCheck } from './cluster/observe/boot-check.ts';
 export type { ContainerProcesses } from './components/node/runtime/container-processes.ts';
 export { ImageCatalogue } from './components/node/images/image-catalogue.ts';
 export type { ImageDefinition } from './components/node/images/image-definition.ts';

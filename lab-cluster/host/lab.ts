@@ -1,5 +1,5 @@
 // Holds the running cluster with its speed control, and calls the hooks of the features. It knows no feature.
-import { type Action, createBootCheck, type Cluster, type ClusterOptions, createCluster, historyLimits, type Input } from '../index.ts';
+import { type Action, bootLimitUs, createBootCheck, type Cluster, type ClusterOptions, createCluster, historyLimits, type Input } from '../index.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
 import type { CurrentCluster } from './gateway-sessions.ts';
 import type { LabExtras } from './lab-extras.ts';
@@ -10,8 +10,6 @@ import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
 import type { UserFiles } from './user-files.ts';
 
-/** A start fails if it takes more virtual time than this. */
-const BOOT_LIMIT_US = 120_000_000;
 /** A saved cluster may have broken parts that never start. It counts as started after this time. */
 const RESUME_LIMIT_US = 30_000_000;
 /** The start runs faster than real time. The cluster's date begins this much earlier, so that it is not ahead after the start. */
@@ -140,13 +138,13 @@ export class Lab {
     this.afterChange();
     const isBooted = createBootCheck(cluster);
     const isStarted = (): boolean => isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster));
-    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? BOOT_LIMIT_US : RESUME_LIMIT_US), isStarted);
+    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? bootLimitUs(cluster) : RESUME_LIMIT_US), isStarted);
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     this.#isBooting = false;
     for (const feature of this.#features) feature.afterBoot?.(cluster);
     if (this.#failure === '' && resume === undefined && !cluster.boot().every((step) => step.done))
-      this.#failure = `the cluster did not start within ${BOOT_LIMIT_US / 1_000_000} virtual seconds`;
+      this.#failure = `the cluster did not start within ${Math.round(bootLimitUs(cluster) / 1_000_000)} virtual seconds`;
     try {
       if (this.#failure === '') prepare?.(cluster);
     } finally {

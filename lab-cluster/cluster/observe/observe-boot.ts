@@ -38,9 +38,21 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
       ? [step('Cloud controller', isWatching(CLOUD_CONTROLLER, 'services'), 'watching', 'waiting for the API server')]
       : []),
     ...machines.nodes
-      .filter((machine) => (hasHostFiles(machine) ? hasJoined(machine) : !machines.isBare))
+      .filter((machine) => hasStep(machines, machine))
       .map(({ name }) => nodeStep(name, nodes.get(name), isWatching(`kubelet/${name}`, 'pods'), hasProxy(name))),
   ];
+}
+
+/** Whether the Node object alone shows that the step of this machine is not done. It costs far less than `bootSteps`. */
+export function waitsForNode(machines: Machines, store: StoreObserver, name: string): boolean {
+  const node = store.objectAt(`nodes/${name}`) as KubeNode | undefined;
+  if (nodeStep(name, node, true, true).done) return false;
+  const machine = machines.nodes.find((each) => each.name === name);
+  return machine !== undefined && hasStep(machines, machine) && hasControlPlane(machines);
+}
+
+function hasStep(machines: Machines, machine: Machine): boolean {
+  return hasHostFiles(machine) ? hasJoined(machine) : !machines.isBare;
 }
 
 function loadBalancerStep(machine: Machine): BootStep {

@@ -2,7 +2,7 @@
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { type ScriptResult, ScriptRunner } from '../computer/script-runner.ts';
 import { historyLimits } from '../../cluster/time/history-limits.ts';
-import { createBootCheck } from '../../cluster/observe/boot-check.ts';
+import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { readImageText } from '../../components/node/images/image-file.ts';
 import { isRuntimeName } from '../../components/node/runtime/products/registry.ts';
@@ -18,7 +18,6 @@ type SolvedRun = Conduct & { readonly steps: number };
 
 const solvedRuns = new WeakMap<Lesson, SolvedRun>();
 const TOO_MUCH_WORK = 'needed more work than a submission may take';
-const BOOT_LIMIT_US = 120_000_000;
 /** The metrics server is the last add-on that gets ready. */
 export const ADD_ONS_READY_US = 35_000_000;
 /** Longer than the eviction of a failed node's pods takes. */
@@ -37,7 +36,7 @@ export function optionsOf({
 export function startHeadless(lesson: Lesson, files: Files = lesson.files, options?: ProgressOptions): LessonRun {
   const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
   const isUp = createBootCheck(cluster);
-  while (!isUp()) if (cluster.nowUs > BOOT_LIMIT_US || !cluster.step()) throw new Error('the cluster did not start');
+  while (!isUp()) if (cluster.nowUs > bootLimitUs(cluster) || !cluster.step()) throw new Error('the cluster did not start');
   return new LessonRun(prepare(lesson, cluster, options), files);
 }
 
