@@ -10,6 +10,7 @@ import { measureLargeRun } from './bench/large-run.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
+import { measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measurePresets } from './bench/presets.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
@@ -26,6 +27,7 @@ Measures this version of kubelab, and prints a table.
 
   --only PART,…   measure only these parts:
                   scale       clusters with 1,000 to 30,000 pods: CPU time and memory until all run
+                  nodes       the start of 1,000 nodes, and 5,000 nodes with a pod each: CPU time and peak memory
                   scheduling  5,000 pods on 1,000 nodes: decisions per second of CPU time
                   containers  1,000 running pods: CPU time of a virtual minute
                   webernetes  the same pods in webernetes, another simulator
@@ -50,7 +52,7 @@ Measures this version of kubelab, and prints a table.
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, containers, idle, presets, run, hidden, paint, data and sizes.
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, presets, run, hidden, paint, data and sizes.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -66,6 +68,7 @@ const say = (line) => console.error(line);
 
 const parts = {
   scale: () => measureScale({ quick, say, other }),
+  nodes: () => measureNodes({ quick, say, other }),
   scheduling: () => measureScheduling({ quick, say }),
   containers: () => measureContainers({ quick, say, other }),
   webernetes: () => measureWebernetes({ quick, say }),
