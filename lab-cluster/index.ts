@@ -50,7 +50,7 @@ export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from '
 export { knownImages } from './components/node/images/known-images.ts';
 export { readImageText } from './components/node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
-export { replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
+export { canContinue, replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
 export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';

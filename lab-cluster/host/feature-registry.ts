@@ -12,6 +12,7 @@ import { LocalPorts } from './local-ports.ts';
 import { PacketFeed } from './packet-feed.ts';
 import { PictureFeed } from './picture-feed.ts';
 import { SessionFeed } from './session-feed.ts';
+import { Spares } from './spares/spares.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { TimeTravel } from './time-travel.ts';
 import { VerdictFeed } from './verdict-feed.ts';
@@ -34,4 +35,5 @@ export const features: readonly FeatureClass[] = [
   SessionFeed,
   LocalPorts,
   TerminalFeed,
+  Spares,
 ];

@@ -21,6 +21,8 @@ export interface LabExtras {
   readonly resume?: SavedState;
   /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
   readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
+  /** Whether spare clusters follow the running one, so that going back in time is fast. For hosts whose users can go back. */
+  readonly keepsSpares?: boolean;
   /** What runs in containers, for tests of sessions. */
   readonly processes?: ClusterOptions['processes'];
   /** Saves the cluster to disk. Absent if it is not saved. */

@@ -8,6 +8,8 @@ export interface Start {
   readonly isLesson: boolean;
   /** The saved state that the cluster continues. */
   readonly resume: SavedState | undefined;
+  /** Whether the cluster has started elsewhere, as that of an exam task has. */
+  readonly isAdopted?: true;
 }
 
 export interface LabFeature {

@@ -1,5 +1,14 @@
 // Holds the running cluster with its speed control, and calls the hooks of the features. It knows no feature.
-import { type Action, bootLimitUs, createBootCheck, type Cluster, type ClusterOptions, createCluster, historyLimits, type Input } from '../index.ts';
+import {
+  type Action,
+  bootLimitUs,
+  createBootCheck,
+  type Cluster,
+  type ClusterOptions,
+  createCluster,
+  historyLimits,
+  type Input,
+} from '../index.ts';
 import { ClusterGateway } from './cluster-gateway.ts';
 import type { CurrentCluster } from './gateway-sessions.ts';
 import type { LabExtras } from './lab-extras.ts';
@@ -156,7 +165,7 @@ export class Lab {
 
   /** Runs a cluster that has started elsewhere, in real time. It has nothing to do with the present one. */
   adopt(cluster: Cluster, options: ClusterOptions): void {
-    for (const feature of this.#features) feature.beforeStart?.({ isLesson: true, resume: undefined });
+    for (const feature of this.#features) feature.beforeStart?.({ isLesson: true, resume: undefined, isAdopted: true });
     this.#options = options;
     this.#failure = '';
     this.#followsDate = true;

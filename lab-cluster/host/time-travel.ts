@@ -22,6 +22,7 @@ import { Keeper } from './keeper.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
+import { Spares } from './spares/spares.ts';
 
 const SLICE_MS = 40;
 /** A restored control plane may be unable to start. The cluster then continues after this time, and shows why. */
@@ -163,7 +164,7 @@ export class TimeTravel implements LabFeature {
   }
 
   async replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival> {
-    const cluster = createCluster(options);
+    const cluster = this.#lab.feature(Spares).clusterFor(options, inputs, end);
     await this.#inSlices(replaySteps(cluster, inputs, end));
     return { cluster, options };
   }

@@ -28,5 +28,5 @@ const platform: Platform = {
 };
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
-const host = new LabHost((message) => scope.postMessage(message), platform);
+const host = new LabHost((message) => scope.postMessage(message), platform, { keepsSpares: true });
 scope.onmessage = (event: MessageEvent<LabRequest>) => void host.receive(event.data);

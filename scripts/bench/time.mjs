@@ -14,8 +14,7 @@ const STARTS = 5;
 
 export async function measureTime({ quick, say }) {
   const program = await bundleForNode('lab-cluster/testing/bench/time.ts');
-  const measure = async (...args) =>
-    JSON.parse((await mustRun(process.execPath, ['--expose-gc', program, ...args])).output.trimEnd().split('\n').at(-1));
+  const measure = (...args) => resultOf(program, ...args);
   const count = quick ? 30_000 : 100_000;
   say(`${count} writes, and their replay …`);
   const long = await measure('revisions', String(count));
@@ -25,8 +24,11 @@ export async function measureTime({ quick, say }) {
   const budget = await measure('budget', quick ? '8000' : '25000');
   say(`starts with ${OBJECTS} objects …`);
   const starts = await measureStarts();
+  say('Undo after a minute and after an hour …');
+  const undoRows = await measureUndo();
   const perSecond = (ms) => `${Math.round(long.eventCount / ms)},000 events/s`;
   return [
+    ...undoRows,
     {
       what: `opening any of ${long.revision} revisions, slowest of 200`,
       measured: ms(long.slowestLookMs),
@@ -62,6 +64,30 @@ export async function measureTime({ quick, say }) {
       met: starts.fullMs <= 500,
     },
   ];
+}
+
+async function measureUndo() {
+  const program = await bundleForNode('lab-cluster/testing/bench/undo.ts');
+  const minute = await resultOf(program, '1', 'spares');
+  const hour = await resultOf(program, '60', 'spares');
+  const without = await resultOf(program, '60', 'none');
+  const row = (what, key) => ({
+    what: `${what} after an hour with 30 pods`,
+    measured: ms(hour[key]),
+    against: `after a minute: ${ms(minute[key])}; without spare clusters: ${ms(without[key])}`,
+    ratio: (hour[key] / minute[key]).toFixed(2),
+  });
+  return [
+    { ...row('Undo', 'undoMs'), aim: '≤ 300 ms', met: hour.undoMs <= 300 },
+    row('a second Undo at once', 'secondUndoMs'),
+    row('"What if?"', 'whatIfMs'),
+    row('a rewind by a minute', 'rewindMs'),
+    { what: 'heap of that lesson with its spare clusters', measured: mb(hour.heapMb), against: `without them: ${mb(without.heapMb)}` },
+  ];
+}
+
+async function resultOf(program, ...args) {
+  return JSON.parse((await mustRun(process.execPath, ['--expose-gc', program, ...args])).output.trimEnd().split('\n').at(-1));
 }
 
 async function measureStarts() {

@@ -19,7 +19,7 @@ export interface Place {
   readonly atUs: Micros;
 }
 
-const EVENTS_BETWEEN_PAUSES = 256;
+const EVENTS_BETWEEN_PAUSES = 16;
 
 /** Creates a cluster and runs it with the inputs of `log` up to `end`. Later inputs are left out. */
 export function replay(
@@ -33,7 +33,18 @@ export function replay(
   return cluster;
 }
 
-/** Like `replay` for a new cluster. It yields after some events, so that the caller can do other work. */
+/** Whether a replay of `log` to `end` passes through the present state of `cluster`, which has run only as a replay. */
+export function canContinue({ inputs, eventCount, nowUs }: Cluster, log: readonly LoggedInput[], end: ReplayEnd): boolean {
+  if ('eventCount' in end && eventCount >= end.eventCount) return false;
+  if ('revision' in end ? nowUs >= end.fromUs : nowUs > ('timeUs' in end ? end.timeUs : 'atUs' in end ? end.atUs : nowUs)) return false;
+  const next = log[inputs.length];
+  if (next !== undefined && (next.eventCount < eventCount || next.atUs < nowUs)) return false;
+  return inputs.every((own, at) => own.input === log[at]?.input && own.eventCount === log[at].eventCount && own.atUs === log[at].atUs);
+}
+
+/**
+ * Like `replay`, for a new cluster or one that `canContinue`. It yields after some events, so that the caller can do other work.
+ */
 export function* replaySteps(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd): Generator<void, void> {
   cluster.computerCalls.isReplaying = true;
   yield* runLog(cluster, log, end);
@@ -48,7 +59,8 @@ function* runLog(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd):
       if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
     }
   }
-  for (const [index, { eventCount, atUs, input }] of log.entries()) {
+  for (let index = cluster.inputs.length; index < log.length; index++) {
+    const { eventCount, atUs, input } = log[index] as LoggedInput;
     if ('timeUs' in end ? atUs > end.timeUs : 'eventCount' in end && !('atUs' in end) && eventCount >= end.eventCount) break;
     yield* runTo(eventCount, atUs);
     if (isAtEnd()) return;

@@ -1,6 +1,6 @@
 // Tests how a lesson follows the learner: tasks, questions, hints, rewinds, saved attempts, and a try on a copy of the cluster.
 import { expect, test } from 'vitest';
-import { replay } from '../../cluster/time/replay.ts';
+import { replay, type ReplayEnd } from '../../cluster/time/replay.ts';
 import { createCluster } from '../../index.ts';
 import { lessonFrom } from '../../testing/course/lesson-from.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -135,7 +135,8 @@ test('what-if lists the changes and goals of a copy, and leaves the cluster as i
   const { revision } = run.progress.cluster;
   const script =
     'kubectl create cm a; kubectl delete cm a old; kubectl label cm kept a=b; kubectl create cm $(cat name); kubectl cordon node-1';
-  const { output, changes, goals } = whatIf(run.progress, OPTIONS, `{ ${script}; } | tail -1`, { name: 'new' });
+  const copy = (end: ReplayEnd) => replay(createCluster, OPTIONS, run.progress.cluster.inputs, end);
+  const { output, changes, goals } = whatIf(run.progress, copy, `{ ${script}; } | tail -1`, { name: 'new' });
   expect(changes.map(({ object, change }) => `${change} ${object}`)).toEqual([
     'deleted configmaps/default/old',
     'changed configmaps/default/kept',

@@ -1,7 +1,6 @@
 // Runs a script on a copy of a cluster, and says what it would change.
-import { createCluster } from '../../cluster/create-cluster.ts';
-import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
-import { replay } from '../../cluster/time/replay.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { ReplayEnd } from '../../cluster/time/replay.ts';
 import { objectTexts } from '../../cluster/view/object-texts.ts';
 import { LessonRun } from './lesson-run.ts';
 import type { WhatIf } from './lesson-state.ts';
@@ -12,11 +11,16 @@ const NOISE = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'controll
 const AFTERWARDS_MS = 15_000;
 const MAX_CHANGES = 200;
 
-/** `options`: those with which the cluster was created. */
-export function whatIf(progress: Progress, options: ClusterOptions, script: string, files: Readonly<Record<string, string>>): WhatIf {
+/** `replayTo` makes the copy. */
+export function whatIf(
+  progress: Progress,
+  replayTo: (end: ReplayEnd) => Cluster,
+  script: string,
+  files: Readonly<Record<string, string>>,
+): WhatIf {
   const { cluster, current } = progress;
   if (cluster.inputsEndUs !== undefined) throw new Error('the history of this cluster is too long to be copied: reset the lesson');
-  const copy = replay(createCluster, options, cluster.inputs, { timeUs: cluster.nowUs });
+  const copy = replayTo({ timeUs: cluster.nowUs });
   copy.computerCalls.endReplayed();
   const run = new LessonRun(progress.copyFor(copy), files);
   const { revision } = copy;

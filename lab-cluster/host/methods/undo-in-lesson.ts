@@ -1,8 +1,7 @@
 // Goes back to the instant before the learner's last change. Returns false if there is none.
 import { LessonFeed } from '../lesson-feed.ts';
-import { createCluster } from '../../cluster/create-cluster.ts';
+import { Spares } from '../spares/spares.ts';
 import { lastChange } from '../../features/course/last-change.ts';
-import { replay } from '../../cluster/time/replay.ts';
 import { defineMethod } from './method.ts';
 
 export const undoInLesson = defineMethod({
@@ -14,7 +13,7 @@ export const undoInLesson = defineMethod({
     const change = lastChange(inputs, lab.feature(LessonFeed).progress.startedAt);
     if (change === undefined) return false;
     const wasWaiting = lab.feature(LessonFeed).progress.waitsForAnswer;
-    lab.replaceCluster(replay(createCluster, lab.options, inputs, { eventCount: change.eventCount }));
+    lab.replaceCluster(lab.feature(Spares).replayTo({ eventCount: change.eventCount }));
     if (wasWaiting) lab.pace.set({ paused: false });
     return true;
   },

@@ -3,6 +3,7 @@ import { whatIf as tryOnCopy } from '../../features/course/what-if.ts';
 import { optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { LessonFeed } from '../lesson-feed.ts';
+import { Spares } from '../spares/spares.ts';
 import { defineMethod } from './method.ts';
 
 export const whatIf = defineMethod({
@@ -10,6 +11,6 @@ export const whatIf = defineMethod({
   params: { script: text, files: optional(files) },
   run(lab, { script, files: own }) {
     const { progress } = lab.feature(LessonFeed);
-    return tryOnCopy(progress, lab.options, script, own ?? progress.lesson.files);
+    return tryOnCopy(progress, (end) => lab.feature(Spares).replayTo(end), script, own ?? progress.lesson.files);
   },
 });

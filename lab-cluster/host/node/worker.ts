@@ -8,6 +8,7 @@ if (parentPort === null) throw new Error('host/node/worker.ts runs as a worker t
 const port = parentPort;
 const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   createSecret,
+  keepsSpares: true,
   serve: async (gateway, options) => {
     const { serveDirectory } = await import('./https/serve-directory.ts');
     return serveDirectory(gateway, options);

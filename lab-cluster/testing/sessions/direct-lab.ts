@@ -4,7 +4,7 @@ import type { LabExtras } from '../../host/lab-extras.ts';
 import { LabHost } from '../../host/lab-host.ts';
 import type { Platform } from '../../host/pace.ts';
 import type { LabState } from '../../host/protocol.ts';
-import type { Cluster } from '../../index.ts';
+import type { Cluster, ClusterOptions } from '../../index.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 
 /** Real time stands still, so only fast runs make progress. */
@@ -22,6 +22,8 @@ export class DirectLab {
   readonly host: LabHost;
   readonly call: LabCalls['call'];
   state: LabState | undefined;
+  /** Those of the running cluster. */
+  options: ClusterOptions = {};
   #cluster: Cluster | undefined;
 
   constructor(extras: LabExtras = {}) {
@@ -30,7 +32,7 @@ export class DirectLab {
     this.host = new LabHost(
       (message) => ('event' in message && message.event === 'state' ? (this.state = message.state) : calls.take(message)),
       platform,
-      { ...extras, onCluster: (cluster) => void (this.#cluster = cluster) },
+      { ...extras, onCluster: (cluster, options) => void ([this.#cluster, this.options] = [cluster, options]) },
     );
   }
 

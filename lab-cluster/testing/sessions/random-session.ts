@@ -50,6 +50,15 @@ export function fingerprintOf(cluster: Cluster): string {
   return `${cluster.traceHash} at ${cluster.nowUs} µs, revision ${cluster.revision}, objects ${(sum >>> 0).toString(16)}`;
 }
 
+/** The fingerprint, the archive and the whole trace, as texts. */
+export function historyOf(cluster: Cluster): readonly string[] {
+  const { store } = cluster.parts;
+  const spans = cluster.spans(0, cluster.nowUs, Number.POSITIVE_INFINITY, true);
+  const counts = [cluster.eventCount, cluster.inputs.length];
+  const archived = store.keysAt(cluster.revision - 20);
+  return [fingerprintOf(cluster), counts, store.revisions(0), archived, ...spans].map((part) => JSON.stringify(part));
+}
+
 export async function recordSession(seed: number): Promise<RecordedSession> {
   const rng = createRng(seed, 'session');
   const lab = new DirectLab();

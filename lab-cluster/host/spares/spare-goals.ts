@@ -1,0 +1,39 @@
+// Decides where spare clusters wait: before the points to which a user is likely to go back.
+import { lastChange } from '../../features/course/last-change.ts';
+import type { Cluster } from '../../index.ts';
+
+/** A replay of this many events takes less than a tenth of a second. An idle cluster needs some minutes for them. */
+const BEHIND_EVENTS = 4_000;
+/** The following spare moves in steps of this many events, so that an idle cluster seldom wakes it. */
+const STEP_EVENTS = 1_000;
+/** A spare needs as much memory as the running cluster. So a cluster beyond one of these limits has none. */
+const LIMITS = { nodes: 20, pods: 200, inputs: 50_000, archiveBytes: 32 * 1024 * 1024 };
+
+/**
+ * Returns one count of events for each spare, the most urgent first. A spare waits one event before a change, because a replay
+ * continues only from an earlier event. `lessonStart`: the first event of the learner, if a lesson runs.
+ */
+export function spareGoals(cluster: Cluster, lessonStart: number | undefined): readonly number[] {
+  const { inputs } = cluster;
+  const last = lastChange(inputs, lessonStart ?? 0);
+  const earlier = last && lessonStart !== undefined ? inputs.filter((input) => input.eventCount < last.eventCount) : [];
+  const secondLast = lastChange(earlier, lessonStart ?? 0);
+  return [last && last.eventCount - 1, followingGoal(cluster), secondLast && secondLast.eventCount - 1].filter(
+    (goal) => goal !== undefined,
+  );
+}
+
+/** The goal of the spare that follows the running cluster. */
+export function followingGoal({ eventCount }: Cluster): number {
+  return eventCount - (eventCount % STEP_EVENTS) - BEHIND_EVENTS;
+}
+
+export function canHaveSpares({ inputs, inputsEndUs, parts: { store, machines } }: Cluster): boolean {
+  return (
+    inputsEndUs === undefined &&
+    inputs.length <= LIMITS.inputs &&
+    machines.nodes.length <= LIMITS.nodes &&
+    (store.archive?.bytes ?? 0) <= LIMITS.archiveBytes &&
+    store.listAt('pods').length <= LIMITS.pods
+  );
+}
