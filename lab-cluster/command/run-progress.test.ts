@@ -1,6 +1,8 @@
 // Tests when `kubelab run` shows its progress, and what reaches the terminal.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { terminalOf } from '../host/node/terminal-output.ts';
+import { parseArguments } from './arguments.ts';
+import { runCommand } from './run-command.ts';
 import { RunProgress } from './run-progress.ts';
 
 /** What a terminal receives during work of `ms`, with 256 events and one revision in each millisecond. */
@@ -36,4 +38,17 @@ test.each([
   ['a terminal that cannot erase a line', 2000, { TERM: 'dumb' }],
 ])('shows nothing for %s', (_, ms, terminal) => {
   expect(written(ms, terminal)).toEqual([]);
+});
+
+test('a slow start of the cluster shows its progress, and removes the line before the first output', async () => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+  onTestFinished(() => clock.mockRestore());
+  const texts: string[] = [];
+  const terminal = terminalOf({ isTTY: true, columns: 120, write: (text) => texts.push(text) }, { NO_COLOR: '1' });
+  const print = (line: string): void => void texts.push(line);
+  await runCommand(parseArguments(['run', 'walkthroughs/samples/my-app.yaml']), { out: print, err: print, terminal });
+  const ready = texts.findIndex((text) => text.startsWith('cluster ready'));
+  expect(texts[0]).toMatch(/starting the cluster: \d+ s virtual, revision \d+$/);
+  expect(texts[ready - 1]).toBe('\r\x1b[K');
 });

@@ -62,7 +62,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   });
   const progress = new RunProgress(cluster, output.terminal);
-  if (!bootToIdle(cluster)) {
+  if (!progress.during('starting the cluster', (stepped) => bootToIdle(cluster, stepped))) {
     output.err('error: the cluster did not start');
     return 1;
   }
