@@ -1,6 +1,6 @@
 // Sends requests to the cluster of a kubeconfig, as its user. It connects only to this computer, where `kubelab serve` listens.
 import { readFileSync } from 'node:fs';
-import https from 'node:https';
+import { Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import path from 'node:path';
 import { isMap, type JsonMap } from '../clients/kubectl/values.ts';
 import { currentContextOf, type KubeconfigFile, readKubeconfigs } from './kubeconfig-files.ts';
@@ -43,7 +43,7 @@ export function openKubeconfig(paths: readonly string[], wanted?: string): Clust
     );
   }
   const [ca, cert, key] = [fileIn(cluster, 'certificate-authority'), fileIn(user, 'client-certificate'), fileIn(user, 'client-key')];
-  const agent = new https.Agent({ keepAlive: true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) });
+  const agent = new Agent({ keepAlive: true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) });
   const token = textOf(user.fields['token']);
   const headers = token === '' ? {} : { authorization: `Bearer ${token}` };
   const namespace = textOf(fields['namespace']) || 'default';
@@ -81,9 +81,9 @@ function fileIn({ fields, folder }: Entry, name: string): Buffer | undefined {
   return file === '' ? undefined : readFileSync(path.resolve(folder, file));
 }
 
-function send(url: string, body: object | undefined, options: https.RequestOptions): ReturnType<ClusterClient['send']> {
+function send(url: string, body: object | undefined, options: RequestOptions): ReturnType<ClusterClient['send']> {
   return new Promise((resolve, reject) => {
-    const request = https.request(url, { ...options, method: body === undefined ? 'GET' : 'POST', timeout: TIMEOUT_MS }, (response) => {
+    const request = httpsRequest(url, { ...options, method: body === undefined ? 'GET' : 'POST', timeout: TIMEOUT_MS }, (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part));
       response.on('end', () => resolve({ code: response.statusCode ?? 0, text: Buffer.concat(parts).toString() }));

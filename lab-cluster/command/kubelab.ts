@@ -6,8 +6,10 @@ import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 
-/** Nearly every cluster loads the shell and servers of containers. */
+/** The shell and servers of containers, which many clusters load. */
 const CONTAINER_PROGRAMS = '../unix/programs.cjs';
+/** Node needs a while to load these modules, and only the commands that serve or call a cluster use them. */
+const LATE_MODULES = /^node:(child_process|crypto|http|http2|https|tls|zlib)$/;
 
 load('program.cjs');
 
@@ -20,11 +22,31 @@ function load(name: string): unknown {
   if (!existsSync(compiled) && ['run', 'serve', 'shell'].includes(process.argv[2] ?? ''))
     process.once('exit', () => saveCompiled(script, compiled));
   const ofNode = Module.createRequire(file);
-  const required = (other: string): unknown => (other === CONTAINER_PROGRAMS ? load(other) : ofNode(other));
+  const required = (other: string): unknown => {
+    if (other === CONTAINER_PROGRAMS) return load(other);
+    return LATE_MODULES.test(other) ? loadOnFirstUse(() => ofNode(other) as object) : ofNode(other);
+  };
   const exported = { exports: {} };
   const run = script.runInThisContext() as (...args: readonly unknown[]) => void;
   run(exported.exports, required, exported, file, path.dirname(file));
   return exported.exports;
+}
+
+/** The bundle reads a named import where it uses it. A default import lists all names, and so loads the module at once. */
+function loadOnFirstUse(loadModule: () => object): object {
+  let loaded: object | undefined;
+  const real = (): object => (loaded ??= loadModule());
+  return new Proxy(
+    {},
+    {
+      get: (_, name): unknown => Reflect.get(real(), name),
+      ownKeys: () => Reflect.ownKeys(real()),
+      getOwnPropertyDescriptor(_, name) {
+        const property = Reflect.getOwnPropertyDescriptor(real(), name);
+        return property && { ...property, configurable: true };
+      },
+    },
+  );
 }
 
 /** Node keeps a long text in Latin-1 outside V8's heap, which saves two copies and garbage collection. */
