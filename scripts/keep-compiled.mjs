@@ -13,6 +13,8 @@ const scripts = new Map();
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 await runUntil('trace hash', ['run', sample, '--fail', 'node-1']);
 await runUntil('trace hash', ['run', sample, '--preset', 'stacked', '--nodes', '1']);
+// The sample needs no programs of containers.
+await runUntil('trace hash', ['run', path.join(root, 'scripts/lib/pod-with-shell.yaml')]);
 await runUntil('"ready":true', ['serve', '--port', '0']);
 for (const [file, script] of scripts) writeFileSync(path.join(folder, `${path.basename(file, '.cjs')}.v8`), script.createCachedData());
 // On Windows a real signal would end the process before it has removed its files.

@@ -55,8 +55,9 @@ function hasOtherType({ sim }: Daemon, { definition, podUid }: ContainerRecord, 
   // The files of an image are built only for the few mounts that can have this mistake.
   if (subPath === undefined && !/\.\w{2,}$/.test(path)) return false;
   const source = podVolumes(sim.machine).get(`${podUid}/${volume}`);
+  if (source === undefined || source.path !== '') return false;
   const target = filesOf(imageFiles(definition), { nowS: 0 }).facts(toBytes(path));
-  if (source === undefined || source.path !== '' || !target.ok) return false;
+  if (!target.ok) return false;
   if (subPath === undefined) return target.value.type === 'file';
   const inside = filesOf(source.volume, { nowS: 0 }).facts(toBytes(`/${subPath}`));
   return target.value.type === 'folder' && inside.ok && inside.value.type === 'file';
