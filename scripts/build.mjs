@@ -2,6 +2,7 @@
 // It also renews THIRD-PARTY-NOTICES.md.
 // --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
 // --partly continues when one part does not build.
+import { isAscii } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -54,6 +55,9 @@ const bundles = [
     options: { ...node, format: 'cjs', external: ['vscode'] },
   },
 ];
+
+/** One character outside Latin-1 doubles the memory of such a text. esbuild escapes them in strings, but not in regular expressions. */
+const LARGE_PROGRAMS = ['serve/program.cjs', 'host/node.cjs'];
 
 /** Upstream's description of each field. It would be a quarter of each bundle, and most runs do not need it. */
 const descriptions = { data: 'lab-cluster/api/generated/descriptions.json', file: 'api/descriptions.json' };
@@ -120,6 +124,8 @@ async function build({ entry, file, shipped, options }) {
   for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);
   if (options.banner) await chmod(outfile, 0o755);
   const code = readFileSync(outfile);
+  if (LARGE_PROGRAMS.includes(file) && !flags.has('--dev') && !isAscii(code))
+    console.warn(`dist/${file} is not ASCII, so it loads more slowly. In regular expressions, write other characters as \\uXXXX.`);
   return {
     file,
     shipped,

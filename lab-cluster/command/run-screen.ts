@@ -20,7 +20,7 @@ export class RunScreen {
 
   /** A line that does not fit continues below its first word. `sign` tells the tone without colour. */
   say(line: string, tone: Tone = 'plain', sign = ''): void {
-    const lead = sign === '' ? (/^ *(?:→ |\d+ s {2})?/.exec(line)?.[0] ?? '') : `${sign} `;
+    const lead = sign === '' ? (/^ *(?:\u2192 |\d+ s {2})?/.exec(line)?.[0] ?? '') : `${sign} `;
     this.#hang([{ text: lead, tone }], [{ text: sign === '' ? line.slice(lead.length) : line, tone }]);
   }
 

@@ -30,7 +30,7 @@ function fromAgent(userAgent: string): string {
   let name = '';
   let bytes = 0;
   for (const character of userAgent.split('/')[0] ?? '') {
-    if (!PRINTABLE.test(character)) continue;
+    if (!isPrintable(character)) continue;
     bytes += utf8Bytes(character).length;
     if (bytes > NAME_LIMIT) break;
     name += character;
@@ -43,11 +43,16 @@ export function checkManagerName(name: string): readonly FieldError[] {
   const errors: FieldError[] = utf8Bytes(name).length > NAME_LIMIT ? [tooLong('fieldManager', NAME_LIMIT)] : [];
   let position = 0;
   for (const character of name) {
-    if (!PRINTABLE.test(character)) {
+    if (!isPrintable(character)) {
       const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
       errors.push(invalid('fieldManager', name, `invalid character U+${code} (at position ${position})`));
     }
     position += utf8Bytes(character).length;
   }
   return errors;
+}
+
+/** Nearly all names are ASCII, and V8 needs several milliseconds to compile the pattern. */
+function isPrintable(character: string): boolean {
+  return (character >= ' ' && character <= '~') || PRINTABLE.test(character);
 }

@@ -49,7 +49,7 @@ export function unexecutable(line: string, failure: Failure): Cause | undefined 
 }
 
 const UNKNOWN_OPTION =
-  /(?:unknown|unrecogni[sz]ed|invalid|illegal|bad) (?:shorthand )?(?:flag|option|variable|argument)s?:? ['"‘]?-*([\w.-]+)|flag provided but not defined: -+([\w.-]+)/i;
+  /(?:unknown|unrecogni[sz]ed|invalid|illegal|bad) (?:shorthand )?(?:flag|option|variable|argument)s?:? ['"\u2018]?-*([\w.-]+)|flag provided but not defined: -+([\w.-]+)/i;
 
 export function unknownOption(line: string, { container }: Failure): Cause | undefined {
   const found = UNKNOWN_OPTION.exec(line);

@@ -23,7 +23,7 @@ export interface Mounted {
 
 /** The absolute paths in a message, in order. */
 export function pathsIn(line: string): readonly string[] {
-  return [...line.matchAll(/(?<=^|[\s"'‘(=])\/[\w.+@/-]*[\w+@-]/g)].map(([path]) => path);
+  return [...line.matchAll(/(?<=^|[\s"'\u2018(=])\/[\w.+@/-]*[\w+@-]/g)].map(([path]) => path);
 }
 
 /** The innermost volume that holds a path. */

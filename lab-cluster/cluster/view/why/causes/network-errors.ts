@@ -9,7 +9,7 @@ import type { Cause, Failure } from './failure.ts';
 /** The forms of nginx, BusyBox, curl, Go, Node, Java, Python and the clients of databases. */
 const UNKNOWN_HOST = [
   /(?:host not found in (?:upstream|resolver)|bad address|could not resolve host(?:name)?:?|can't (?:find|resolve)|translate host name) ['"]?([\w.-]+)/i,
-  /(?:unknown (?:mysql )?(?:server )?host|unable to resolve host address|ENOTFOUND|EAI_AGAIN|UnknownHostException:) ['"‘]?([\w.-]+)/i,
+  /(?:unknown (?:mysql )?(?:server )?host|unable to resolve host address|ENOTFOUND|EAI_AGAIN|UnknownHostException:) ['"\u2018]?([\w.-]+)/i,
   /lookup ([\w.-]+)(?: on \S+)?: no such host/,
   /([\w.-]+?)(?::\d+)?"?:? (?:port \d+: )?(?:Name or service not known|Name does not resolve|Temporary failure in name resolution)/,
 ];
