@@ -51,8 +51,9 @@ Measures this version of kubelab, and prints a table.
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
+                  waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, presets, run, hidden, paint, data and sizes.
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, presets, run, hidden, paint, data, sizes and waits.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -93,6 +94,7 @@ const parts = {
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
+  waits: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other }),
 };
 
 const unknown = only.filter((name) => !(name in parts));

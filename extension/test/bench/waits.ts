@@ -1,0 +1,156 @@
+// Does what a learner waits for, in a new window, and measures each wait. It uses only what earlier versions have, too.
+import type { Locator, Page } from 'playwright-core';
+import { lessonPage, lessonText, typeInTerminal, unfold } from '../drive/lesson.ts';
+import { type Sign, whenShown } from '../drive/stopwatch.ts';
+import { expandRow, openSideBar, retry, runCommand, treeRow, webview } from '../drive/workbench-actions.ts';
+
+const lesson = lessonText('lessons', 3);
+/** A learner reads between two actions. */
+const READ_MS = 3_000;
+/** The virtual hour passes in seconds. This stands for its real time, in which the spare clusters would follow. */
+const HOUR_REST_MS = 10_000;
+
+const skips = (key: string, seconds: number) => ({
+  key,
+  command: 'runCommands',
+  args: { commands: Array.from({ length: seconds / 10 }, () => 'kubelab.skip') },
+});
+export const keybindings = [skips('f6', 60), skips('f7', 3540)];
+
+const nodes: Sign = { selector: '[data-object="nodes/node-3"]' };
+const prompt: Sign = { selector: '.xterm-rows', text: '\\$\\s*$' };
+const object = (name: string): Sign => ({ selector: `[data-object*="/default/${name}"]` });
+const lacks = (sign: Sign): Sign => ({ ...sign, isAbsent: true });
+const onPage = (text: string): Sign => ({ selector: 'main.page[aria-busy=false]', text });
+const inStatusBar = (text: string): Sign => ({ selector: '.part.statusbar', text });
+
+/** Returns the milliseconds of each wait, by its title. */
+export async function measureWaits(page: Page): Promise<ReadonlyMap<string, number>> {
+  const watch = new Watch(page);
+  await ownCluster(page, watch);
+  await moveInLesson(page, watch);
+  await goBack(page, watch);
+  return watch.waits;
+}
+
+async function ownCluster(page: Page, watch: Watch): Promise<void> {
+  await runCommand(page, 'Kubelab: Open Cluster View');
+  const view = await webview(page, 'kl-transport');
+  // Earlier versions have only this picture, and no tabs.
+  for (const tab of await view.getByRole('tab', { name: 'Cluster' }).all()) await tab.click();
+  await watch.command('Start Cluster', 'Kubelab: Start Cluster', [nodes]);
+  await watch.command('opening the terminal', 'Kubelab: Open a Terminal', [prompt]);
+  await page.locator('.xterm').click();
+  await page.keyboard.type('kubectl get nodes');
+  await watch.enter('the first command in the terminal', [{ selector: '.xterm-rows', text: 'node-3' }, prompt]);
+  await findCommand(page, 'Developer: Reload Window');
+  await page.waitForTimeout(READ_MS);
+  const startMs = Date.now();
+  await Promise.all([page.waitForEvent('domcontentloaded'), page.keyboard.press('Enter')]);
+  const windowMs = await whenShown(page, [{ selector: '.part.statusbar .statusbar-item' }]);
+  const endMs = await whenShown(page, [nodes]);
+  watch.waits.set('a reload', endMs - startMs).set('a reload, after VS Code has drawn its window', endMs - windowMs);
+}
+
+async function moveInLesson(page: Page, watch: Watch): Promise<void> {
+  await openSideBar(page, 'Lessons');
+  await page.mouse.move(200, 900);
+  await expandRow(page, lesson.chapter);
+  await watch.click('opening a lesson', treeRow(page, lesson.title), [onPage('Start lesson')]);
+  const frame = await lessonPage(page);
+  const button = (name: string): Locator => frame.getByRole('button', { name });
+  await watch.click('starting it', button('Start lesson'), [onPage('Task 1 of'), nodes, prompt]);
+  await button(`Task ${lesson.tasks.length}, ahead`).click();
+  const atLastTask = [onPage(`Task ${lesson.tasks.length} of[^]*Skip task`), object('web'), prompt];
+  await watch.click('jumping to its last task', button('Jump to this task'), atLastTask);
+  await watch.click('Reset', button('Reset lesson'), [onPage('Task 1 of'), nodes, lacks(object('web')), prompt]);
+}
+
+async function goBack(page: Page, watch: Watch): Promise<void> {
+  const frame = await lessonPage(page);
+  const change = async (name: string): Promise<readonly Sign[]> => {
+    await typeInTerminal(page, `kubectl create deployment ${name} --image=nginx:1.27 --replicas=3`);
+    await whenShown(page, [object(name)]);
+    return [nodes, lacks(object(name))];
+  };
+  const undo = async (what: string, name: string): Promise<void> => {
+    const signs = [...(await change(name)), onPage('The cluster is back')];
+    await watch.click(what, frame.getByRole('button', { name: 'Undo' }), signs);
+  };
+  await leaveWebview(page);
+  await page.keyboard.press('F6');
+  await whenShown(page, [inStatusBar('00:0[1-9]:\\d\\d')]);
+  await undo('Undo after a minute', 'first');
+  await leaveWebview(page);
+  await page.keyboard.press('F7');
+  await whenShown(page, [inStatusBar('01:0\\d:\\d\\d')]);
+  await page.waitForTimeout(HOUR_REST_MS);
+  await undo('Undo after an hour', 'second');
+  await unfold(frame, 'What if?');
+  await frame.getByRole('textbox').fill('kubectl apply -f web.yaml');
+  await watch.click('"What if?" after an hour', frame.getByRole('button', { name: 'Try on a copy' }), [onPage('In the copy')]);
+  const beforeChange = await change('third');
+  await page.waitForTimeout(READ_MS);
+  await leaveWebview(page);
+  await runCommand(page, 'Kubelab: Rewind Time');
+  await page.locator('.quick-input-list .monaco-list-row.focused').filter({ hasText: 'third' }).waitFor();
+  await watch.enter('a rewind to before the last change, after an hour', [...beforeChange, inStatusBar('Rewound to')]);
+  await leaveWebview(page);
+  await runCommand(page, 'Kubelab: Rewind Time', 'Another instant');
+  await page.locator('.quick-input-widget').filter({ hasText: 'An instant before' }).locator('.quick-input-box input').fill('30:00');
+  await watch.enter('a rewind to the middle of that hour', [nodes, { selector: 'kl-transport .clock', text: '00:30:0' }]);
+}
+
+/** A webview that has the focus can swallow keys. */
+function leaveWebview(page: Page): Promise<void> {
+  return page.locator('.part.statusbar').click();
+}
+
+/** Leaves the palette open, with the command in focus. */
+function findCommand(page: Page, title: string): Promise<void> {
+  return retry(
+    async (timeout) => {
+      await leaveWebview(page);
+      await page.keyboard.press('F1');
+      await page.locator('.quick-input-widget:visible input').first().fill(`>${title}`, { timeout });
+      const row = page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first();
+      const index = Number(await row.getAttribute('data-index', { timeout }));
+      for (let above = 0; above < index; above++) await page.keyboard.press('ArrowDown');
+      await row.and(page.locator('.focused')).waitFor({ timeout });
+    },
+    { afterFailure: () => page.keyboard.press('Escape') },
+  );
+}
+
+class Watch {
+  readonly waits = new Map<string, number>();
+  readonly #page: Page;
+
+  constructor(page: Page) {
+    this.#page = page;
+  }
+
+  async command(what: string, title: string, signs: readonly Sign[]): Promise<void> {
+    await this.#page.waitForTimeout(READ_MS);
+    await findCommand(this.#page, title);
+    await this.#measure(what, () => this.#page.keyboard.press('Enter'), signs);
+  }
+
+  async enter(what: string, signs: readonly Sign[]): Promise<void> {
+    await this.#page.waitForTimeout(READ_MS);
+    await this.#measure(what, () => this.#page.keyboard.press('Enter'), signs);
+  }
+
+  async click(what: string, target: Locator, signs: readonly Sign[]): Promise<void> {
+    await this.#page.waitForTimeout(READ_MS);
+    await target.hover();
+    await this.#page.mouse.down();
+    await this.#measure(what, () => this.#page.mouse.up(), signs);
+  }
+
+  async #measure(what: string, act: () => Promise<void>, signs: readonly Sign[]): Promise<void> {
+    const startMs = Date.now();
+    const [, endMs] = await Promise.all([act(), whenShown(this.#page, signs)]);
+    this.waits.set(what, endMs - startMs);
+  }
+}
