@@ -114,7 +114,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   extension.subscriptions.push(
     sources,
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
-    vscode.Disposable.from(starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
+    vscode.Disposable.from(lab, starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings),
     ...register(app, files),
   );

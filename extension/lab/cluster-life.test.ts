@@ -1,10 +1,10 @@
 // Tests the life of a window's cluster: its settings, and how it continues after a stop, a reload, a crash or a damaged file.
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { encodeLine } from '../../lab-cluster/host/node/disk/state-format.ts';
 import { configMapText, podText } from '../test/manifests.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import { Thread } from '../test/stand-in/threads.ts';
 import type { User } from '../test/stand-in/user.ts';
 
@@ -18,6 +18,23 @@ async function nodes(user: User): Promise<readonly string[]> {
   const items = valueAt(await user.get('/api/v1/nodes'), ['items']) as readonly unknown[];
   return items.map((node) => `${valueAt(node, ['metadata', 'name'])} ${valueAt(node, ['status', 'nodeInfo', 'containerRuntimeVersion'])}`);
 }
+
+test('the cluster view prepares a worker, which the start uses unless it has crashed', () =>
+  withUser({ hasCluster: false }, async (user) => {
+    const workers = (): readonly Thread[] => user.threads.filter(({ name }) => name === 'The cluster');
+    user.app.lab.expectStart();
+    await user.waits(1);
+    workers()[0]?.crash('out of memory');
+    await user.runs('openClusterView');
+    await user.waits(1);
+    expect(workers().map(({ methods }) => methods)).toEqual([[], []]);
+    await user.runs('start');
+    expect(workers().map(({ methods }) => methods.includes('start'))).toEqual([false, true]);
+    await user.runs('stop');
+    user.app.lab.expectStart();
+    await user.waits(601);
+    expect(workers().map(({ hasEnded }) => hasEnded)).toEqual([true, true, true]);
+  }));
 
 scenario('continue', 'the cluster continues after a stop and a reload, until it is reset', {}, async (user) => {
   await user.has(configMapText('paint'), 0.1);

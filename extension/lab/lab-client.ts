@@ -2,7 +2,8 @@
 import type { LabMessage, LabMethod, LabMethods, LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { LessonState, WatchEvent } from '../../lab-cluster/index.ts';
 import { Emitter } from './emitter.ts';
-import { WorkerChannel } from './worker-channel.ts';
+import { PreparedWorker } from './prepared-worker.ts';
+import type { WorkerChannel } from './worker-channel.ts';
 
 /** Methods that replace the cluster with one of another timeline. */
 const rewindMethods: ReadonlySet<LabMethod> = new Set([
@@ -45,7 +46,7 @@ export class NoCluster extends Error {
 }
 
 export class LabClient {
-  readonly #file: string;
+  readonly #nextWorker: PreparedWorker<LabEvent>;
   readonly #isTrusted: () => boolean;
   readonly #states = new Emitter<LabState | null>();
   readonly #pictures = new Emitter<PictureEvent>();
@@ -79,7 +80,7 @@ export class LabClient {
   /** `file`: the built worker. The cluster of a folder that is not trusted calls no server on this computer. */
   constructor(file: string, isTrusted = (): boolean => true) {
     this.#isTrusted = isTrusted;
-    this.#file = file;
+    this.#nextWorker = new PreparedWorker(file);
   }
 
   /** Null while there is no cluster. */
@@ -140,6 +141,16 @@ export class LabClient {
 
   /** Fires after an input that may have killed or restarted processes. */
   readonly onProcesses = this.#processes.event;
+
+  /** Call this when the user is likely to start a cluster soon. Its worker then loads in the background, after `delayMs`. */
+  expectStart(delayMs = 0): void {
+    if (this.#starting === undefined || this.isRunning) this.#nextWorker.prepare(delayMs);
+  }
+
+  /** Ends the worker that waits for a start. */
+  dispose(): void {
+    this.#nextWorker.dispose();
+  }
 
   /** Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the start. */
   start(options: LabOptions, prepare?: () => Promise<unknown>): Promise<void> {
@@ -204,7 +215,7 @@ export class LabClient {
   }
 
   async #startWorker(prepare: (() => Promise<unknown>) | undefined, start: () => Promise<unknown>): Promise<void> {
-    const channel = new WorkerChannel<LabEvent>(this.#file, 'The cluster');
+    const channel = this.#nextWorker.take();
     this.#channel = channel;
     channel.onEvent((event) => this.#receive(event));
     channel.onGone((reason) => this.#crash(reason));

@@ -27,9 +27,9 @@ export class WorkerChannel<Event> {
   #lastId = 0;
   #ended = false;
 
-  /** `name`: the name of the worker in messages. */
-  constructor(file: string, name: string) {
-    this.#worker = new Worker(file, { name, resourceLimits });
+  /** `name`: the name of the worker in messages. With `warmsUp`, the worker of a cluster compiles its code until the first request. */
+  constructor(file: string, name: string, workerData?: { readonly warmsUp: true }) {
+    this.#worker = new Worker(file, { name, resourceLimits, workerData });
     this.#worker.on('message', (message: Answer | Event) => this.#receive(message));
     this.#worker.on('error', (error: Error) => this.#end(`${name} stopped: ${error.message}`));
     this.#worker.on('exit', (code) => this.#end(`${name} ended with code ${code}.`));

@@ -309,6 +309,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   #startListening(): void {
     this.#listening = true;
+    // Without a cluster, the page offers to start one.
+    if (this.#lab.state === null && this.#previewOwner === undefined) this.#lab.expectStart();
     this.#post({ type: 'state', state: this.#lab.state });
     this.#post({ type: 'sources', sources: this.#sources.list() });
     if (Object.keys(this.#faultyLines).length > 0) this.#post({ type: 'faultyLines', lines: this.#faultyLines });

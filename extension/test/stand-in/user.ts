@@ -272,10 +272,10 @@ export class User {
     await this.does(`types ${line}`, () => terminal.pty?.handleInput?.(`${line}\r`));
   }
 
-  /** The newest thread with this name, such as `The cluster`. */
+  /** The newest thread with this name, such as `The cluster`, that has had a request. */
   thread(name: string): Thread {
     return found(
-      this.threads.findLast((thread) => thread.name === name),
+      this.threads.findLast((thread) => thread.name === name && thread.methods.length > 0),
       `thread ${name}`,
     );
   }

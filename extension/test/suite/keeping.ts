@@ -22,6 +22,8 @@ export const keeping: readonly SuiteTest[] = [
       await run('kubelab.start');
       await create('before-stop');
       await run('kubelab.stop');
+      // The start must create its worker, and not take a prepared one.
+      lab.dispose();
       const workers: Worker[] = [];
       const note = (worker: Worker): void => void workers.push(worker);
       process.on('worker', note);

@@ -1,8 +1,9 @@
 // Entry point of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
-import { parentPort } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { LabHost } from '../lab-host.ts';
 import { createSecret, nodePlatform } from './platform.ts';
 import type { LabRequest } from '../protocol.ts';
+import { warmUp } from '../warm-up.ts';
 
 if (parentPort === null) throw new Error('host/node/worker.ts runs as a worker thread');
 const port = parentPort;
@@ -25,3 +26,13 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   },
 });
 port.on('message', (request: LabRequest) => void host.receive(request));
+if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) runUntilRequest(warmUp());
+
+function runUntilRequest(steps: Generator<void, unknown>): void {
+  let next: NodeJS.Immediate;
+  const step = (): void => {
+    if (steps.next().done !== true) next = setImmediate(step);
+  };
+  next = setImmediate(step);
+  port.once('message', () => clearImmediate(next));
+}

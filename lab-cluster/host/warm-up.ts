@@ -1,0 +1,25 @@
+// Runs a throwaway cluster, so that V8 has compiled the code of a start and of kubectl before the user's cluster needs it.
+import { bootLimitUs, createBootCheck, createCluster, ScriptRunner } from '../index.ts';
+
+const COMMANDS = [
+  'kubectl get nodes',
+  'kubectl create deployment web --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml | kubectl apply -f -',
+  'kubectl rollout status deployment/web',
+  'kubectl delete pods -l app=web',
+];
+const EVENTS_BETWEEN_PAUSES = 64;
+
+/** The caller may abandon it at any yield. Returns the exit codes of its commands. */
+export function* warmUp(): Generator<void, readonly number[]> {
+  const cluster = createCluster();
+  const isBooted = createBootCheck(cluster);
+  const limitUs = bootLimitUs(cluster);
+  while (!isBooted() && cluster.nowUs < limitUs && cluster.step()) if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
+  const runner = new ScriptRunner(cluster);
+  const exitCodes: number[] = [];
+  for (const command of COMMANDS) {
+    yield;
+    exitCodes.push(runner.run(command).exitCode);
+  }
+  return exitCodes;
+}
