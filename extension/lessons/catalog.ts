@@ -38,6 +38,8 @@ export class Catalog implements vscode.Disposable {
   readonly #checked = new Map<string, readonly string[]>();
   #workspace: readonly CatalogEntry[] = [];
   #scanning = Promise.resolve();
+  /** A start or reset reads its lesson again. By then the reader has often ended, and a new one would first have to load. */
+  #lastLoaded: LoadedLesson | undefined;
 
   constructor(extensionPath: string, worker: LessonWorker) {
     this.#worker = worker;
@@ -84,8 +86,9 @@ export class Catalog implements vscode.Disposable {
   async load(folderPath: string, typed?: string): Promise<LoadedLesson | { readonly problems: readonly string[] }> {
     try {
       const folder = { ...(await readFolder(folderPath)), ...(typed !== undefined && { [lessonFile]: typed }) };
+      if (this.#lastLoaded !== undefined && JSON.stringify(this.#lastLoaded.folder) === JSON.stringify(folder)) return this.#lastLoaded;
       const read = await this.#worker.call('readLesson', { folder });
-      return 'lesson' in read ? { lesson: read.lesson, folder } : read;
+      return 'lesson' in read ? (this.#lastLoaded = { lesson: read.lesson, folder }) : read;
     } catch (error) {
       return { problems: [textOf(error)] };
     }

@@ -1,12 +1,12 @@
 // Tests the commands for teachers: they create, check and record lessons in the workspace.
 import { readdirSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type * as api from 'vscode';
 import { configMapText } from '../test/manifests.ts';
 import { paintLesson } from '../test/small-course.ts';
 import { finish } from '../test/stand-in/clock.ts';
 import { presses, seesPage } from '../test/stand-in/lesson-page.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
@@ -55,6 +55,18 @@ scenario('new-lesson', 'lessons of the workspace are listed, and their mistakes 
   await user.runs('newLesson');
   await user.runs('recordLesson');
 });
+
+test('an unchanged lesson opens again without a new reader, and a changed one gets one', () =>
+  withUser({ hasCluster: false }, async (user) => {
+    const readers = (): number => user.threads.filter(({ name }) => name === 'The lesson reader').length;
+    await user.runs('newLesson', 'first');
+    await user.waits(21);
+    await user.runs('previewLesson', user.uri('first/lesson.yaml'));
+    expect(readers()).toBe(1);
+    await user.writes('first/lesson.yaml', paintLesson);
+    await user.waits(1);
+    expect(readers()).toBe(2);
+  }));
 
 const brush = `title: Brush
 summary: Create a ConfigMap.
