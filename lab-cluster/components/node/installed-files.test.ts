@@ -34,6 +34,18 @@ test('makes a content once, at its first reading, and not for listing, writing b
   expect(read(machine, '/opt/key', '/opt/key')).toEqual(['key 1', 'key 1']);
 });
 
+test('machines with the same paths have their own contents, and see no change of each other', () => {
+  const [one, two] = ['one', 'two'].map((content) => machineWith({ ...FILES, '/opt/name': { content } })) as [Machine, Machine];
+  hostFiles(two);
+  filesOn(one).writeFile('/opt/tool/a', 'changed');
+  filesOn(one).remove('/opt/tool/b');
+  filesOn(one).changeMode('/opt/name', 0o400);
+  const paths = ['/opt/name', '/opt/tool/a', '/opt/tool/b'];
+  expect(read(one, ...paths)).toEqual(['one', 'changed', 'ENOENT']);
+  expect(read(two, ...paths)).toEqual(['two', 'first', 'second']);
+  expect([filesOn(two).facts('/opt/name'), saveHostFiles(two)]).toMatchObject([{ value: { mode: 0o644 } }, undefined]);
+});
+
 test('gives the same answers with and without the file system', () => {
   const machine = machineWith(FILES);
   const paths = ['/opt/tool/b', '/opt/link/a', '/opt/tool/../tool/a', '/opt/tool', '/opt/tool/c'];

@@ -1,10 +1,10 @@
 // The files that a machine has from its installation. They lie below the files that users write, as an image lies below a container:
 // a content is made at its first reading, and only changes are saved. `cluster/wiring/installed-files.ts` lists the providers.
 import { type Machine, slot } from '../../base/sim/machine.ts';
-import { BUILT_AT_S } from '../../unix/files/base-image.ts';
-import type { FolderInode, Inode } from '../../unix/files/inode.ts';
-import { type Content, ROOT, Volume } from '../../unix/files/volume.ts';
+import { copyInode, type Inode } from '../../unix/files/inode.ts';
+import { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
+import { layoutOf } from './installed-layout.ts';
 import { systemFiles } from './system-files.ts';
 import type { InstalledFile, InstalledFiles } from './installed-types.ts';
 
@@ -38,22 +38,30 @@ export function installedContent(machine: Machine, path: string): Bytes | undefi
 
 /** A frozen volume with the installed files. */
 export function installedVolume(machine: Machine): Volume {
-  return slot(machine.disk, 'installedVolume', () => {
-    const volume = new Volume();
-    const folders = new Map([['', volume.folder(ROOT)]]);
-    const create = (path: string, content: Content, mode: number): Inode => {
-      const at = path.lastIndexOf('/');
-      return volume.create(folderAt(path.slice(0, at)), path.slice(at + 1), content, { uid: 0, gid: 0, mode, nowS: BUILT_AT_S }) as Inode;
-    };
-    const folderAt = (path: string): FolderInode => slot(folders, path, () => create(path, { type: 'folder' }, 0o755) as FolderInode);
-    for (const [path, file] of installedFiles(machine)) {
-      if ('isFolder' in file) folderAt(path).mode = file.mode ?? 0o755;
-      else if ('link' in file) create(path, { type: 'link', target: file.link }, 0o777);
-      else {
-        const inode = create(path, { type: 'file', content: '' }, file.mode ?? 0o644);
-        Object.defineProperty(inode, 'content', { enumerable: true, get: () => installedContent(machine, path) });
-      }
-    }
-    return volume.freeze();
-  });
+  return slot(machine.disk, 'installedVolume', () => new InstalledVolume(machine).freeze());
+}
+
+/** The layout that the machine shares with others, and its own contents. */
+class InstalledVolume extends Volume {
+  readonly #machine: Machine;
+  readonly #paths: ReadonlyMap<number, string>;
+  readonly #opened = new Map<string, Inode>();
+
+  constructor(machine: Machine) {
+    const { volume, paths } = layoutOf(installedFiles(machine));
+    super({ base: volume });
+    this.#machine = machine;
+    this.#paths = paths;
+  }
+
+  override get(number: number): Inode {
+    const path = this.#paths.get(number);
+    if (path === undefined) return super.get(number);
+    const content = { enumerable: true, get: () => installedContent(this.#machine, path) };
+    return slot(this.#opened, path, () => Object.defineProperty(copyInode(super.get(number)), 'content', content));
+  }
+
+  override latest(inode: Inode): Inode {
+    return this.#paths.has(inode.number) ? this.get(inode.number) : super.latest(inode);
+  }
 }
