@@ -14,6 +14,8 @@ interface PlacedPod {
   readonly nodeName: string;
 }
 
+const MAX_LISTED_PODS = 32;
+
 export class SchedulerCache {
   readonly volumeUse = new VolumeUse();
   readonly placed = new PlacedCounts();
@@ -25,7 +27,9 @@ export class SchedulerCache {
   readonly #shapes = new ShapeTable();
   #imageNodes: ReadonlyMap<string, number> = new Map();
   #antiAffineCount = 0;
-  #preferringCount = 0;
+  /** The node of each pod with preferences about other pods, by its uid. */
+  readonly #preferring = new Map<string, string>();
+  #preferringNodes: Snapshot['preferringNodes'] = [];
   readonly #nominations = new Nominations();
 
   podInfo(pod: Pod): PodInfo {
@@ -41,9 +45,10 @@ export class SchedulerCache {
     return {
       size: this.#list.size,
       chunks: this.#list.chunks(),
+      indexes: this.#indexes,
       imageNodes: this.#imageNodes,
       antiAffineCount: this.#antiAffineCount,
-      preferringCount: this.#preferringCount,
+      preferringNodes: this.#preferringNodes,
       nominated: this.#nominations.byNode,
     };
   }
@@ -73,7 +78,9 @@ export class SchedulerCache {
       this.#podsOfUnknownNodes.set(nodeName, uids);
     }
     if (info.requiredAntiAffinity.length > 0) this.#antiAffineCount += 1;
-    if (info.hasPreferences) this.#preferringCount += 1;
+    if (!info.hasPreferences) return;
+    this.#preferring.set(uid, nodeName);
+    this.#listPreferringNodes();
   }
 
   removePod(uid: string): void {
@@ -84,7 +91,11 @@ export class SchedulerCache {
     const { info, nodeName } = placed;
     if (!this.#change(nodeName, info, -1)) this.#podsOfUnknownNodes.get(nodeName)?.delete(uid);
     if (info.requiredAntiAffinity.length > 0) this.#antiAffineCount -= 1;
-    if (info.hasPreferences) this.#preferringCount -= 1;
+    if (info.hasPreferences && this.#preferring.delete(uid)) this.#listPreferringNodes();
+  }
+
+  #listPreferringNodes(): void {
+    this.#preferringNodes = this.#preferring.size > MAX_LISTED_PODS ? 'many' : [...new Set(this.#preferring.values())];
   }
 
   putNode(node: KubeNode): void {

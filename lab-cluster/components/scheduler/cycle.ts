@@ -5,7 +5,7 @@ import { type ActiveFilter, checkNode, checkWithNominated, type PreparedFilters,
 import type { CycleInput, Prepared, Refusal, SchedulerPlugin } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Profile } from './profile.ts';
-import { nodeAt, nodeNamed, nodesOf } from './snapshot.ts';
+import { nodeAt, nodeNamed, nodesNamed, nodesOf } from './snapshot.ts';
 import type { FeasibleNodes, TemplateMemo, TemplateMemos } from './template-memo.ts';
 import type { PlacedCounts } from './placed-counts.ts';
 
@@ -170,8 +170,7 @@ function filterNamedNodes(
   watch: CycleWatcher | undefined,
 ): FeasibleNodes {
   const nodes: NodeInfo[] = [];
-  for (const node of nodesOf(input.snapshot)) {
-    if (!names.has(node.name)) continue;
+  for (const node of nodesNamed(input.snapshot, names)) {
     outcome.evaluated += 1;
     const rejection = checkWithNominated(filters, input, node, watch?.filtered);
     if (rejection === undefined) nodes.push(node);

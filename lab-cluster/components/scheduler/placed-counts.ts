@@ -1,5 +1,7 @@
 // The number of pods in each zone and on each node, by their shape. Without it, each decision would count the pods of all nodes to spread
 // new ones. It always has the present state, so it is used for decisions and not to explain them later.
+import type { Labels } from '../../api/shared/selectors/selector.ts';
+import { slot } from '../../base/sim/machine.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodShape } from './pod-info.ts';
 
@@ -9,8 +11,15 @@ interface Places {
   readonly byZone: Map<string, number>;
 }
 
+interface Matcher {
+  readonly labels: Labels | undefined;
+  matches(shape: PodShape): boolean;
+}
+
 export class PlacedCounts {
   readonly #places = new Map<PodShape, Places>();
+  /** By `key=value`. A large cluster has thousands of shapes, and a selector matches few. */
+  readonly #byLabel = new Map<string, Set<Places>>();
   readonly #nodesInZone = new Map<string, number>();
 
   /** The number of zones that have nodes. */
@@ -29,29 +38,50 @@ export class PlacedCounts {
     if (places === undefined) {
       places = { shape, byNode: new Map(), byZone: new Map() };
       this.#places.set(shape, places);
+      for (const label of labelTexts(shape.labels)) slot(this.#byLabel, label, () => new Set<Places>()).add(places);
     }
     increase(places.byNode, name, change);
     if (zone !== undefined) increase(places.byZone, zone, change);
-    if (places.byNode.size === 0) this.#places.delete(shape);
+    if (places.byNode.size > 0) return;
+    this.#places.delete(shape);
+    for (const label of labelTexts(shape.labels)) {
+      const withLabel = this.#byLabel.get(label);
+      if (withLabel?.delete(places) === true && withLabel.size === 0) this.#byLabel.delete(label);
+    }
   }
 
   /** Adds the matching pods to the zones that `zones` has. */
-  countZones(matches: (shape: PodShape) => boolean, zones: Map<string, number>): void {
-    for (const { shape, byZone } of this.#places.values()) {
-      if (!matches(shape)) continue;
+  countZones(matcher: Matcher, zones: Map<string, number>): void {
+    for (const { shape, byZone } of this.#candidates(matcher)) {
+      if (!matcher.matches(shape)) continue;
       for (const [zone, count] of byZone) if (zones.has(zone)) increase(zones, zone, count);
     }
   }
 
   /** The number of matching pods on each node that has any. */
-  countNodes(matches: (shape: PodShape) => boolean): ReadonlyMap<string, number> {
+  countNodes(matcher: Matcher): ReadonlyMap<string, number> {
     const found: ReadonlyMap<string, number>[] = [];
-    for (const { shape, byNode } of this.#places.values()) if (matches(shape)) found.push(byNode);
+    for (const { shape, byNode } of this.#candidates(matcher)) if (matcher.matches(shape)) found.push(byNode);
     if (found.length < 2) return found[0] ?? none;
     const counts = new Map<string, number>();
     for (const byNode of found) for (const [name, count] of byNode) increase(counts, name, count);
     return counts;
   }
+
+  /** The shapes with the rarest label that the matcher needs. */
+  #candidates({ labels = {} }: Matcher): Iterable<Places> {
+    let fewest: ReadonlySet<Places> | undefined;
+    for (const label of labelTexts(labels)) {
+      const withLabel = this.#byLabel.get(label);
+      if (withLabel === undefined) return [];
+      if (fewest === undefined || withLabel.size < fewest.size) fewest = withLabel;
+    }
+    return fewest ?? this.#places.values();
+  }
+}
+
+function labelTexts(labels: Labels): readonly string[] {
+  return Object.keys(labels).map((key) => `${key}=${labels[key]}`);
 }
 
 const none: ReadonlyMap<string, number> = new Map();

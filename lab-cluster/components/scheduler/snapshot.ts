@@ -11,12 +11,14 @@ type Chunk = readonly NodeInfo[];
 export interface Snapshot {
   readonly size: number;
   readonly chunks: readonly Chunk[];
+  /** The present index of each node, by its name. In an old snapshot, the node may have another. */
+  readonly indexes: ReadonlyMap<string, number>;
   /** The number of nodes that have each image. */
   readonly imageNodes: ReadonlyMap<string, number>;
   /** The number of pods with required anti-affinity on all nodes. */
   readonly antiAffineCount: number;
-  /** The same for pods with preferences about other pods. */
-  readonly preferringCount: number;
+  /** The names of the nodes whose pods have preferences about other pods. Often these are only the pods of CoreDNS. */
+  readonly preferringNodes: readonly string[] | 'many';
   /** The pods that evicted others and wait for their places, by the node's name. */
   readonly nominated: ReadonlyMap<string, readonly PodInfo[]>;
 }
@@ -30,8 +32,16 @@ export function* nodesOf(snapshot: Snapshot): Iterable<NodeInfo> {
 }
 
 export function nodeNamed(snapshot: Snapshot, name: string): NodeInfo | undefined {
+  const index = snapshot.indexes.get(name) ?? snapshot.size;
+  if (index < snapshot.size && nodeAt(snapshot, index).name === name) return nodeAt(snapshot, index);
   for (const chunk of snapshot.chunks) for (const node of chunk) if (node.name === name) return node;
   return undefined;
+}
+
+/** In the order of the snapshot. */
+export function nodesNamed(snapshot: Snapshot, names: ReadonlySet<string>): readonly NodeInfo[] {
+  if (names.size > 1) return [...nodesOf(snapshot)].filter(({ name }) => names.has(name));
+  return [...names].flatMap((name) => nodeNamed(snapshot, name) ?? []);
 }
 
 /** The mutable list of nodes. A chunk that belongs to a snapshot is copied before it changes. */

@@ -54,3 +54,35 @@ test('decisions are the same with and without a memory, while nodes change and p
   }
   expect(chosen.size).toBeGreaterThan(100);
 });
+
+test('the preferences of placed pods count the same, whether their nodes are listed or searched', () => {
+  const cache = new SchedulerCache();
+  for (let i = 0; i < 50; i++) cache.putNode(nodeOf(i, i % 3, false));
+  const podAffinityTerm = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web-0' } } };
+  const affinity = { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
+  const pod = cache.podInfo(podOf(0));
+  const rest = {
+    pod,
+    siblings: undefined,
+    draw: 0,
+    claims: undefined,
+    nominatedNode: '',
+    namespaces: new Map(),
+    budgets: [],
+    startIndex: 0,
+  };
+  const expectChosen = (node: string): void => {
+    const snapshot = cache.snapshot();
+    expect(decide(defaultProfile, { snapshot, ...rest }).chosen).toBe(node);
+    expect(decide(defaultProfile, { snapshot: { ...snapshot, preferringNodes: 'many' }, ...rest }).chosen).toBe(node);
+  };
+  const place = (index: number, node: string): void =>
+    cache.putPod({ ...podOf(index), spec: { containers: [{ name: 'c' }], affinity } }, node);
+  place(1, 'node-8');
+  expectChosen('node-8');
+  for (let i = 2; i < 40; i++) place(i, i < 5 ? 'node-5' : `node-${i + 5}`);
+  expectChosen('node-5');
+  for (let i = 2; i < 40; i++) cache.removePod(`pod-${i}`);
+  expect(cache.snapshot().preferringNodes).toEqual(['node-8']);
+  expectChosen('node-8');
+});

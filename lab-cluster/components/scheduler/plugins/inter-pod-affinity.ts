@@ -6,7 +6,7 @@ import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { type CycleInput, definePlugin, MAX_SCORE, type Refusal, type SchedulerPlugin, SKIP } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo, PodShape } from '../pod-info.ts';
-import { nodesOf, type Snapshot } from '../snapshot.ts';
+import { nodeNamed, nodesOf, type Snapshot } from '../snapshot.ts';
 import { mayHelpAffinity } from './inter-pod-affinity-hint.ts';
 import { createShapeMatcher, type ShapeMatcher } from './shape-matcher.ts';
 
@@ -162,8 +162,9 @@ function sumWeights(
     for (const node of nodesOf(snapshot))
       for (const { topologyKey, matcher, weight } of own) addWeight(node, topologyKey, weight * matcher.countOn(node));
   }
-  if (snapshot.preferringCount === 0 || (own.length === 0 && ignorePreferredTermsOfExistingPods === true)) return sums;
-  for (const node of nodesOf(snapshot)) {
+  if (own.length === 0 && ignorePreferredTermsOfExistingPods === true) return sums;
+  const { preferringNodes: names } = snapshot;
+  for (const node of names === 'many' ? nodesOf(snapshot) : names.flatMap((name) => nodeNamed(snapshot, name) ?? [])) {
     for (const placed of node.preferring) {
       for (const { topologyKey, matcher, weight } of preferencesOf(placed, namespaces, hardPodAffinityWeight))
         if (matcher.matches(pod.shape)) addWeight(node, topologyKey, weight);

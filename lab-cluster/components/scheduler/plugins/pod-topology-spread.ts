@@ -167,7 +167,7 @@ function prepareScore(
     Math.log((topologyKey === HOSTNAME ? compared.length : (counts[i]?.size ?? 0)) + 2),
   );
   const overHosts = constraints.filter(({ topologyKey }) => topologyKey === HOSTNAME);
-  const hosts = overHosts.length === 1 ? placed?.countNodes((overHosts[0] as Constraint).matcher.matches) : undefined;
+  const hosts = overHosts.length === 1 ? placed?.countNodes((overHosts[0] as Constraint).matcher) : undefined;
   return { constraints, counts, weights, hosts, needsAllKeys: own };
 }
 
@@ -189,7 +189,7 @@ function countForScore(
   const { nodeSelector, affinity } = input.pod.pod.spec;
   if (rest instanceof PlacedCounts) {
     if (topologyKey === ZONE && nodeSelector === undefined && affinity?.nodeAffinity === undefined) {
-      rest.countZones(matcher.matches, domain);
+      rest.countZones(matcher, domain);
       return domain;
     }
   }

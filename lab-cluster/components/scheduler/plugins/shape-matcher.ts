@@ -1,9 +1,12 @@
 // Counts a node's pods that belong to a group. It matches each shape of pods only once in a decision.
 import { isInGroup, type PodGroup } from '../../../api/core/pod/placement.ts';
+import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import type { NodeInfo, ShapeCount } from '../node-info.ts';
 import type { PodShape } from '../pod-info.ts';
 
 export interface ShapeMatcher {
+  /** Labels that every matching pod has. */
+  readonly labels: Labels | undefined;
   matches(shape: PodShape): boolean;
   /** The number of the node's pods that match. */
   countOn(node: NodeInfo): number;
@@ -11,6 +14,7 @@ export interface ShapeMatcher {
 
 export function createShapeMatcher(group: PodGroup, terminating: 'counted' | 'ignored'): ShapeMatcher {
   const matcher: ShapeMatcher = {
+    labels: group.selector?.matchLabels,
     matches(shape) {
       const { lastMatch } = shape;
       if (lastMatch.matcher !== matcher) {
