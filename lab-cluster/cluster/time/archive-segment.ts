@@ -19,6 +19,8 @@ export class ArchiveSegment {
   /** Estimated memory of the versions that are no longer the newest. */
   bytes = 0;
   readonly #keys = new OrderedMap<KeyValue[]>();
+  /** The keys with a version that a thinning may drop. In a large cluster, these are few of all. */
+  readonly #changed = new Set<string>();
   /** The kept revisions and the instants of their commits, oldest first. Never empty. */
   #revisions: number[];
   #timesUs: number[];
@@ -54,6 +56,7 @@ export class ArchiveSegment {
       this.#timesUs.push(timeUs);
     }
     const history = this.#keys.get(version.key);
+    if (history === undefined ? isDeletion(version) : history.length === 1) this.#changed.add(version.key);
     if (history === undefined) return this.#keys.set(version.key, [version]);
     this.bytes += sampledBytes(history.at(-1) as KeyValue, version);
     history.push(version);
@@ -145,8 +148,10 @@ export class ArchiveSegment {
     const completeFrom = frames.at(-1) as number;
     let keyframeBytes = 0;
     this.bytes = 0;
-    for (const [key, history] of this.#keys.entries()) {
+    for (const key of this.#changed) {
+      const history = this.history(key);
       const versions = visibleVersions(history, frames);
+      if (versions.length <= 1) this.#changed.delete(key);
       if (versions.length === 0) this.#keys.delete(key);
       else if (versions.length < history.length) this.#keys.set(key, versions);
       for (let at = 1; at < versions.length; at++) {

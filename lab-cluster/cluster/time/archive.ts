@@ -9,7 +9,7 @@ import { ArchiveSegment, type KeptRevision } from './archive-segment.ts';
 export const ALL_KEYS = ['\0', '\u{ffff}'] as const;
 const MAX_SEGMENTS = 32;
 const KEYFRAME_SHARE = 1 / 3;
-/** A thinning visits every version. So it frees a good part of the budget. */
+/** A thinning visits every old version. So it frees a good part of the budget. */
 const SHARE_AFTER_THINNING = 0.85;
 
 export class Archive {
