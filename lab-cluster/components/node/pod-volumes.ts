@@ -120,6 +120,7 @@ export class FilledVolume implements PodVolume {
   #sim: Sim | undefined;
   readonly #group: number | undefined;
   #payload: Payload;
+  #isWritten = false;
   #volume: Volume | undefined;
 
   /** `makeSim` is called when the files are first needed. Those of most pods never are. */
@@ -145,6 +146,7 @@ export class FilledVolume implements PodVolume {
 
   /** Replaces the files, all at once. */
   fill(payload: Payload): void {
+    if (this.#isWritten && hasSameFiles(this.#payload, payload)) return;
     this.#payload = payload;
     if (this.#volume !== undefined) this.#write(this.#volume);
   }
@@ -154,8 +156,17 @@ export class FilledVolume implements PodVolume {
     const { clock, rng } = this.#sim;
     const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
     const written = writeAtomically(volume, this.#payload, { nowS, rng });
+    this.#isWritten = written.ok;
     if (written.ok && written.value && this.#group !== undefined) giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
   }
+}
+
+function hasSameFiles(one: Payload, other: Payload): boolean {
+  for (const [path, file] of one) {
+    const next = other.get(path);
+    if (next !== file && (next?.content !== file.content || next.mode !== file.mode)) return false;
+  }
+  return one.size === other.size;
 }
 
 const SET_GROUP = 0o2000;

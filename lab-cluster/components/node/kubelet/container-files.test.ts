@@ -163,6 +163,19 @@ describe('a container has', () => {
     expect(logOf(cluster, 'two')).toBe('kept\n');
   });
 
+  test('no new folder for a hostPath volume when its other volumes are updated', () => {
+    const cluster = bootedCluster({ workers: 1 });
+    const volumes = [
+      { name: 'all', hostPath: { path: '/data', type: 'DirectoryOrCreate' } },
+      { name: 'part', hostPath: { path: '/data/part', type: 'DirectoryOrCreate' } },
+      { name: 'settings', configMap: { name: 'settings', optional: true } },
+    ];
+    const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
+    createPod(cluster, 'p', 'ls /all; rmdir /all/part; sleep 200; ls /all; echo end', { container: { volumeMounts }, spec: { volumes } });
+    run(cluster, 220);
+    expect(logOf(cluster, 'p')).toBe('part\nend\n');
+  });
+
   test('the token of its service account, its host name, and the DNS settings of the cluster', () => {
     const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
     const script = `cat ${folder}/namespace; echo; ls ${folder}; cut -c 1-2 ${folder}/token; cat /etc/hostname /etc/resolv.conf; tail -n 5 /etc/hosts`;

@@ -72,6 +72,8 @@ function* mountVolume(
   const volumes = podVolumes(sim.machine);
   const key = `${pod.metadata.uid}/${volume.name}`;
   if (hostPath !== undefined) {
+    // As upstream, the kubelet looks at the path only when it mounts the volume.
+    if (maxAgeUs !== undefined && volumes.has(key)) return undefined;
     const files = hostFiles(sim.machine);
     const problem = preparePath(sim.machine, hostPath.path, hostPath.type ?? '', sim.clock);
     if (problem === undefined)
