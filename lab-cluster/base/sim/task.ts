@@ -14,6 +14,14 @@ export function* finished<T>(value: T): Task<T> {
   return value;
 }
 
+/**
+ * A task that passes the result of another one to `use`. Frequent work uses this instead of a generator inside a function, for which V8
+ * makes a new prototype at each call.
+ */
+export function* withResult<T>(task: Task<T>, use: (result: T) => void): Task<void> {
+  use(yield* task);
+}
+
 /** A value that is set once, later. `wait` returns at once when the value is already set. */
 export class Promised<T> {
   #value: T | undefined;

@@ -151,15 +151,15 @@ function once(act: () => void): () => void {
   };
 }
 
+function* settleAnswer(first: Promised<Answer>, call: Call, server: Server): Task<void> {
+  first.settle(yield* answerTo(call, server));
+}
+
 /** Returns the answer, or a timeout error at `endUs`. After a timeout the operation goes on, and its result is discarded. */
 function* withTimeout(call: Call, server: Server, endUs: Micros): Task<Answer> {
   const { sim } = server;
   const first = new Promised<Answer>();
-  sim.spawn(
-    (function* (): Task<void> {
-      first.settle(yield* answerTo(call, server));
-    })(),
-  );
+  sim.spawn(settleAnswer(first, call, server));
   if (first.settled) return yield* first.wait();
   const expire = (): void => {
     // Webhooks end the request in time themselves, and those on the user's computer count real seconds.

@@ -47,50 +47,57 @@ const queueLimit = 1000;
 const sendAttempts = 12;
 const retryMs = 10_000;
 
+interface Outbox {
+  readonly sim: Sim;
+  readonly client: Client;
+  readonly source: EventSource;
+  readonly correlator: ReturnType<typeof createEventCorrelator>;
+  readonly outgoing: Outgoing[];
+  isSending: boolean;
+}
+
 export function createEventRecorder(sim: Sim, client: Client, source: EventSource): EventRecorder {
-  const correlator = createEventCorrelator(sim);
-  const outgoing: Outgoing[] = [];
+  const outbox: Outbox = { sim, client, source, correlator: createEventCorrelator(sim), outgoing: [], isSending: false };
   const nameOf = eventNames(sim);
-  let sending = false;
-
-  function* sendAll(): Task<void> {
-    for (let next = outgoing.shift(); next !== undefined; next = outgoing.shift()) {
-      const observation = correlator.observe(next.facts, next.at, next.name);
-      for (let attempt = 0; observation !== undefined && attempt < sendAttempts; attempt++) {
-        if ((yield* send(observation, next.ctx)) !== 'again') break;
-        // A random first wait spreads the requests of all clients after an outage.
-        yield* sleep(sim, attempt === 0 ? retryMs * sim.rng.unit() : retryMs, next.ctx.background);
-      }
-    }
-    sending = false;
-  }
-
-  function* send(observation: Observation, ctx: Context): Task<'sent' | 'refused' | 'again'> {
-    const { facts, count, first, last, name } = observation;
-    const { namespace } = eventPlace(facts);
-    if (count > 1) {
-      const change = { count, lastTimestamp: last, ...(observation.messageChanged ? { message: facts.message } : {}) };
-      const patched = yield* client.patch(ctx, events, namespace, name, change, 'strategic');
-      if (patched.ok) return 'sent';
-      if (patched.status.code === 0) return 'again';
-      if (patched.status.reason !== 'NotFound') return 'refused';
-    }
-    const created = yield* client.create(ctx, events, eventOf(facts, source, { name, namespace, count, first, last }));
-    if (created.ok) return 'sent';
-    return created.status.code === 0 ? 'again' : 'refused';
-  }
-
   return {
     event(ctx, object, type, reason, message, options = {}) {
-      if (outgoing.length >= queueLimit) return;
+      if (outbox.outgoing.length >= queueLimit) return;
       const name = nameOf(object.metadata.name);
       const facts: EventFacts = { involvedObject: referenceTo(object, options), type, reason, message: sharedText(message) };
-      outgoing.push({ facts, ctx, at: sim.clock.timestamp, name });
-      if (sending) return;
-      sending = true;
-      sim.spawn(sendAll());
+      outbox.outgoing.push({ facts, ctx, at: sim.clock.timestamp, name });
+      if (outbox.isSending) return;
+      outbox.isSending = true;
+      sim.spawn(sendAll(outbox));
     },
   };
+}
+
+function* sendAll(outbox: Outbox): Task<void> {
+  const { sim, correlator, outgoing } = outbox;
+  for (let next = outgoing.shift(); next !== undefined; next = outgoing.shift()) {
+    const observation = correlator.observe(next.facts, next.at, next.name);
+    for (let attempt = 0; observation !== undefined && attempt < sendAttempts; attempt++) {
+      if ((yield* send(outbox, observation, next.ctx)) !== 'again') break;
+      // A random first wait spreads the requests of all clients after an outage.
+      yield* sleep(sim, attempt === 0 ? retryMs * sim.rng.unit() : retryMs, next.ctx.background);
+    }
+  }
+  outbox.isSending = false;
+}
+
+function* send({ client, source }: Outbox, observation: Observation, ctx: Context): Task<'sent' | 'refused' | 'again'> {
+  const { facts, count, first, last, name } = observation;
+  const { namespace } = eventPlace(facts);
+  if (count > 1) {
+    const change = { count, lastTimestamp: last, ...(observation.messageChanged ? { message: facts.message } : {}) };
+    const patched = yield* client.patch(ctx, events, namespace, name, change, 'strategic');
+    if (patched.ok) return 'sent';
+    if (patched.status.code === 0) return 'again';
+    if (patched.status.reason !== 'NotFound') return 'refused';
+  }
+  const created = yield* client.create(ctx, events, eventOf(facts, source, { name, namespace, count, first, last }));
+  if (created.ok) return 'sent';
+  return created.status.code === 0 ? 'again' : 'refused';
 }
 
 /** Events about cluster-scoped objects are written to the namespace `default`. */

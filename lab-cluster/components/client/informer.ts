@@ -43,6 +43,7 @@ export function createInformer<T extends KubeObject>(
 /** What to do after a watch has ended: continue from the last revision, list again at once, or wait before listing again. */
 type WatchEnd = 'resume' | 'relist' | 'unreachable';
 
+const WATCH_QUERY = { watch: 'true', allowWatchBookmarks: 'true' } as const;
 const VERBS = { ADDED: 'added', MODIFIED: 'modified', DELETED: 'deleted' } as const;
 
 const backoffFirstMs = 800;
@@ -193,7 +194,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#watch(): Task<WatchEnd> {
     const ended = (this.#watchEnd = new Promised<WatchEnd>());
     const { kind } = this;
-    const query = { ...listQuery({ ...this.#options, resourceVersion: this.#revision }), watch: 'true', allowWatchBookmarks: 'true' };
+    const query = Object.assign(listQuery({ ...this.#options, resourceVersion: this.#revision }), WATCH_QUERY);
     // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle cluster.
     const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query, onlyResumes: true } as const;
     const stream = this.#client.transport.watch(request, routine, {

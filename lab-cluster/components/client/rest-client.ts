@@ -7,9 +7,9 @@ import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../../api/shared/requests/request.ts';
 import { MAX_RETRIES, throttledMs } from '../../api/shared/requests/throttling.ts';
 import { sleep } from '../../base/sim/task.ts';
-import type { CallResult, Context, NetFault, Sim, SpanEnd, Task } from '../../base/sim/sim.ts';
+import type { CallResult, Context, NetFault, Sim, SpanEnd, SpanStart, Task } from '../../base/sim/sim.ts';
 import type { Client, DeleteOptions, ListOptions, PatchType, Transport } from './client.ts';
-import { createRateLimiter } from './rate-limiter.ts';
+import { createRateLimiter, type RateLimiter } from './rate-limiter.ts';
 
 export interface ClientOptions {
   /** Name in the trace, for example `replicaset-controller`. Without `userAgent`, it is also part of the user agent. */
@@ -36,17 +36,9 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
   const stamp = createStamp(options);
   const limiter = options.qps === undefined ? undefined : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
 
-  function* call<T>(ctx: Context, verb: string, object: string, request: ApiRequest, retries = 0): Task<Result<T>> {
-    if (limiter !== undefined && !limiter.tryTake()) yield* limiter.take();
-    const span = sim.trace.start('request', ctx, { object, verb });
-    const sent = yield* transport.send(stamp(request), span);
-    const result = resultOf<T>(sent);
-    sim.trace.end(span, spanEndOf(sent, result));
-    const waitMs = sent.ok && retries < MAX_RETRIES ? throttledMs(sent.value) : undefined;
-    if (waitMs === undefined) return result;
-    yield* sleep(sim, waitMs, ctx.background);
-    return yield* call(ctx, verb, object, request, retries + 1);
-  }
+  const caller: Caller = { sim, transport, limiter };
+  const call = <T>(ctx: Context, verb: string, object: string, request: ApiRequest): Task<Result<T>> =>
+    send(caller, ctx, { object, verb }, stamp(request));
 
   return {
     name: options.name,
@@ -94,6 +86,25 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
   };
 }
 
+interface Caller {
+  readonly sim: Sim;
+  readonly transport: Transport;
+  readonly limiter: RateLimiter | undefined;
+}
+
+function* send<T>({ sim, transport, limiter }: Caller, ctx: Context, fields: SpanStart, request: ApiRequest): Task<Result<T>> {
+  for (let retries = 0; ; retries++) {
+    if (limiter !== undefined && !limiter.tryTake()) yield* limiter.take();
+    const span = sim.trace.start('request', ctx, fields);
+    const sent = yield* transport.send(request, span);
+    const result = resultOf<T>(sent);
+    sim.trace.end(span, spanEndOf(sent, result));
+    const waitMs = sent.ok && retries < MAX_RETRIES ? throttledMs(sent.value) : undefined;
+    if (waitMs === undefined) return result;
+    yield* sleep(sim, waitMs, ctx.background);
+  }
+}
+
 /** Query parameters of a list or watch. */
 export function listQuery(options: ListOptions): Record<string, string> {
   const query: Record<string, string> = {};
@@ -114,7 +125,9 @@ function nameOfObject(kind: Kind, object: KubeObject): string {
 
 /** A transport that adds the user and the user agent to every request and watch. */
 function withIdentity(transport: Transport, { name, user, userAgent = userAgentOf(name) }: ClientOptions): Transport {
-  const stamp = (request: ApiRequest): ApiRequest => ({ ...request, headers: { ...request.headers, 'user-agent': userAgent }, user });
+  // With a spread at the start, V8 would give each request a layout of its own.
+  const stamp = (request: ApiRequest): ApiRequest =>
+    Object.assign({}, request, { headers: Object.assign({}, request.headers, { 'user-agent': userAgent }), user });
   return {
     send: (request, ctx) => transport.send(stamp(request), ctx),
     watch: (request, ctx, handlers) => transport.watch(stamp(request), ctx, handlers),

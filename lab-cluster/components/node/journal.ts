@@ -25,10 +25,10 @@ interface Journal {
 const MAX_ENTRIES = 1000;
 export const INFORMATION = 6;
 
-export function addToJournal(machine: Machine, entry: Omit<JournalEntry, 'number' | 'boot'>): void {
+export function addToJournal(machine: Machine, { atUs, unit, source, priority, text }: Omit<JournalEntry, 'number' | 'boot'>): void {
   const journal = journalOf(machine);
-  const entries = slot(journal.units, entry.unit, (): JournalEntry[] => []);
-  entries.push({ ...entry, number: ++journal.count, boot: bootsOf(machine) });
+  const entries = slot(journal.units, unit, (): JournalEntry[] => []);
+  entries.push({ atUs, unit, source, priority, text, number: ++journal.count, boot: bootsOf(machine) });
   if (entries.length > MAX_ENTRIES) entries.shift();
 }
 

@@ -86,3 +86,11 @@ it('a null in a set of texts is an error, unless the set was absent', () => {
   });
   expect(strategicMergePatch(deployments, { metadata: {} }, patch).ok).toBe(true);
 });
+
+it('removes 50,000 keys of a map, and leaves the stored map as it is', () => {
+  const keys = Array.from({ length: 50_000 }, (_, index) => `key-${index}`);
+  const withValue = (value: unknown): Json => Object.fromEntries(keys.map((key) => [key, value]));
+  const annotations = Object.freeze({ ...withValue('x'), kept: 'y' });
+  const result = strategicMergePatch(deployments, { metadata: { annotations } }, { metadata: { annotations: withValue(null) } });
+  expect(result).toEqual({ ok: true, value: { metadata: { annotations: { kept: 'y' } } } });
+});

@@ -28,10 +28,14 @@ export function strategicMergePatch(kind: Pick<Kind, 'apiVersion' | 'kind'>, tar
   return result instanceof PatchProblem ? { ok: false, status: result.status() } : { ok: true, value: result };
 }
 
+/** After `delete`, V8 stores an object as a hash table, which is larger and slower. So the first removals make a copy instead. */
+const MAX_COPIES = 3;
+
 /** A map that is copied when it changes for the first time. */
 class Draft {
   readonly #base: Json;
   #copy: Record<string, unknown> | undefined;
+  #removals = 0;
 
   constructor(base: Json) {
     this.#base = base;
@@ -46,7 +50,10 @@ class Draft {
   }
 
   remove(key: string): void {
-    if (Object.hasOwn(this.value, key)) delete (this.#copy ??= { ...this.#base })[key];
+    if (!Object.hasOwn(this.value, key)) return;
+    if (this.#copy !== undefined && ++this.#removals > MAX_COPIES) return void delete this.#copy[key];
+    const { [key]: _, ...rest } = this.value;
+    this.#copy = rest;
   }
 }
 

@@ -126,7 +126,7 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
 
   /** Opens a watch and returns a function that closes it. `ctx` is the cause of the events that are sent immediately. */
   watch(options: WatchOptions, sink: FrameSink, revision: number, ctx: Context): () => void {
-    const watcher: Watcher = { ...options, sink };
+    const watcher: Watcher = { sink, ...options };
     if (options.after === undefined) this.#sendPresent(watcher, revision, ctx);
     else {
       const missed = this.#window.after(options.after);

@@ -126,7 +126,7 @@ export function* changeObject(
   const kind = storedKindOf(call.route.kind);
   const request: WriteRequest = { call, server, env: admissionEnv(server, call.ctx), query, shownAs };
   const attempt = (existing: KubeObject, wanted = want(existing)): Task<Stored> => {
-    if ('next' in wanted) return attemptLater(existing, wanted);
+    if ('next' in wanted) return attemptLater(wanted, (later) => attempt(existing, later));
     if (!wanted.ok) return finished({ type: 'refused', status: wanted.status });
     const { object, owners, isRenewal } = wanted.value;
     // Webhooks are also asked about a renewal, and about a write that changes nothing. So are the rules of a custom kind.
@@ -137,10 +137,11 @@ export function* changeObject(
       return server.storage.replace(call.ctx, kind, existing, { type: 'write', object }, query);
     return takeSteps(newWrite(request, wanted.value, existing), isRenewal ? renewalSteps : changeSteps);
   };
-  function* attemptLater(existing: KubeObject, wanting: Task<Result<Wanted>>): Task<Stored> {
-    return yield* attempt(existing, yield* wanting);
-  }
   const result = yield* server.storage.retry(call.ctx, kind, namespace, name, attempt);
   noteStorage(call, registryKey(kind, namespace, name), result);
   return result;
+}
+
+function* attemptLater(wanting: Task<Result<Wanted>>, attempt: (wanted: Result<Wanted>) => Task<Stored>): Task<Stored> {
+  return yield* attempt(yield* wanting);
 }

@@ -1,6 +1,6 @@
 // Runs tasks in parallel and waits for all of them.
 import type { Sim, Task } from '../../../base/sim/sim.ts';
-import { Promised } from '../../../base/sim/task.ts';
+import { Promised, withResult } from '../../../base/sim/task.ts';
 
 /** Returns the results in the order of `tasks`. */
 export function* inParallel<T>(sim: Sim, tasks: readonly Task<T>[]): Task<readonly T[]> {
@@ -8,12 +8,12 @@ export function* inParallel<T>(sim: Sim, tasks: readonly Task<T>[]): Task<readon
   let left = tasks.length;
   if (left === 0) return results;
   const all = new Promised<void>();
-  function* run(task: Task<T>, index: number): Task<void> {
-    results[index] = yield* task;
+  const keep = (index: number, result: T): void => {
+    results[index] = result;
     left -= 1;
     if (left === 0) all.settle();
-  }
-  tasks.forEach((task, index) => sim.spawn(run(task, index)));
+  };
+  tasks.forEach((task, index) => sim.spawn(withResult(task, (result) => keep(index, result))));
   yield* all.wait();
   return results;
 }

@@ -23,5 +23,5 @@ export function isConfigured({ configuredBy, built }: Image, { mounts, env }: Gi
 }
 
 export function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
+  return path.startsWith(folder) && (path.length === folder.length || folder.endsWith('/') || path[folder.length] === '/');
 }

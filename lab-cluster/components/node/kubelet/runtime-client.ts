@@ -35,26 +35,25 @@ function rpcError(code: CriError['code'], description: string): Extract<RuntimeR
   return { ok: false, code, description, message: `rpc error: code = ${code} desc = ${description}` };
 }
 
-export function createRuntimeClient(sim: Sim, address: string): RuntimeClient {
-  function* call<Op extends CriOperation>(
-    ctx: Context,
-    op: Op,
-    request: CriOperations[Op]['request'],
-  ): Task<RuntimeResult<CriOperations[Op]['answer']>> {
-    const sent = yield* sim.net.call<CriReply<CriOperations[Op]['answer']>>(address, { op, ...request }, ctx);
-    if (!sent.ok) return rpcError('Unavailable', `connection error: ${sent.fault}`);
-    if (sent.value.ok) return sent.value;
-    return rpcError(sent.value.error.code, sent.value.error.message);
+function* call<T>(sim: Sim, address: string, ctx: Context, request: object): Task<RuntimeResult<T>> {
+  const sent = yield* sim.net.call<CriReply<T>>(address, request, ctx);
+  if (!sent.ok) return rpcError('Unavailable', `connection error: ${sent.fault}`);
+  if (sent.value.ok) return sent.value;
+  return rpcError(sent.value.error.code, sent.value.error.message);
+}
+
+function* insist(sim: Sim, address: string, ctx: Context, request: object): Task<void> {
+  for (;;) {
+    const answered = yield* call(sim, address, ctx, request);
+    if (answered.ok || answered.code !== 'Unavailable') return;
+    yield* sleep(sim, RETRY_MS, true);
   }
+}
+
+export function createRuntimeClient(sim: Sim, address: string): RuntimeClient {
   return {
-    call,
-    *insist(ctx, op, request) {
-      for (;;) {
-        const answered = yield* call(ctx, op, request);
-        if (answered.ok || answered.code !== 'Unavailable') return;
-        yield* sleep(sim, RETRY_MS, true);
-      }
-    },
+    call: (ctx, op, request) => call(sim, address, ctx, { op, ...request }),
+    insist: (ctx, op, request) => insist(sim, address, ctx, { op, ...request }),
     events(ctx, handlers) {
       sim.net.stream<CriReply<undefined>, CriEvent>(address, { op: 'GetContainerEvents' }, ctx, {
         reply: (_, replyCtx) => handlers.opened(replyCtx),

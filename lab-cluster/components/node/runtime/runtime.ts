@@ -1,6 +1,7 @@
 // The container runtime of one node: answers CRI requests and streams container events. `products/` has what differs between runtimes.
 // Containers are stored in the machine's kernel, so they keep running when the runtime is killed.
-import type { Exchange, Sim, Task } from '../../../base/sim/sim.ts';
+import type { Exchange, Sim } from '../../../base/sim/sim.ts';
+import { withResult } from '../../../base/sim/task.ts';
 import { setStartServer } from '../../../unix/sockets/machine-sockets.ts';
 import { scheduleEnd, createContainer, removeContainer, startContainer, stopContainer, updateResources } from './container-service.ts';
 import type { ComponentHost } from './component-types.ts';
@@ -130,20 +131,12 @@ function serve(daemon: Daemon, exchange: Exchange): void {
       removeContainer(daemon, request.containerId, ctx);
       return answer(undefined);
     case 'ExecSync':
-      return daemon.sim.spawn(
-        (function* (): Task<void> {
-          pass(yield* execSync(daemon, request, ctx));
-        })(),
-      );
+      return daemon.sim.spawn(withResult(execSync(daemon, request, ctx), pass));
     case 'Probe': {
       const container = table.containers.get(request.containerId);
       if (container === undefined) return refuse('NotFound', `container "${request.containerId}" not found`);
       const ip = table.sandboxes.get(container.sandboxId)?.ip ?? '';
-      return daemon.sim.spawn(
-        (function* (): Task<void> {
-          answer(yield* probeContainer(daemon, { container, ip }, request.action, ctx));
-        })(),
-      );
+      return daemon.sim.spawn(withResult(probeContainer(daemon, { container, ip }, request.action, ctx), answer));
     }
     case 'Exec':
     case 'Attach':

@@ -54,7 +54,6 @@ export function programAfter(program: Program, { met, hasOldData = false }: Star
 
 function factsOf(container: StartingContainer, { options, calledAs }: StartCommand): Facts {
   const { image, config } = container;
-  let mounts: readonly MountedVolume[] | undefined;
   return {
     name: config.image,
     options,
@@ -73,9 +72,7 @@ function factsOf(container: StartingContainer, { options, calledAs }: StartComma
     },
     memoryLimitBytes: config.memoryLimitBytes,
     workingDir: config.workingDir ?? image.workingDir ?? '/',
-    get mounts() {
-      return (mounts ??= config.mounts.map((mount) => new MountedVolume(container, mount)));
-    },
+    mounts: config.mounts.map((mount) => new MountedVolume(container, mount)),
     variable: (name) => config.env.findLast((each) => each.name === name)?.value ?? imageVariable(image, config.image, name) ?? '',
   };
 }
