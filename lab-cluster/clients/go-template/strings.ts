@@ -5,7 +5,6 @@ import { utf8Bytes, utf8Text } from '../../base/text/utf8.ts';
 const NOT_ASCII = /[^\0-\x7f]/;
 const CHARACTER_OR_BYTE =
   /[\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2}|[\x80-\xff]/g;
-const NEEDS_ESCAPE = /["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu;
 const ESCAPES: Readonly<Record<string, string>> = {
   '\x07': 'a',
   '\b': 'b',
@@ -34,7 +33,7 @@ export function stringOfBytes(bytes: string): string {
 
 /** Models `strconv.Quote`, which is `%q`. */
 export function quoted(text: string): string {
-  return `"${/^[ !#-[\]-~]*$/.test(text) ? text : text.replace(NEEDS_ESCAPE, escaped)}"`;
+  return `"${/^[ !#-[\]-~]*$/.test(text) ? text : text.replace(/["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu, escaped)}"`;
 }
 
 /** The escape sequence of one character. */

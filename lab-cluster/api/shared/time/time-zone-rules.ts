@@ -121,7 +121,10 @@ const ZONES: Readonly<Record<string, string>> = {
   'WITA-8': 'Asia/Makassar Asia/Ujung_Pandang',
 };
 
-/** The rule of each zone. */
-export const TIME_ZONES: ReadonlyMap<string, string> = new Map(
-  Object.entries(ZONES).flatMap(([rule, names]) => names.split(' ').map((name): [string, string] => [name, rule])),
-);
+let rules: ReadonlyMap<string, string> | undefined;
+
+/** Undefined for an unknown zone. */
+export function ruleOfZone(zone: string): string | undefined {
+  rules ??= new Map(Object.entries(ZONES).flatMap(([rule, names]) => names.split(' ').map((name): [string, string] => [name, rule])));
+  return rules.get(zone);
+}

@@ -1,7 +1,7 @@
 // Checks the name of a time zone, with Go's error message.
-import { TIME_ZONES } from './time-zone-rules.ts';
+import { ruleOfZone } from './time-zone-rules.ts';
 
 /** Models the error of time.LoadLocation, which needs the exact name in the database. */
 export function timeZoneProblem(name: string): string | undefined {
-  return name === '' || name === 'UTC' || name === 'Local' || TIME_ZONES.has(name) ? undefined : `unknown time zone ${name}`;
+  return name === '' || name === 'UTC' || name === 'Local' || ruleOfZone(name) !== undefined ? undefined : `unknown time zone ${name}`;
 }

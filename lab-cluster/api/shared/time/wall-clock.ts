@@ -1,5 +1,5 @@
 // Converts between dates in UTC and the wall clock of a time zone. It uses its own table of rules, so that all computers agree.
-import { TIME_ZONES } from './time-zone-rules.ts';
+import { ruleOfZone } from './time-zone-rules.ts';
 
 /** All dates here are in whole seconds since 1970. */
 type Seconds = number;
@@ -82,7 +82,7 @@ function instantOf({ month, week, weekday, seconds }: Change, year: number): Sec
 }
 
 function ruleOf(zone: string): Rule {
-  const text = TIME_ZONES.get(zone);
+  const text = ruleOfZone(zone);
   if (text === undefined) return UTC;
   let rule = rules.get(text);
   if (rule === undefined) {

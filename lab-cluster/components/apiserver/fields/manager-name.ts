@@ -6,7 +6,6 @@ import { utf8Bytes } from '../../../base/text/utf8.ts';
 /** In bytes. */
 const NAME_LIMIT = 128;
 const UNKNOWN = 'unknown';
-const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 /** Caches the names of user agents, because a few clients send nearly all writes. */
 const fromAgents = new Map<string, string>();
@@ -54,5 +53,5 @@ export function checkManagerName(name: string): readonly FieldError[] {
 
 /** Nearly all names are ASCII, and V8 needs several milliseconds to compile the pattern. */
 function isPrintable(character: string): boolean {
-  return (character >= ' ' && character <= '~') || PRINTABLE.test(character);
+  return (character >= ' ' && character <= '~') || /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u.test(character);
 }

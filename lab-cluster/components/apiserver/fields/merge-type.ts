@@ -85,15 +85,33 @@ function structType(schema: StructSchema): StructType {
   const fields: Record<string, MergeField> = Object.create(null);
   const always: MergeField[] = [];
   const type: StructType = { form: 'struct', fields, always };
-  // Stored before its fields are read, because types may contain themselves.
   structs.set(schema, type);
   for (const field of Object.values(schema.fields)) {
-    const { name } = field;
-    const merged: MergeField = { name, element: fieldElement(name), type: fieldType(field), alwaysThere: isAlwaysThere(field) };
-    fields[name] = merged;
+    const merged = new BuiltInField(field);
+    fields[field.name] = merged;
     if (merged.alwaysThere) always.push(merged);
   }
   return type;
+}
+
+/** Reads its type at the first use, because objects have few of the fields that they may have. */
+class BuiltInField implements MergeField {
+  readonly name: string;
+  readonly element: MergeField['element'];
+  readonly alwaysThere: boolean;
+  readonly #schema: FieldSchema;
+  #type: MergeType | undefined;
+
+  constructor(schema: FieldSchema) {
+    this.name = schema.name;
+    this.element = fieldElement(schema.name);
+    this.alwaysThere = isAlwaysThere(schema);
+    this.#schema = schema;
+  }
+
+  get type(): MergeType {
+    return (this.#type ??= fieldType(this.#schema));
+  }
 }
 
 function fieldType({ value, go: { marks } }: FieldSchema): MergeType {

@@ -2,7 +2,6 @@
 import type { Gateway } from '../../../api/gateway/types.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { fnv32a } from '../../../api/shared/go/hash.ts';
-import { utf8Bytes } from '../../../base/text/utf8.ts';
 import { entryPointsOf } from '../../../unix/servers/gateway/table.ts';
 import { clientKind } from './kinds.ts';
 
@@ -139,5 +138,5 @@ export function shortened(name: string): string {
 }
 
 function hashOf(text: string): string {
-  return fnv32a(utf8Bytes(text)).toString(16).padStart(8, '0');
+  return fnv32a(text).toString(16).padStart(8, '0');
 }

@@ -99,7 +99,7 @@ test('computes the size of an image without an image file from its name', () => 
 
 describe('readImage', () => {
   test.each(Object.entries(imageFiles))('accepts images/%s', (_, content) => {
-    const read = readImage(content);
+    const read = readImage(JSON.parse(content.json));
     expect(read.ok ? [] : read.problems).toEqual([]);
   });
 

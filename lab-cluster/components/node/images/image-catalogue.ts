@@ -1,6 +1,6 @@
 // Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
-import { imageFiles } from '../generated/images.ts';
+import { type ImageFile, imageFiles } from '../generated/images.ts';
 import { asBase, builtDefinition, SCRATCH_IMAGE } from './built/built-definition.ts';
 import { type BuiltImage, type ImageRecipe, layerBytes, SCRATCH } from './built/built-image.ts';
 import { ImageRegistry, isOnRegistry } from './built/image-registry.ts';
@@ -161,7 +161,7 @@ function builtInImage(repository: string): ImageDefinition | undefined {
   if (file === undefined) return undefined;
   const known = builtIn.get(file);
   if (known !== undefined) return known;
-  const read = readImage(imageFiles[file]);
+  const read = readImage(JSON.parse((imageFiles[file] as ImageFile).json));
   if (!read.ok) throw new Error(`images/${file}: ${read.problems.join('; ')}`);
   builtIn.set(file, read.image);
   return read.image;
@@ -169,7 +169,7 @@ function builtInImage(repository: string): ImageDefinition | undefined {
 
 function namesOfFiles(): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
-  for (const [file, { image, aliases = [] }] of Object.entries(imageFiles))
-    for (const name of [image, ...aliases]) names.set(parseImageReference(name)?.repository ?? '', file);
+  for (const [file, image] of Object.entries(imageFiles))
+    for (const name of image.names) names.set(parseImageReference(name)?.repository ?? '', file);
   return names;
 }

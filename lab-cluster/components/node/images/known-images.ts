@@ -7,9 +7,17 @@ export interface KnownImage {
   readonly tags: readonly string[];
 }
 
+interface Content {
+  readonly image: string;
+  readonly tags?: { readonly newest?: readonly string[]; readonly lines?: readonly string[] };
+}
+
+let known: readonly KnownImage[] | undefined;
+
 export function knownImages(): readonly KnownImage[] {
-  return Object.values(imageFiles).map(({ image, tags }) => {
-    const { newest = [], lines = [] } = (tags ?? {}) as { readonly newest?: readonly string[]; readonly lines?: readonly string[] };
+  known ??= Object.values(imageFiles).map(({ json }) => {
+    const { image, tags: { newest = [], lines = [] } = {} } = JSON.parse(json) as Content;
     return { name: image, tags: [...newest, ...lines] };
   });
+  return known;
 }

@@ -2,7 +2,6 @@
 // Models ComputeHash of pkg/controller/controller_utils.go.
 import { fnv32a, safeEncode } from '../../../shared/go/hash.ts';
 import { spewed } from '../../../shared/go/spew.ts';
-import { utf8Bytes } from '../../../../base/text/utf8.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 
 /** The label that ties a Deployment's ReplicaSet to its pods. */
@@ -10,7 +9,7 @@ export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
 
 /** `collisionCount` changes the hash if another template already has it. */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number): string {
-  return safeEncode(String(fnv32a([...utf8Bytes(spewed('PodTemplateSpec', template)), ...countBytes(collisionCount)])));
+  return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template), countBytes(collisionCount))));
 }
 
 /** Upstream adds the count as a number of 32 bits in 8 bytes. */

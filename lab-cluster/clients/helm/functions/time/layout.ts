@@ -1,5 +1,5 @@
 // Go's layouts of dates, such as `2006-01-02`: splits one into its fields, and prints a time with it. Models package time.
-import { TIME_ZONES } from '../../../../api/shared/time/time-zone-rules.ts';
+import { ruleOfZone } from '../../../../api/shared/time/time-zone-rules.ts';
 import { utcOffset } from '../../../../api/shared/time/wall-clock.ts';
 import { failCall } from '../../../go-template/template-function.ts';
 
@@ -49,7 +49,7 @@ export function dayOfYear(wall: Date): number {
 
 /** An unknown zone is UTC. Simplified: a zone follows its current rule in all years. */
 export function inZone(time: Time, zoneName: string): Time {
-  const rule = TIME_ZONES.get(zoneName);
+  const rule = ruleOfZone(zoneName);
   if (rule === undefined) return { ...time, zone: UTC };
   const offsetSeconds = utcOffset(zoneName, Number(secondsOf(time)));
   const [, standard = '', sign, hours, minutes = '0', summer] =
