@@ -74,6 +74,18 @@ const sharedDescriptions = {
   },
 };
 
+/** The engine for Go's regular expressions is large, and few clusters use it. In this form, V8 compiles it at its first use. */
+const lateRegexEngine = {
+  name: 'late-regex-engine',
+  setup(build) {
+    build.onResolve({ filter: /^re2js$/ }, ({ namespace }) => (namespace === 'late' ? undefined : { path: 're2js', namespace: 'late' }));
+    build.onLoad({ filter: /./, namespace: 'late' }, () => ({
+      contents: `module.exports = { get RE2JS() { return require('re2js').RE2JS; }, get RE2JSException() { return require('re2js').RE2JSException; } };`,
+      resolveDir: root,
+    }));
+  },
+};
+
 await generate();
 const esbuild = await import('esbuild');
 await mkdir(path.join(dist, 'api'), { recursive: true });
@@ -118,7 +130,7 @@ async function build({ entry, file, shipped, options }) {
     legalComments: 'none',
     metafile: true,
     logLevel: 'silent',
-    plugins: options.platform === 'node' ? [sharedDescriptions, ...lazyBundles.map(({ loader }) => loader)] : [],
+    plugins: options.platform === 'node' ? [sharedDescriptions, lateRegexEngine, ...lazyBundles.map(({ loader }) => loader)] : [],
     ...options,
   });
   for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);
@@ -138,7 +150,7 @@ async function build({ entry, file, shipped, options }) {
 
 /** Starts the program once and saves V8's compiled code. Without it the command works but starts more slowly. */
 async function saveCompiledCode() {
-  for (const file of ['program.v8', 'programs.v8']) await rm(path.join(dist, 'serve', file), { force: true });
+  for (const file of ['run.v8', 'program.v8', 'commands.v8', 'programs.v8']) await rm(path.join(dist, 'serve', file), { force: true });
   const { code, output } = await run(process.execPath, ['scripts/keep-compiled.mjs', path.join(dist, 'serve/program.cjs')]);
   if (code !== 0) console.warn(`could not save the compiled code of the command:\n${output}`);
 }

@@ -1,16 +1,19 @@
 // Saves V8's compiled code of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
-// It does the same for the programs of containers. `lab-cluster/command/kubelab.ts` loads both.
+// It does the same for the other commands and the programs of containers. `lab-cluster/command/kubelab.ts` loads them.
 import { readFileSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 import { root } from './lib/paths.mjs';
 
+const PARTS = ['../serve/commands.cjs', '../unix/programs.cjs'];
 const [program] = process.argv.slice(2);
 const folder = path.dirname(program);
 const scripts = new Map();
 
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
+await runUntil('trace hash', ['run', sample]);
+writeFileSync(path.join(folder, 'run.v8'), scripts.get(program).createCachedData());
 await runUntil('trace hash', ['run', sample, '--fail', 'node-1']);
 await runUntil('trace hash', ['run', sample, '--preset', 'stacked', '--nodes', '1']);
 // The sample needs no programs of containers.
@@ -34,7 +37,7 @@ function runUntil(text, args) {
 
 function load(file) {
   if (!scripts.has(file)) scripts.set(file, new Script(Module.wrap(readFileSync(file, 'utf8')), { filename: file }));
-  const required = (name) => (name === '../unix/programs.cjs' ? load(path.join(folder, name)) : Module.createRequire(file)(name));
+  const required = (name) => (PARTS.includes(name) ? load(path.join(folder, name)) : Module.createRequire(file)(name));
   const exported = { exports: {} };
   scripts.get(file).runInThisContext()(exported.exports, required, exported, file, path.dirname(file));
   return exported.exports;

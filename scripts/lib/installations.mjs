@@ -67,7 +67,7 @@ async function installAndRun(folder, source, env) {
   expectFiles(path.join(folder, 'node_modules/kubelab'), ['LICENSE', ...NOTICES]);
   const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
   if (!/^trace hash: [0-9a-f]{16}$/m.test(output)) throw new Error(`kubelab run did not print a history:\n${output}`);
-  if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/program.v8'))) throw new Error('kubelab run saved no compiled code');
+  if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/run.v8'))) throw new Error('kubelab run saved no compiled code');
   if (existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/programs.v8')))
     throw new Error('kubelab run loaded the programs of containers, which the sample does not need');
   const manifest = path.join(folder, 'shell.yaml');

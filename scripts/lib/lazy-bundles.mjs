@@ -4,7 +4,7 @@ import { accessSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
 
-const UNIX_PROGRAMS = 'unix/(archive|compress|servers|shell|text|tools)';
+const UNIX_PROGRAMS = 'unix/(archive|compress|javascript|python|servers|shell|text|tools)';
 
 export const lazyBundles = [
   lazyBundle({
@@ -25,7 +25,7 @@ export const lazyBundles = [
     ],
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(
-      `^lab-cluster/(features/computer|clients/kubectl(?!/kustomize/load-)|clients/ssh|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
+      `^lab-cluster/(features/computer|clients/kubectl(?!/kustomize/load-)|clients/ssh|clients/go-template|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
     ),
   }),
   lazyBundle({
@@ -69,7 +69,7 @@ export const lazyBundles = [
     entry: 'lab-cluster/components/node/commands/system-tools.ts',
     file: 'node/tools.cjs',
     loaders: [{ source: 'lab-cluster/components/node/commands/load-system-tools.ts', load: 'loadSystemTools', exported: 'systemTools' }],
-    ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text)\//,
+    ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\//,
   }),
   lazyBundle({
     what: 'openssl',
@@ -137,6 +137,15 @@ export const lazyBundles = [
     ownModules: /./,
     // gRPC loads it only for its own statistics, which are switched off.
     external: ['@grpc/proto-loader'],
+    isOnlyForCommand: true,
+  }),
+  lazyBundle({
+    what: 'The commands of kubelab',
+    entry: 'lab-cluster/command/other-commands.ts',
+    file: 'serve/commands.cjs',
+    loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'runOtherCommand' }],
+    ownModules:
+      /^lab-cluster\/(command|host|clients\/(drawing\/(paint|layout|svg-file)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,
   }),
   lazyBundle({

@@ -8,4 +8,4 @@ spec:
   containers:
     - name: shell
       image: busybox
-      command: [sh, -c, 'for word in a b; do echo $word; done | wc -l']
+      command: [sh, -c, "for word in a b; do echo $word; done | wc -l"]

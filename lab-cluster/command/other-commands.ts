@@ -1,0 +1,51 @@
+// Runs the commands that `kubelab run` does not need. They have a bundle of their own, so that it starts sooner.
+import type { Arguments } from './arguments.ts';
+import { check } from './check.ts';
+import { checkBesideCluster } from './check-cluster.ts';
+import { draw } from './draw.ts';
+import { runSnapshotCommand } from './etcd-snapshot.ts';
+import { grade } from './grade.ts';
+import { kubectlMismatch } from './kubeconfig-files.ts';
+import { checkLessons } from './lesson.ts';
+import { serve } from './serve.ts';
+import { runOnServedCluster } from './served-cluster.ts';
+import { runSessionCommand } from './session-commands.ts';
+import { shell } from './shell.ts';
+import type { Output } from '../host/node/terminal-output.ts';
+
+type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
+
+/** Returns the exit code. */
+export async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {
+  switch (args.command) {
+    case 'shell':
+      return shell(args, output);
+    case 'check':
+      return args.kubeconfig === undefined && args.context === undefined ? check(args, output) : checkBesideCluster(args, output);
+    case 'draw':
+      return draw(args, output);
+    case 'why':
+    case 'packet':
+    case 'traffic':
+    case 'machine':
+    case 'component':
+    case 'fault':
+    case 'control-plane':
+    case 'worker':
+      return runOnServedCluster(args, output);
+    case 'replay':
+    case 'save':
+      return runSessionCommand(args, output);
+    case 'etcd':
+      return runSnapshotCommand(args.words, output);
+    case 'lesson':
+      return checkLessons(args, output);
+    case 'grade':
+      return grade(args, output);
+    case 'serve': {
+      const mismatch = args.kubeconfig === undefined ? undefined : kubectlMismatch(args.kubeconfig);
+      if (mismatch !== undefined) output.err(`${mismatch.severity}: ${mismatch.message}`);
+      return mismatch?.severity === 'error' ? 1 : serve(args, output);
+    }
+  }
+}
