@@ -23,6 +23,8 @@ export interface LabExtras {
   readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
   /** Whether spare clusters follow the running one, so that going back in time is fast. For hosts whose users can go back. */
   readonly keepsSpares?: boolean;
+  /** Once it returns true, a cluster loses its spares. Files in containers can be large, and each spare has its own. */
+  readonly isMemoryScarce?: () => boolean;
   /** What runs in containers, for tests of sessions. */
   readonly processes?: ClusterOptions['processes'];
   /** Saves the cluster to disk. Absent if it is not saved. */

@@ -1,4 +1,5 @@
 // Entry point of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
+import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { LabHost } from '../lab-host.ts';
 import { createSecret, nodePlatform } from './platform.ts';
@@ -10,6 +11,10 @@ const port = parentPort;
 const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   createSecret,
   keepsSpares: true,
+  isMemoryScarce() {
+    const heap = getHeapStatistics();
+    return heap.used_heap_size > heap.heap_size_limit / 4;
+  },
   serve: async (gateway, options) => {
     const { serveDirectory } = await import('./https/serve-directory.ts');
     return serveDirectory(gateway, options);

@@ -81,3 +81,18 @@ test('a cluster with many nodes or a full log has no spares', () => {
   full.apply({ type: 'clock', forwardSeconds: 1 });
   expect([full, createCluster({ workers: 21 })].map(canHaveSpares)).toEqual([false, false]);
 });
+
+test.each([
+  [false, 1],
+  [true, 0],
+])('if it is %s that memory is scarce, a spare repeats an action %i times', async (isScarce, repeats) => {
+  const seen: Cluster[] = [];
+  const lab = new HostedLab({ keepsSpares: true, isMemoryScarce: () => isScarce, onCluster: (cluster) => void seen.push(cluster) });
+  await lab.ask('start', { workers: 1 });
+  let runs = 0;
+  seen[0]?.act({ type: 'action', title: '', verb: 'count', object: '', run: (_parts, _ctx, done) => done(runs++) });
+  await lab.ask('skip', { ms: 1000 });
+  await lab.call('api', { method: 'POST', path: CONFIG_MAPS, body: configMap('a') }, 2_000);
+  await lab.platform.advance(2_000);
+  expect(runs).toBe(1 + repeats);
+});

@@ -15,7 +15,7 @@ const REST_MS = { idle: 2, busy: 24 };
 export class Spares implements LabFeature {
   readonly #lab: Lab;
   #isWanted = false;
-  /** Undefined if no spares are wanted, or if a spare of this cluster has failed. */
+  /** Undefined if no spares are wanted, if a spare of this cluster has failed, or if memory was scarce. */
   #pool: SparePool | undefined;
   #cancelTimer: (() => void) | undefined;
   /** Set while all spares wait at their goals. The goals stay the same until one of these numbers changes. */
@@ -74,6 +74,7 @@ export class Spares implements LabFeature {
   #slice(): void {
     const lab = this.#lab;
     const { cluster, pace, platform } = lab;
+    if (lab.extras.isMemoryScarce?.() === true) this.#pool = undefined;
     if (this.#pool === undefined || lab.isBooting || pace.runsFast) return;
     const endMs = platform.nowMs() + SLICE_MS;
     const goals = canHaveSpares(cluster) ? spareGoals(cluster, lab.feature(LessonFeed).running?.startedAt) : [];
