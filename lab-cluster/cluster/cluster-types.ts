@@ -44,6 +44,8 @@ export interface ClusterOptions extends ClusterKeys {
   readonly etcdMembers?: number;
   /** The size above which etcd raises the alarm NOSPACE, unless a static pod has --quota-backend-bytes. Default: 2 GiB. */
   readonly etcdQuotaBytes?: number;
+  /** The API server rejects more pods than this, to protect the computer's memory. Default 40,000. */
+  readonly podLimit?: number;
   /** The container runtime of the workers. Default: containerd. */
   readonly runtime?: RuntimeName;
   /**
@@ -226,7 +228,7 @@ export interface Cluster {
   /** The time of the next event. */
   nextUs(): Micros | undefined;
   runUntil(untilUs: Micros): void;
-  /** Runs until the cluster is idle. Returns false if that takes more than `limitUs` virtual microseconds. */
+  /** Runs until the cluster is idle. Returns false if that takes more than `limitUs` virtual microseconds. Calls `stepped` after each event. */
   runToIdle(limitUs: Micros, stepped?: () => void): boolean;
   apply(input: Input, answer?: (output: Output) => void): void;
   act<Result>(action: Action<Result>, answer?: (result: Result) => void): void;

@@ -74,7 +74,6 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons;
-  const { hasCloud } = preset;
   const packets: PacketLog = { listener: undefined, requests: new RequestLog() };
   const sources: NetworkSources = { kernel, machines, packets };
   setUpPki(sources, signing);
@@ -89,8 +88,9 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       compactionIntervalUs: options.compaction === false ? 0 : (options.compactionIntervalMs ?? 0) * 1000,
       etcdHistoryLimit: options.etcdHistoryLimit,
       etcdQuotaBytes: options.etcdQuotaBytes,
+      podLimit: options.podLimit,
       contest,
-      hasCloud,
+      hasCloud: preset.hasCloud,
       startMember: (added, cause) => startServices(kernel, added, programs(added), cause),
     });
   if (hasPeers) createSharedFiles(machines, signing.signerSeed);
@@ -104,7 +104,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   for (const machine of machines.nodes) installRuntime(machine, runtime);
   for (const machine of machines.nodes) startNode(sources, machine, software);
   if (machines.router !== undefined) kernel.start(machines.router, { name: 'router', run: startRouter });
-  if (hasCloud) startProvider(sources, software, options);
+  if (preset.hasCloud) startProvider(sources, software, options);
   kernel.start(machines.laptop, { name: 'kubectl', run: (sim) => startLaptop(sim, kubectl, sources) });
   kernel.start(machines.internet, { name: 'internet', run: startInternet });
   const installer: InstallerTools = { ...sources, startNode: (machine, cause) => startNewNode(sources, machine, software, cause) };

@@ -5,6 +5,7 @@ import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, t
 import { CHART_FLAGS, type SourceArguments, sourceArguments } from './chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
+import { podLimitProblem } from './pod-limit-argument.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
 import { type SessionArguments, sessionArguments } from './session-arguments.ts';
 import { expandPath, expandPattern } from './user-paths.ts';
@@ -18,6 +19,8 @@ export interface RunArguments extends SourceArguments {
   readonly nodes: number;
   /** Undefined: there is no autoscaler. */
   readonly maxNodes: number | undefined;
+  /** Undefined: the default. */
+  readonly podLimit: number | undefined;
   /** Undefined: as the preset or the saved cluster has them. */
   readonly etcdMembers: number | undefined;
   readonly preset: string;
@@ -42,6 +45,8 @@ export interface ServeArguments {
   readonly nodes: number | undefined;
   /** Undefined: there is no autoscaler. */
   readonly maxNodes: number | undefined;
+  /** Undefined: the default. */
+  readonly podLimit: number | undefined;
   /** Undefined: as the preset or the saved cluster has them. */
   readonly etcdMembers: number | undefined;
   /** Undefined: the preset of the cluster in the data directory, or the default. */
@@ -114,6 +119,7 @@ const VALUE_FLAGS = {
     '--seed',
     '--nodes',
     '--max-nodes',
+    '--pod-limit',
     '--etcd-members',
     '--preset',
     '--runtime',
@@ -135,6 +141,7 @@ const VALUE_FLAGS = {
     '--kubeconfig',
     '--nodes',
     '--max-nodes',
+    '--pod-limit',
     '--etcd-members',
     '--preset',
     '--runtime',
@@ -151,7 +158,17 @@ const VALUE_FLAGS = {
 } as const;
 
 const SWITCHES: Partial<Record<Command, readonly string[]>> = { serve: ['--new-keys', '--etcd-tls'], check: ['--strict'], run: ['--all'] };
-const SET_BY_A_SESSION = ['--nodes', '--max-nodes', '--preset', '--runtime', '--seed', '--images', '--etcd-members', '--etcd-quota-bytes'];
+const SET_BY_A_SESSION = [
+  '--nodes',
+  '--max-nodes',
+  '--pod-limit',
+  '--preset',
+  '--runtime',
+  '--seed',
+  '--images',
+  '--etcd-members',
+  '--etcd-quota-bytes',
+];
 
 /** The parsed arguments, or a sentence about the error in them. */
 type Parsed =
@@ -223,11 +240,12 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
   if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}"`;
-  if (nodes > MAX_NODES)
-    return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". A simulated cluster with more nodes does not start in time`;
+  if (nodes > MAX_NODES) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". Kubernetes supports at most 5,000 nodes`;
   const maxNodes = wholeNumber(values.get('--max-nodes') ?? '5000');
   if (maxNodes === undefined || maxNodes < nodes || maxNodes > 5000)
     return `--max-nodes takes ${nodes} to 5000, not "${values.get('--max-nodes')}"`;
+  const limitProblem = podLimitProblem(values.get('--pod-limit'));
+  if (limitProblem !== undefined) return limitProblem;
   const preset = values.get('--preset');
   if (presetNamed(preset) === undefined) return `--preset takes ${presets.map(({ name }) => name).join(' or ')}, not "${preset}"`;
   if (values.has('--max-nodes') && presetNamed(preset)?.hasCloud === false)
@@ -261,6 +279,7 @@ function runArguments(sources: SourceArguments, values: Values, { seed, nodes, r
     seed,
     nodes,
     maxNodes: maxNodesOf(values),
+    podLimit: wholeNumber(values.get('--pod-limit') ?? ''),
     etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
     preset: values.get('--preset') ?? DEFAULT_PRESET.name,
     runtime,
@@ -332,6 +351,7 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
     seed: values.has('--seed') ? seed : undefined,
     nodes: values.has('--nodes') ? nodes : undefined,
     maxNodes: maxNodesOf(values),
+    podLimit: wholeNumber(values.get('--pod-limit') ?? ''),
     etcdMembers: wholeNumber(values.get('--etcd-members') ?? ''),
     preset: values.get('--preset'),
     runtime: values.has('--runtime') ? runtime : undefined,

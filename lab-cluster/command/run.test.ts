@@ -44,6 +44,12 @@ async function kubelab(text: string, ...flags: readonly string[]): Promise<Ended
 }
 
 describe('kubelab run', () => {
+  test('--pod-limit decides how many pods a workload may ask for', async () => {
+    const refused = await kubelab(deployment, '--pod-limit', '1');
+    expect(refused).toMatchObject({ code: 1, err: expect.stringContaining('asks for 2 pods, but kubelab simulates at most 1 pod in') });
+    expect((await kubelab(deployment, '--pod-limit', '10')).code).toBe(0);
+  });
+
   test('says that steps are missing only when the trace has dropped some of the run', () => {
     const linesAfter = (pods: number): readonly string[] => {
       const cluster = bootedCluster({ traceLimit: 4096 });
@@ -125,8 +131,8 @@ describe('kubelab run', () => {
       ['resource type "deployment.batch"', '--until', 'deployment.batch/web:ready'],
       ['at most 24h', '--until', '25h'],
       ['--seed takes a whole number', '--seed', '-1'],
-      ['--nodes takes 1 to 1900', '--nodes', '0'],
-      ['--nodes takes 1 to 1900, not "2100". A simulated cluster with more nodes', '--nodes', '2100'],
+      ['--nodes takes 1 to 5000', '--nodes', '0'],
+      ['--nodes takes 1 to 5000, not "5001". Kubernetes supports at most 5,000 nodes', '--nodes', '5001'],
       ['unknown flag: --fast', '--fast'],
       ['flag needs an argument: --until', '--until'],
     ];

@@ -30,7 +30,7 @@ const RUN_LIMIT_US = 600_000_000;
 const FAILOVER_US = 370_000_000;
 /** On a terminal, a file with more objects gets one line for all that were created. */
 const MAX_LISTED = 8;
-/** Nothing looks back from a run, except the reasons of its verdicts, which read recent revisions. */
+/** A run reads only recent revisions, for its verdicts. */
 const ARCHIVE_BYTES = 8 * 1024 * 1024;
 
 /** Returns the exit code: 0 if the manifests were applied and the condition was met, otherwise 1. */
@@ -59,6 +59,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     ...historyLimits(),
     archiveBytes: ARCHIVE_BYTES,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.podLimit === undefined ? {} : { podLimit: args.podLimit }),
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
   });
   const progress = new RunProgress(cluster, output.terminal);

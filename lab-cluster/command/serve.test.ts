@@ -59,6 +59,22 @@ const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const configMap = (name: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
 
 describe('kubelab serve', () => {
+  test('warns about a saved cluster above --pod-limit, and rejects its next pod', async () => {
+    const data = path.join(folder, 'pod-limit');
+    const create = async (kubeconfig: string, name: string): Promise<number> => {
+      const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name, image: 'nginx' }] } };
+      return (await request(kubeconfig, 'POST', '/api/v1/namespaces/default/pods', pod)).code;
+    };
+    const first = new Served('--data', data, '--nodes', '1');
+    const { kubeconfig } = await first.ready();
+    expect([await create(kubeconfig, 'a'), await create(kubeconfig, 'b')]).toEqual([201, 201]);
+    await first.end();
+    const second = new ServedCommand('--data', data, '--pod-limit', '1');
+    expect(await create((await second.ready()).kubeconfig, 'c')).toBe(403);
+    expect(second.err).toEqual([expect.stringMatching(/^warning: the saved cluster has \d+ pods, and the limit is 1\./)]);
+    await second.end();
+  });
+
   test('prints one line when it is ready, serves requests, and leaves no files when nothing is saved', async () => {
     const file = path.join(folder, 'somewhere/kubeconfig');
     const served = new Served('--kubeconfig', file, '--nodes', '1');

@@ -29,6 +29,7 @@ import type { StateHead } from '../host/node/disk/state-format.ts';
 import type { SavedCluster } from '../host/node/disk/state-lines.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
 import { readStartFiles } from './session-commands.ts';
+import { podLimitWarnings } from './pod-limit-argument.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
@@ -94,7 +95,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   try {
     const saved = readStateFile(stateFile);
     const settings = settingsOf(args, saved, dir);
-    for (const warning of [...warningsAbout(stateFile, saved, args.etcdMembers), ...modeWarnings(dir)]) complain(warning);
+    const aboutSaved = [...warningsAbout(stateFile, saved, args.etcdMembers), ...podLimitWarnings(saved?.state, args.podLimit)];
+    for (const warning of [...aboutSaved, ...modeWarnings(dir)]) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
@@ -169,6 +171,7 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
   return {
     workers: nodes,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.podLimit === undefined ? {} : { podLimit: args.podLimit }),
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
     ...(args.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: args.etcdQuotaBytes }),
     ...choices,

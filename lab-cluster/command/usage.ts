@@ -1,10 +1,10 @@
 // The texts of `kubelab --help`.
 import { MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
-import { DEFAULT_PRESET, presets } from '../index.ts';
+import { DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, presets } from '../index.ts';
 
-/** About 16 nodes become ready in a virtual second, and a cluster must start within 120. */
-export const MAX_NODES = 1900;
+/** Kubernetes supports no more. */
+export const MAX_NODES = 5000;
 
 export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
 
@@ -31,7 +31,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
-  [--runtime NAME] [--etcd-members N] [--images DIR] [--trace FILE] [--all]
+  [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--all]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
@@ -51,6 +51,8 @@ that has any of these.
   --seed N           another seed gives another history; the same seed gives the same one (default 1)
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
+  --pod-limit N      the most pods that the cluster accepts, with those of kube-system: up to ${MAX_POD_LIMIT} (default ${DEFAULT_POD_LIMIT}).
+                     A higher limit needs 40 KB of Node's heap for each pod
   --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them)
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
 ${PRESET_LINES}
@@ -84,7 +86,7 @@ Exits with the code of the script or the shell, with 124 if it has stopped the s
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
   [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
-  [--etcd-tls] [--new-keys] [--allow-ports N,N]
+  [--etcd-tls] [--new-keys] [--allow-ports N,N] [--pod-limit N]
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
 When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
@@ -97,6 +99,8 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or as saved in the data directory)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N, and remove them when they are not
                      needed for 10 minutes (default: the number of nodes stays the same)
+  --pod-limit N      the most pods that the cluster accepts, with those of kube-system: up to ${MAX_POD_LIMIT} (default ${DEFAULT_POD_LIMIT}).
+                     A higher limit needs 40 KB of Node's heap for each pod
   --etcd-members N   run 1, 3 or 5 members of etcd on machines of their own (default: as the preset has them, or as saved
                      in the data directory). With another number than the saved one, the data moves to new members
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):

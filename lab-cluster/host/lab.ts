@@ -129,6 +129,7 @@ export class Lab {
       ...(options.standby === undefined ? {} : { standby: options.standby }),
       ...(options.etcdMembers === undefined ? {} : { etcdMembers: options.etcdMembers }),
       ...(options.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: options.etcdQuotaBytes }),
+      ...(options.podLimit === undefined ? {} : { podLimit: options.podLimit }),
       ...(options.preset === undefined ? {} : { preset: options.preset }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),

@@ -53,6 +53,7 @@ export interface ControlPlaneOptions {
   readonly compactionIntervalUs: number;
   readonly etcdHistoryLimit: number | undefined;
   readonly etcdQuotaBytes: number | undefined;
+  readonly podLimit: number | undefined;
   readonly contest: Contest;
   readonly hasCloud: boolean;
   /** Starts the member on a machine that was added. */
@@ -148,6 +149,7 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
       hasPeers,
       audit,
       compactionIntervalUs,
+      podLimit: options.podLimit,
       outbound: outboundOf(kernel, sim),
       dial: dialOf(sources, sim, options.computerCalls),
       clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,

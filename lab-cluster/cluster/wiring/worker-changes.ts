@@ -24,7 +24,7 @@ export interface WorkerOutcome {
   readonly isBare: boolean;
 }
 
-const MAX_WORKERS = 1900;
+const MAX_WORKERS = 5000;
 const RETRY_MS = 2_000;
 const MAX_TRIES = 120;
 

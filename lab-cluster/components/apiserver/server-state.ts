@@ -42,6 +42,7 @@ export interface Server {
   /** The tag of its image, if it runs in a pod. */
   readonly release: string | undefined;
   readonly plugins: PluginChain;
+  readonly podLimit: number;
   readonly encryption: Encryption;
   readonly metrics: Metrics;
   readonly auditor: Auditor;

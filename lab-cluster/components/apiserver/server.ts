@@ -44,6 +44,7 @@ import { keepDefinitions } from './custom/lifecycle.ts';
 import { CustomVersions } from './custom/versions.ts';
 import { type ServerSettings, USUAL_SETTINGS } from './server-settings.ts';
 import { Encryption } from './storage/encryption.ts';
+import { DEFAULT_POD_LIMIT } from './write/pod-limit.ts';
 
 export interface ApiServerOptions {
   readonly etcd: EtcdEndpoints;
@@ -72,6 +73,7 @@ export interface ApiServerOptions {
   readonly addons?: readonly InstalledAddon[];
   /** Without it, or with 0, old revisions are never compacted. */
   readonly compactionIntervalUs?: Micros;
+  readonly podLimit?: number | undefined;
 }
 
 const DEFAULT_ADDRESS = 'kube-apiserver:6443';
@@ -115,6 +117,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     dial: options.dial ?? noDial,
     webhooks: new HookIndex(cache, settings.webhookTypes),
     providerObjects: options.providerObjects ?? [],
+    podLimit: options.podLimit ?? DEFAULT_POD_LIMIT,
     bootstrapped: false,
     rolesReady: false,
   };

@@ -1,5 +1,5 @@
 // The options with which a cluster starts, and the checks for them.
-import { type ImageDefinition, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
+import { type ImageDefinition, isRuntimeName, MAX_POD_LIMIT, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
 import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, wholeFrom, workers } from './checks.ts';
 
 const images = check<readonly ImageDefinition[]>(
@@ -23,6 +23,7 @@ export const params = {
   workers: optional(workers),
   /** The autoscaler may add workers up to this number. */
   maxWorkers: optional(workers),
+  podLimit: optional(wholeFrom(1, MAX_POD_LIMIT, `a whole number from 1 to ${MAX_POD_LIMIT}`)),
   /** A second controller manager and scheduler stand by. */
   standby: optional(flag),
   /** The size of etcd's database at which it raises the alarm NOSPACE. */

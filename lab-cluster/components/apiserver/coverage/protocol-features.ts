@@ -38,7 +38,7 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: 'The size of a cluster',
-    simplified: 'The API server rejects more than 40,000 pods, and workloads that ask for more.',
+    simplified: 'The API server rejects more than 40,000 pods, and workloads that ask for more. The flag `--pod-limit` changes the number.',
     test: `${here}/write/pod-limit.test.ts`,
   },
   { name: 'Members of etcd: add, remove, learners, a new leader on request', test: 'lab-cluster/components/etcd/member-changes.test.ts' },
@@ -73,7 +73,11 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
       'this one answers properly: 415 for a body in protobuf, 406 for a single object as a list, and an apply to /scale succeeds.',
     test: `${here}/custom/custom-resources.test.ts`,
   },
-  { name: 'Tokens of service accounts (RS256), published keys', test: `${here}/authn/authentication.test.ts` },
+  {
+    name: 'Tokens of service accounts (RS256), published keys',
+    simplified: 'The kubelet does not renew the token in a volume.',
+    test: `${here}/authn/authentication.test.ts`,
+  },
   { name: 'Bootstrap tokens of joining machines', test: `${here}/authn/bootstrap-token.test.ts` },
   { name: 'Client certificates, impersonation, anonymous users', test: `${here}/authn/authentication.test.ts` },
   { name: 'RBAC: escalation checks, aggregation, bootstrap policy', test: `${here}/authz/rbac.test.ts` },

@@ -31,9 +31,10 @@ test('rejects scaling beyond the limit, and keeps the workload as it was', () =>
 
 test('a full cluster rejects new pods, and accepts the changes that repair it', () => {
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } } as KubeObject;
-  expect(podLimitProblem(pods, pod, undefined, 39_999)).toBeUndefined();
-  expect(podLimitProblem(pods, pod, undefined, 40_000)).toContain('at most 40,000 pods');
-  expect(podLimitProblem(pods, pod, pod, 40_000)).toBeUndefined();
+  expect(podLimitProblem(pods, pod, undefined, { count: 39_999, limit: 40_000 })).toBeUndefined();
+  expect(podLimitProblem(pods, pod, undefined, { count: 40_000, limit: 40_000 })).toContain('at most 40,000 pods');
+  expect(podLimitProblem(pods, pod, pod, { count: 40_000, limit: 40_000 })).toBeUndefined();
   const sized = (replicas: number): KubeObject => deploymentManifest('web', replicas) as KubeObject;
-  for (const replicas of [1e6, 3]) expect(podLimitProblem(deployments, sized(replicas), sized(1e6), 40_000)).toBeUndefined();
+  for (const replicas of [1e6, 3])
+    expect(podLimitProblem(deployments, sized(replicas), sized(1e6), { count: 40_000, limit: 40_000 })).toBeUndefined();
 });

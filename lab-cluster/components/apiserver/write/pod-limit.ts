@@ -8,8 +8,14 @@ import { noteStep } from '../pipeline.ts';
 import type { Write } from './write.ts';
 
 /** Simplified: each pod needs about 25 KB of the computer's memory. This leaves room for the rollout of 30,000 pods. */
-const MAX_PODS = 40_000;
-const LIMIT = 'kubelab simulates at most 40,000 pods in a cluster';
+export const DEFAULT_POD_LIMIT = 40_000;
+/** Kubernetes supports 150,000 pods. Their rollout needs a quarter more. */
+export const MAX_POD_LIMIT = 200_000;
+
+interface PodCount {
+  readonly count: number;
+  readonly limit: number;
+}
 
 interface Counts {
   readonly replicas?: number;
@@ -32,20 +38,31 @@ const WANTED_PODS: ReadonlyMap<string, (spec: Counts) => number> = new Map([
 ]);
 
 export function checkPodLimit({ call, server, storedKind, object, oldObject }: Write): Status | undefined {
-  const problem = podLimitProblem(storedKind, object, oldObject, server.cache.of(pods).size);
+  const problem = podLimitProblem(storedKind, object, oldObject, { count: server.cache.of(pods).size, limit: server.podLimit });
   return problem === undefined
     ? undefined
     : noteStep(call, 'validating admission', forbiddenStatus(storedKind, object.metadata.name, problem));
 }
 
 /** A workload that a saved cluster has above the limit can still be changed, as long as it does not grow. */
-export function podLimitProblem(kind: Kind, object: KubeObject, oldObject: KubeObject | undefined, podCount: number): string | undefined {
+export function podLimitProblem(
+  kind: Kind,
+  object: KubeObject,
+  oldObject: KubeObject | undefined,
+  { count, limit }: PodCount,
+): string | undefined {
   if (kind.resource === pods.resource)
-    return oldObject === undefined && podCount >= MAX_PODS
-      ? `${LIMIT}, and this cluster has them. A real cluster has no such limit`
+    return oldObject === undefined && count >= limit
+      ? `${limitText(limit)}, and this cluster has them. A real cluster has no such limit`
       : undefined;
   const wantedBy = WANTED_PODS.get(kind.resource);
   if (wantedBy === undefined) return undefined;
   const [wanted = 0, before = 0] = [object, oldObject].map((one) => one && wantedBy((one as { readonly spec?: Counts }).spec ?? {}));
-  return wanted > Math.max(MAX_PODS, before) ? `it asks for ${wanted} pods, but ${LIMIT}. A real cluster would accept it` : undefined;
+  return wanted > Math.max(limit, before)
+    ? `it asks for ${wanted} pods, but ${limitText(limit)}. A real cluster would accept it`
+    : undefined;
+}
+
+function limitText(limit: number): string {
+  return `kubelab simulates at most ${String(limit).replace(/\B(?=\d{3}$)/, ',')} ${limit === 1 ? 'pod' : 'pods'} in a cluster`;
 }
