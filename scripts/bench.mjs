@@ -1,7 +1,15 @@
 // npm run bench: runs all benchmarks and prints one table with the figures, their targets and the values for comparison.
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { measureContainers, measureGrowth, measureIdle, measureScale, measureScheduling, measureWebernetes } from './bench/lab.mjs';
+import {
+  measureContainers,
+  measureDay,
+  measureGrowth,
+  measureIdle,
+  measureScale,
+  measureScheduling,
+  measureWebernetes,
+} from './bench/lab.mjs';
 import { measureCharts } from './bench/charts.mjs';
 import { measureChartTyping } from './bench/chart-typing.mjs';
 import { measureCustom } from './bench/custom.mjs';
@@ -10,7 +18,7 @@ import { measureLargeRun } from './bench/large-run.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
-import { measureNodes } from './bench/nodes.mjs';
+import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measurePresets } from './bench/presets.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
@@ -28,12 +36,14 @@ Measures this version of kubelab, and prints a table.
   --only PART,…   measure only these parts:
                   scale       clusters with 1,000 to 30,000 pods: CPU time and memory until all run
                   nodes       the start of 1,000 nodes, and 5,000 nodes with a pod each: CPU time and peak memory
+                  largest     150,000 pods on 5,000 nodes. It takes about an hour, so it runs only if it is named
                   scheduling  5,000 pods on 1,000 nodes: decisions per second of CPU time
                   containers  1,000 running pods: CPU time of a virtual minute
                   webernetes  the same pods in webernetes, another simulator
                   idle        a cluster without work
+                  day         a virtual day of such a cluster, as fast as it can
                   presets     a whole kubelab run of the sample, with three presets
-                  run         a whole kubelab run with 5,000 pods: CPU time and peak memory
+                  run         a whole kubelab run with 1,000 and 5,000 pods: CPU time and peak memory
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
@@ -53,7 +63,7 @@ Measures this version of kubelab, and prints a table.
                   vscode      the extension in a real VS Code
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, presets, run, hidden, paint, data, sizes and waits.
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, data, sizes and waits.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -70,10 +80,12 @@ const say = (line) => console.error(line);
 const parts = {
   scale: () => measureScale({ quick, say, other }),
   nodes: () => measureNodes({ quick, say, other }),
+  largest: () => measureLargest({ quick, say }),
   scheduling: () => measureScheduling({ quick, say }),
   containers: () => measureContainers({ quick, say, other }),
   webernetes: () => measureWebernetes({ quick, say }),
   idle: () => measureIdle({ quick, other }),
+  day: () => measureDay({ quick, say, other }),
   presets: () => measurePresets({ quick, say, other }),
   run: () => measureLargeRun({ quick, say, other }),
   etcd: () => measureEtcd({ quick, say }),
@@ -106,7 +118,7 @@ if (unknown.length > 0) {
 await mustRun(process.execPath, ['scripts/build.mjs']);
 const rows = [];
 for (const [name, measure] of Object.entries(parts)) {
-  if (only.length > 0 && !only.includes(name)) continue;
+  if (only.length > 0 ? !only.includes(name) : name === 'largest') continue;
   say(`measuring ${name} …`);
   const measured = await measure();
   for (const { what, measured: figure } of measured) say(`  ${what}: ${figure}`);

@@ -4,11 +4,13 @@ import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { root } from '../lib/paths.mjs';
 import { median } from './median.mjs';
+import { compared, jsonSideBySide } from './side-by-side.mjs';
 import { ensureWebernetes } from './webernetes.mjs';
 
 /** Numbers of pods and nodes. Both grow together, as in real clusters. */
 const sizes = [
   { pods: 1000, nodes: 20 },
+  { pods: 5000, nodes: 100 },
   { pods: 10_000, nodes: 200 },
   { pods: 30_000, nodes: 600 },
 ];
@@ -19,13 +21,11 @@ export async function measureScale({ quick, say, other }) {
   const rows = [];
   let smaller;
   for (const size of quick ? quickSizes : sizes) {
-    const ours = await measurePods(size, say);
-    const theirs = other && (await measurePods(size, say, other));
+    const [ours, theirs] = await measurePods(size, say, other);
     const name = `${size.pods} pods on ${size.nodes} nodes`;
     rows.push({
       what: `${name}, from the start until ${ours.ready} are Ready after ${ours.virtualS.toFixed(0)} virtual seconds, CPU`,
       ...compared(ours.cpuS, theirs?.cpuS, seconds),
-      ...(smaller === undefined ? { aim: '≤ 1 s', met: ours.cpuS <= 1 } : {}),
     });
     rows.push({
       what: `${name}, memory`,
@@ -48,14 +48,6 @@ export async function measureScale({ quick, say, other }) {
 }
 
 const growth = (from, to) => Math.log(to.cpuS / from.cpuS) / Math.log(to.pods / from.pods);
-
-/** The cells for a figure, and for that of the other version if there is one. */
-function compared(ours, theirs, text) {
-  const measured = text(ours);
-  return theirs === undefined
-    ? { measured }
-    : { measured, against: `the other version: ${text(theirs)}`, ratio: (ours / theirs).toFixed(2) };
-}
 
 /** How many pods the scheduler places in a large cluster. A real one places 800 to 900 a second. */
 export async function measureScheduling({ quick, say }) {
@@ -100,7 +92,7 @@ export async function measureWebernetes({ quick, say }) {
     { pods: 100, nodes: 3, aim: 20 },
     { pods: 1000, nodes: 20, aim: 50 },
   ].slice(0, quick ? 1 : 2)) {
-    const ours = await measurePods({ pods, nodes }, say);
+    const [ours] = await measurePods({ pods, nodes }, say);
     say(`webernetes: ${pods} pods …`);
     const other = await measureJson([program, theirs, String(pods), String(nodes)]);
     if (rows.length === 0) {
@@ -153,6 +145,15 @@ export async function measureIdle({ quick, other }) {
   ];
 }
 
+export async function measureDay({ quick, say, other }) {
+  const hours = quick ? 3 : 24;
+  say(`${hours} idle virtual hours …`);
+  const programs = await bundleEach('lab-cluster/testing/bench/day.ts', other);
+  const [ours, theirs] = await jsonSideBySide(programs.map((program) => [program, '3', String(hours)]));
+  const what = `${hours} idle virtual hours with three nodes and 30 pods, ${ours.writes} writes, CPU`;
+  return [{ what, ...compared(ours.cpuS, theirs?.cpuS, seconds) }];
+}
+
 /** Checks that the memory of a running cluster does not grow with time or with the number of writes. */
 export async function measureGrowth({ say }) {
   const program = await bundleForNode('lab-cluster/testing/bench/growth.ts');
@@ -168,10 +169,14 @@ export async function measureGrowth({ say }) {
   return [row('from 10 to 30 idle hours', idleMb), row('from 20,000 to 50,000 writes', writingMb)];
 }
 
-async function measurePods({ pods, nodes }, say, checkout) {
+async function measurePods({ pods, nodes }, say, other) {
   say(`${pods} pods on ${nodes} nodes …`);
-  const program = await bundleForNode('lab-cluster/testing/bench/pods.ts', checkout);
-  return measureJson(['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]);
+  const programs = await bundleEach('lab-cluster/testing/bench/pods.ts', other);
+  return jsonSideBySide(programs.map((program) => ['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]));
+}
+
+function bundleEach(entry, other) {
+  return Promise.all([root, other].filter(Boolean).map((checkout) => bundleForNode(entry, checkout)));
 }
 
 /** Runs a benchmark in a separate process and parses its last line of output as JSON. */

@@ -1,28 +1,28 @@
-// Measures large clusters: the start of 1,000 nodes, and 5,000 nodes that each run a pod.
+// Measures large clusters: the start of 1,000 nodes, 5,000 nodes that each run a pod, and 150,000 pods on them.
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
-import { mustRun } from '../lib/exec.mjs';
 import { root } from '../lib/paths.mjs';
 import { measureJson } from './lab.mjs';
+import { commandUsages, compared } from './side-by-side.mjs';
 
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
-const printCpu = "data:text/javascript,process.on('exit', () => console.log('cpu', JSON.stringify(process.cpuUsage())))";
 
 /** `other` is the checkout of another version, to measure too. */
 export async function measureNodes({ quick, say, other }) {
-  return [await measureStart(quick ? 200 : 1000, say, other), ...(await measureLargest(quick ? 500 : 5000, say))];
+  return [await measureStart(quick ? 200 : 1000, say, other), ...(await measureManyNodes(quick ? 500 : 5000, say))];
 }
 
 async function measureStart(nodes, say, other) {
   say(`the start of ${nodes} nodes …`);
-  const own = await runCpuS(root, nodes);
-  const row = { what: `kubelab run of the sample on ${nodes} nodes, CPU`, measured: `${own.toFixed(1)} s` };
-  if (other === undefined) return row;
-  const before = await runCpuS(other, nodes);
-  return { ...row, against: `the other version: ${before.toFixed(1)} s`, ratio: (own / before).toFixed(2) };
+  const [own, before] = await commandUsages([root, other].filter(Boolean), ['run', sample, '--nodes', `${nodes}`]);
+  return {
+    what: `kubelab run of the sample on ${nodes} nodes, CPU`,
+    ...compared(own.cpuS, before?.cpuS, (s) => `${s.toFixed(1)} s`),
+    ...(before && { aim: '≤ 0.6×, aim 0.3×', met: own.cpuS <= 0.6 * before.cpuS }),
+  };
 }
 
-async function measureLargest(nodes, say) {
+async function measureManyNodes(nodes, say) {
   say(`${nodes} nodes, each with a pod …`);
   const program = await bundleForNode('lab-cluster/testing/bench/nodes.ts');
   const { readyNodes, ranges, nodesWithReadyPod, cpuS, peakBytes } = await measureJson(['--max-old-space-size=8192', program, `${nodes}`]);
@@ -38,9 +38,16 @@ async function measureLargest(nodes, say) {
   ];
 }
 
-async function runCpuS(checkout, nodes) {
-  const command = [path.join(checkout, 'dist/serve/kubelab.cjs'), 'run', sample, '--nodes', `${nodes}`];
-  const { output } = await mustRun(process.execPath, ['--import', printCpu, ...command]);
-  const { user, system } = JSON.parse(/^cpu (.*)$/m.exec(output)[1]);
-  return (user + system) / 1e6;
+/** Kubernetes' own limits, with the heap that `--pod-limit 160000` asks for. */
+export async function measureLargest({ quick, say }) {
+  const [pods, nodes] = quick ? [3000, 100] : [150_000, 5000];
+  say(`${pods} pods on ${nodes} nodes …`);
+  const program = await bundleForNode('lab-cluster/testing/bench/largest.ts');
+  const { ready, virtualS, cpuS, peakBytes } = await measureJson(['--max-old-space-size=6250', program, `${pods}`, `${nodes}`]);
+  const what = `${pods} pods on ${nodes} nodes`;
+  return [
+    { what, measured: `${ready} Ready after ${virtualS.toFixed(0)} virtual seconds`, aim: 'all', met: ready === pods },
+    { what: `${what}, CPU`, measured: `${cpuS.toFixed(0)} s` },
+    { what: `${what}, peak memory`, measured: `${(peakBytes / 2 ** 20).toFixed(0)} MiB`, aim: '≤ 4 GB', met: peakBytes <= 4e9 },
+  ];
 }
