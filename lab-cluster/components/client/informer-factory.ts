@@ -37,8 +37,10 @@ export function createInformerFactory(sim: Sim, client: Client): InformerFactory
     startAll() {
       for (const informer of informers.values()) informer.start();
     },
-    *waitForSync() {
-      for (const informer of informers.values()) yield* informer.waitForSync();
-    },
+    waitForSync: () => waitForAll(informers),
   };
+}
+
+function* waitForAll(informers: ReadonlyMap<string, StartableInformer>): Task<void> {
+  for (const informer of informers.values()) yield* informer.waitForSync();
 }

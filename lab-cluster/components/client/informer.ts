@@ -173,7 +173,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
       { object: kind.collection, verb: 'list' },
     );
     // The first list may come from the server's cache. Later lists must not be older than what the informer has already seen.
-    const listed = yield* this.#client.list(span, kind, { ...this.#options, ...(this.#revision === '' ? { resourceVersion: '0' } : {}) });
+    const listed = yield* this.#client.list(span, kind, this.#revision === '' ? { resourceVersion: '0', ...this.#options } : this.#options);
     if (!listed.ok) {
       const { message, reason = 'no reason given', code } = listed.status;
       trace.end(span, { saw: `the list failed: ${message ?? reason}`, code });
@@ -194,7 +194,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   *#watch(): Task<WatchEnd> {
     const ended = (this.#watchEnd = new Promised<WatchEnd>());
     const { kind } = this;
-    const query = Object.assign(listQuery({ ...this.#options, resourceVersion: this.#revision }), WATCH_QUERY);
+    const query = Object.assign(listQuery({ resourceVersion: this.#revision, ...this.#options }), WATCH_QUERY);
     // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle cluster.
     const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query, onlyResumes: true } as const;
     const stream = this.#client.transport.watch(request, routine, {

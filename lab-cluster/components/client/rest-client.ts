@@ -138,10 +138,10 @@ function withIdentity(transport: Transport, { name, user, userAgent = userAgentO
 function createStamp({ name, user, userAgent = userAgentOf(name) }: ClientOptions): (request: ApiRequest) => ApiRequest {
   const plain = { 'user-agent': userAgent };
   const stamped = new Map<ApiRequest['headers'], ApiRequest['headers']>(
-    Object.values(patchHeaders).map((known) => [known, { ...known, ...plain }]),
+    Object.values(patchHeaders).map((known) => [known, Object.assign({}, known, plain)]),
   );
   const headersOf = (headers: ApiRequest['headers']): NonNullable<ApiRequest['headers']> =>
-    headers === undefined ? plain : (stamped.get(headers) ?? { ...headers, ...plain });
+    headers === undefined ? plain : (stamped.get(headers) ?? Object.assign({}, headers, plain));
   // All requests pass through here. Object literals are faster than spreads, because all requests then have the same layout.
   return ({ method, path, query, headers, body }) =>
     query === undefined

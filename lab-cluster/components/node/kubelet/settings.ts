@@ -108,7 +108,7 @@ type MachineResource = keyof typeof machineResources;
 
 export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, cpu: string = machineResources.cpu): NodeResources {
   const pods = podsPerCore > 0 ? Math.min(maxPods, podsPerCore * Number(cpu)) : maxPods;
-  return { ...machineResources, cpu, pods: String(pods) };
+  return { cpu, 'ephemeral-storage': machineResources['ephemeral-storage'], memory: machineResources.memory, pods: String(pods) };
 }
 
 /** What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative. */
