@@ -169,7 +169,7 @@ export async function measureGrowth({ say }) {
   return [row('from 10 to 30 idle hours', idleMb), row('from 20,000 to 50,000 writes', writingMb)];
 }
 
-async function measurePods({ pods, nodes }, say, other) {
+export async function measurePods({ pods, nodes }, say, other) {
   say(`${pods} pods on ${nodes} nodes …`);
   const programs = await bundleEach('lab-cluster/testing/bench/pods.ts', other);
   return jsonSideBySide(programs.map((program) => ['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]));

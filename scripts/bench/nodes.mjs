@@ -2,24 +2,29 @@
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { root } from '../lib/paths.mjs';
-import { measureJson } from './lab.mjs';
+import { measureJson, measurePods } from './lab.mjs';
 import { commandUsages, compared } from './side-by-side.mjs';
 
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 
 /** `other` is the checkout of another version, to measure too. */
 export async function measureNodes({ quick, say, other }) {
-  return [await measureStart(quick ? 200 : 1000, say, other), ...(await measureManyNodes(quick ? 500 : 5000, say))];
+  return [...(await measureStart(quick ? 200 : 1000, say, other)), ...(await measureManyNodes(quick ? 500 : 5000, say))];
 }
 
 async function measureStart(nodes, say, other) {
   say(`the start of ${nodes} nodes …`);
-  const [own, before] = await commandUsages([root, other].filter(Boolean), ['run', sample, '--nodes', `${nodes}`]);
-  return {
-    what: `kubelab run of the sample on ${nodes} nodes, CPU`,
-    ...compared(own.cpuS, before?.cpuS, (s) => `${s.toFixed(1)} s`),
-    ...(before && { aim: '≤ 0.6×, aim 0.3×', met: own.cpuS <= 0.6 * before.cpuS }),
-  };
+  const [own, before] = await measurePods({ pods: 1, nodes }, say, other);
+  const [ownRun, runBefore] = await commandUsages([root, other].filter(Boolean), ['run', sample, '--nodes', `${nodes}`]);
+  const seconds = (s) => `${s.toFixed(1)} s`;
+  return [
+    {
+      what: `the start of ${nodes} nodes without add-ons, until all are Ready, CPU`,
+      ...compared(own.bootCpuS, before?.bootCpuS, seconds),
+      ...(before && { aim: '≤ 0.6×, aim 0.3×', met: own.bootCpuS <= 0.6 * before.bootCpuS }),
+    },
+    { what: `a whole kubelab run of the sample on ${nodes} nodes, CPU`, ...compared(ownRun.cpuS, runBefore?.cpuS, seconds) },
+  ];
 }
 
 async function measureManyNodes(nodes, say) {

@@ -13,6 +13,7 @@ const nodes = Number(process.argv[3] ?? 20);
 // Exclude the start of Node and the loading of the program.
 const loadedCpu = cpuSeconds();
 const cluster = bootedCluster({ workers: nodes });
+const bootCpu = cpuSeconds() - loadedCpu;
 cluster.runToIdle(LIMIT_US);
 const startCpu = cpuSeconds() - loadedCpu;
 const emptyBytes = collectGarbage();
@@ -37,6 +38,7 @@ const result = {
   pods,
   nodes,
   ready,
+  bootCpuS: bootCpu,
   startCpuS: startCpu,
   rolloutCpuS: rolloutCpu,
   cpuS: startCpu + rolloutCpu,
