@@ -95,8 +95,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   try {
     const saved = readStateFile(stateFile);
     const settings = settingsOf(args, saved, dir);
-    const aboutSaved = [...warningsAbout(stateFile, saved, args.etcdMembers), ...podLimitWarnings(saved?.state, args.podLimit)];
-    for (const warning of [...aboutSaved, ...modeWarnings(dir)]) complain(warning);
+    for (const warning of startWarnings(dir, saved, args)) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
@@ -160,6 +159,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   } finally {
     release();
   }
+}
+
+function startWarnings(dir: string, saved: SavedCluster | undefined, { etcdMembers, podLimit }: ServeArguments): readonly string[] {
+  const file = path.join(dir, STATE_FILE);
+  return [...warningsAbout(file, saved, etcdMembers), ...podLimitWarnings(saved?.state, podLimit), ...modeWarnings(dir)];
 }
 
 async function firstSave(state: StateFile, file: string): Promise<void> {
