@@ -42,6 +42,10 @@ export { type Frame, framesOfNewestStep, framesOfWrite } from './features/debug/
 export { finishFrames, lastWrite, revisionOfValue } from './features/debug/search.ts';
 export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
+export { loadRehearsal } from './features/rehearsal/load-rehearsal.ts';
+export type { RehearsalSource, Report as RehearsalReport } from './features/rehearsal/rehearsal-types.ts';
+export { bootToIdle } from './cluster/boot-to-idle.ts';
+export { ClusterApi } from './cluster/inputs/cluster-api.ts';
 export { bootLimitUs, createBootCheck } from './cluster/observe/boot-check.ts';
 export type { ContainerProcesses } from './components/node/runtime/container-processes.ts';
 export { ImageCatalogue } from './components/node/images/image-catalogue.ts';

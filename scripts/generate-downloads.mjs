@@ -6,7 +6,13 @@ import { writeGenerated } from './lib/generated-file.mjs';
 import { root } from './lib/paths.mjs';
 
 const own = path.join(root, 'lab-cluster/components/network/downloads/manifests');
-const samples = ['ingress-nginx.yaml', 'gateway-api/crds.yaml', 'own-machines/local-path-storage.yaml', 'own-machines/metallb.yaml'];
+const samples = [
+  'ingress-nginx.yaml',
+  'gateway-api/crds.yaml',
+  'gateway-api/controller.yaml',
+  'own-machines/local-path-storage.yaml',
+  'own-machines/metallb.yaml',
+];
 const files = [
   ...readdirSync(own).map((name) => path.join(own, name)),
   ...samples.map((name) => path.join(root, 'walkthroughs/samples', name)),

@@ -11,6 +11,7 @@ import type { ImageDefinition } from '../components/node/images/image-definition
 import type { RuntimeName } from '../components/node/runtime/products/registry.ts';
 import type { ContainerProcesses } from '../components/node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../base/sim/sim.ts';
+import type { Timing } from '../base/sim/timing.ts';
 import type { ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketOrder, PacketWalk } from '../components/network/packet-walk-types.ts';
 import type { FaultBoard, FaultInput } from './faults/board.ts';
@@ -38,6 +39,10 @@ export interface ClusterOptions extends ClusterKeys {
   readonly workers?: number;
   /** The CPUs that each kubelet reports. Default 4. For recordings of clusters with other nodes. */
   readonly nodeCpus?: number;
+  /** The memory that each kubelet reports, in GiB. Default 8. */
+  readonly nodeMemoryGi?: number;
+  /** Default: unknown programs start within a second, and rules and load balancers follow at once. */
+  readonly timing?: Timing;
   /** The name of a preset in `cluster/presets/`. Default: `managed`. */
   readonly preset?: string;
   /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */

@@ -4,6 +4,7 @@ import { readCommandLine, type Values, wholeNumber } from '../features/cluster-c
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
 import { CHART_FLAGS, type SourceArguments, sourceArguments } from './chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
+import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from './rehearsal-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
@@ -96,6 +97,7 @@ export type Arguments =
   | ServeArguments
   | ShellArguments
   | CheckArguments
+  | RehearsalArguments
   | DrawArguments
   | ClusterCommand
   | CourseArguments
@@ -130,6 +132,7 @@ const VALUE_FLAGS = {
   check: new Set(['--format', '--unchecked', '--ignore', '--images', '--kubeconfig', '--context', ...CHART_FLAGS]),
   shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images']),
   draw: DRAW_FLAGS,
+  test: REHEARSAL_FLAGS,
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
   replay: new Set<string>(),
@@ -176,6 +179,7 @@ type Parsed =
   | ServeArguments
   | ShellArguments
   | CheckArguments
+  | RehearsalArguments
   | DrawArguments
   | ClusterCommand
   | CourseArguments
@@ -226,13 +230,14 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   }
   const line = readCommandLine(rest, VALUE_FLAGS[command], SWITCHES[command]);
   if (typeof line === 'string') return line;
-  const takesPatterns = command === 'check' || command === 'draw' || command === 'run' || command === 'lesson';
+  const takesPatterns = ['check', 'draw', 'run', 'test', 'lesson'].includes(command);
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
   const values = withPathsExpanded(command, line.values);
   const sources = sourceArguments(files, values, line);
   if (typeof sources === 'string') return sources;
   if (command === 'check') return checkArguments(sources, values);
   if (command === 'draw') return drawArguments(sources, values);
+  if (command === 'test') return rehearsalArguments(sources, values, line);
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
   if (command === 'lesson') return lessonArguments(files);

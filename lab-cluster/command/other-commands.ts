@@ -7,6 +7,7 @@ import { runSnapshotCommand } from './etcd-snapshot.ts';
 import { grade } from './grade.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
+import { runRehearsal } from './rehearsal.ts';
 import { serve } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 import { runSessionCommand } from './session-commands.ts';
@@ -24,6 +25,8 @@ export async function runOtherCommand(args: OtherArguments, output: Output): Pro
       return args.kubeconfig === undefined && args.context === undefined ? check(args, output) : checkBesideCluster(args, output);
     case 'draw':
       return draw(args, output);
+    case 'test':
+      return runRehearsal(args, output);
     case 'why':
     case 'packet':
     case 'traffic':

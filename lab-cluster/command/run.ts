@@ -2,6 +2,7 @@
 // steps.
 import { writeFileSync } from 'node:fs';
 import {
+  bootToIdle,
   type Cluster,
   createCluster,
   historyLimits,
@@ -22,7 +23,6 @@ import { readRunInputs } from './run-inputs.ts';
 import { RunProgress } from './run-progress.ts';
 import { RunScreen } from './run-screen.ts';
 import { outsideLines } from './service-lines.ts';
-import { bootToIdle } from './start-cluster.ts';
 import { showVerdicts, verdictLines } from './verdict-lines.ts';
 import { withoutControllerLines } from './without-controller.ts';
 

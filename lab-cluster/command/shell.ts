@@ -4,12 +4,11 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { createCluster, historyLimits, ScriptRunner } from '../index.ts';
+import { createCluster, historyLimits, ScriptRunner, bootToIdle } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
 import { runSession, type ShellStart } from './shell-session.ts';
-import { bootToIdle } from './start-cluster.ts';
 
 /** As long as an exam. */
 const SCRIPT_LIMIT_MS = 7_200_000;

@@ -23,6 +23,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab replay FILE          runs a session file again and prints the hash of its history
   kubelab etcd snapshot …      prints the status of a snapshot of etcd, or restores it for kubelab serve
   kubelab check FILE…          prints the errors in manifests, charts and overlays, without a cluster
+  kubelab test FILE…           rehearses a rollout, a drain and failures, and says what can lose requests or data
   kubelab draw FILE…           draws the application in manifests as an SVG picture, with its broken links
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
@@ -171,6 +172,28 @@ A problem of a chart or an overlay is reported at the value, template, patch or 
 Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
 with 0. Warnings count only with --strict.`;
 
+const TEST_USAGE = `kubelab test FILE… [--only NAMES] [--from OLD] [--ignore CAUSES] [--format text|json] [--junit FILE] [--seed N]
+  [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
+
+Rehearses what will happen to an application, under steady requests to its Services and routes. A finding says what can
+happen and why, with file and line. A second run proves its repair. All files form one application.
+
+  FILE              a file, - for standard input, a pattern, a folder, a chart or an overlay, as for "kubelab run"
+  --only NAMES      runs these scenarios, with commas between them: start, rollout, drain, node-loss, zone-loss, scale,
+                    restart, upgrade
+  --from OLD        the previous version, for the scenario upgrade. Repeat it for several files
+  --ignore CAUSES   accepts these findings, with commas between them: single-replica, or single-replica:NAME for one object
+  --format FORMAT   text (default) or json
+  --junit FILE      also write the result as JUnit XML, with a case for each scenario
+  --seed N          the first of the three seeds (default: 1)
+  --images DIR      a folder of image files that describe your own images
+  --namespace NAME  the namespace of objects that name none; short: -n NAME (default: default)
+  --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
+  --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values
+  --release NAME    the name of the release (default: that of the chart's folder)
+
+Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if it could not be judged.`;
+
 const DRAW_USAGE = `kubelab draw FILE… [--output FILE] [--level names|pods|labels] [--theme auto|light|dark] [--namespace NAME]
   [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR] [--values FILE] [--set KEY=VALUE] [--release NAME]
 
@@ -229,6 +252,7 @@ export const USAGE = {
   replay: REPLAY_USAGE,
   etcd: ETCD_USAGE,
   check: CHECK_USAGE,
+  test: TEST_USAGE,
   draw: DRAW_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,

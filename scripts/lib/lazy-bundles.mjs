@@ -123,6 +123,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(features\/exam|clients\/kubectl)\/|^yaml$/,
   }),
   lazyBundle({
+    what: 'The code of rehearsals',
+    entry: 'lab-cluster/features/rehearsal/rehearsal.ts',
+    file: 'host/rehearsal.cjs',
+    loaders: [{ source: 'lab-cluster/features/rehearsal/load-rehearsal.ts', load: 'loadRehearsal', exported: 'rehearsal' }],
+    ownModules: /^lab-cluster\/features\/rehearsal\//,
+  }),
+  lazyBundle({
     what: 'The manifests of add-ons',
     entry: 'lab-cluster/components/network/downloads/downloads.ts',
     file: 'internet/downloads.cjs',

@@ -134,6 +134,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/computer': feature('features/cluster-commands'),
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
+  'lab-cluster/features/rehearsal': feature(),
   'lab-cluster/features/debug': feature(),
 
   'lab-cluster/index.ts': { ours: lab(...belowHost), packages: [] },

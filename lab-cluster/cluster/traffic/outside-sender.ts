@@ -1,4 +1,5 @@
 // Sends steady traffic as a client outside the cluster: through the load balancer or a node port, like a program on the user's computer.
+// The client of a rehearsal can also send from the nodes.
 import { keyOf } from '../../api/shared/object/object.ts';
 import { slot } from '../../base/sim/machine.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
@@ -12,6 +13,7 @@ import type { ClusterParts } from '../cluster-types.ts';
 import { openDelivered } from '../inputs/visits.ts';
 import { clusterNetwork } from '../wiring/cluster-network.ts';
 import type { Machines } from '../wiring/machines.ts';
+import { rehearsalWay, type Way } from './rehearsal-way.ts';
 import { planTraffic, type TrafficPlan } from './traffic-plan.ts';
 import type { TrafficOrder } from './traffic-types.ts';
 
@@ -61,22 +63,24 @@ function* keepSending(sim: Sim, parts: ClusterParts, sender: OutsideSender): Tas
     if (store.revision > 0 && (target === undefined || target.metadata.uid !== uid)) return stopOutside(machines, order.target);
     if (target !== undefined && sim.clock.nowUs - plannedUs >= PLAN_US) {
       const plan = planTraffic(parts, target, order);
-      if (typeof plan !== 'string' && plan.outside !== undefined) sender.plan = plan;
+      if (typeof plan !== 'string' && (plan.outside !== undefined || order.isRehearsal)) sender.plan = plan;
       plannedUs = sim.clock.nowUs;
     }
-    if (sender.plan !== undefined) sim.spawn(sendOne(sim, parts, sender.plan, turn % sender.plan.urls.length));
+    if (sender.plan !== undefined) sim.spawn(sendOne(sim, parts, order, sender.plan, turn % sender.plan.urls.length));
     yield* sleep(sim, 1000 / order.perSecond, true);
   }
 }
 
 /** Simplified: the client does not send a lost packet again. */
-function* sendOne(sim: Sim, parts: ClusterParts, { entry, urls, outside }: TrafficPlan, index: number): Task<void> {
-  const [url, to] = [urls[index], outside?.[index]];
-  if (url === undefined || to === undefined) return;
-  const network = clusterNetwork(parts);
-  const from = { kind: 'internet' } as const;
+function* sendOne(sim: Sim, parts: ClusterParts, { isRehearsal }: StartOrder, plan: TrafficPlan, index: number): Task<void> {
+  const url = plan.urls[index];
+  if (url === undefined) return;
+  const { from, to }: Way = isRehearsal ? rehearsalWay(sim, parts, plan, index) : { from: { kind: 'internet' }, to: plan.outside?.[index] };
+  const service = keyOf(plan.entry);
+  const watch = new RequestWatch(parts.packets.requests, sim.clock, { from, origin: 'program', service, isSteady: true });
+  if (to === undefined) return watch.unresolved('unknown host', `Service ${service} has no ready pod.`, 0);
+  const network = { ...clusterNetwork(parts), skipsPolicies: from.kind === 'node' };
   const { walk, delivery } = routePacket(network, { title: '', from, to: to.address, port: to.port, protocol: 'tcp' }, sim.rng);
-  const watch = new RequestWatch(parts.packets.requests, sim.clock, { from, origin: 'program', service: keyOf(entry), isSteady: true });
   watch.sent(yield* sendQuietly(sim, walk), network);
   const opened = delivery && (yield* openDelivered(delivery, to, watch));
   if (opened?.ok !== true) return;

@@ -14,6 +14,7 @@ import type { TrafficOrder, TrafficOutcome, TrafficRow } from './traffic-types.t
 const DEFAULT_RATE = 10;
 const MAX_RATE = 50;
 export const MAX_SENDERS = 10;
+export const MAX_REHEARSED_TARGETS = 100;
 
 type Answer = (outcome: TrafficOutcome) => void;
 
@@ -55,12 +56,19 @@ export function runningTraffic({ machines, store }: Pick<ClusterParts, 'machines
 }
 
 /** Returns a sentence if a field is wrong. Orders also come from files. */
-export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port }: TrafficOrder): StartOrder | string {
+export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port, isRehearsal }: TrafficOrder): StartOrder | string {
   if (typeof target !== 'string') return 'Name a Service, an Ingress, a Gateway or an HTTPRoute.';
   if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE) return `The rate is 1 to ${MAX_RATE} requests a second.`;
   if (path !== undefined && (typeof path !== 'string' || !/^\/[!-~]{0,200}$/.test(path)))
     return 'The path begins with /, and has at most 200 ASCII characters without spaces.';
-  return { action: 'start', target, perSecond, ...(path !== undefined && { path }), ...(typeof port === 'number' && { port }) };
+  return {
+    action: 'start',
+    target,
+    perSecond,
+    ...(path !== undefined && { path }),
+    ...(typeof port === 'number' && { port }),
+    ...(isRehearsal === true && { isRehearsal }),
+  };
 }
 
 function checkStart(parts: ClusterParts, given: TrafficOrder): Start | TrafficOutcome {
@@ -71,7 +79,8 @@ function checkStart(parts: ClusterParts, given: TrafficOrder): Start | TrafficOu
   const running = runningTraffic(parts);
   const same = running.find((row) => row.target === order.target);
   if (same !== undefined) return { lines: [`Traffic to ${nameIn(order.target)} runs already.`, same.text], isRejected: false };
-  if (running.length >= MAX_SENDERS) return rejected(`Traffic runs to ${MAX_SENDERS} targets, which is the limit. Stop one first.`);
+  const most = order.isRehearsal ? MAX_REHEARSED_TARGETS : MAX_SENDERS;
+  if (running.length >= most) return rejected(`Traffic runs to ${most} targets, which is the limit. Stop one first.`);
   const plan = planTraffic(parts, target, order);
   return typeof plan === 'string' ? rejected(plan) : { order, target, plan };
 }
@@ -80,7 +89,7 @@ function start(parts: ClusterParts, ctx: Context, given: TrafficOrder, answer: A
   const checked = checkStart(parts, given);
   if (!('plan' in checked)) return answer(checked);
   const { order, target, plan } = checked;
-  if (plan.outside !== undefined) {
+  if (plan.outside !== undefined || order.isRehearsal) {
     startOutside(parts, order, plan);
     return answer({ lines: [outsideText(order, plan)], isRejected: false });
   }
@@ -133,6 +142,7 @@ function stop(parts: ClusterParts, ctx: Context, wanted: string, answer: Answer)
 }
 
 function outsideText(order: StartOrder, plan: TrafficPlan): string {
+  if (order.isRehearsal) return `The client of a rehearsal ${sendsText(order, plan)}.`;
   const addresses = new Set(plan.outside?.map(({ address, port }) => `${address}:${port}`));
   return `A client outside the cluster ${sendsText(order, plan)} at ${listed([...addresses])}.`;
 }

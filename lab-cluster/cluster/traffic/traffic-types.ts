@@ -10,6 +10,8 @@ export interface TrafficOrder {
   readonly path?: string;
   /** Of a Service. Default: its first TCP port. */
   readonly port?: number;
+  /** The client of a rehearsal needs no pod to reach a Service inside the cluster, and passes NetworkPolicies. */
+  readonly isRehearsal?: true;
 }
 
 export interface TrafficRow {

@@ -58,6 +58,7 @@ export interface Software {
   readonly addons: readonly Addon[];
   readonly processes: ClusterOptions['processes'];
   readonly nodeCpus: number | undefined;
+  readonly nodeMemoryGi: number | undefined;
   readonly runtime: RuntimeName;
   readonly preset: Preset;
   readonly programs: (machine: Machine) => ControlPlanePrograms;
@@ -144,11 +145,12 @@ function runtimeDaemon({ sources, machine, software, controlPlane }: Node): Daem
 }
 
 function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daemon {
-  const { preset, nodeCpus } = software;
+  const { preset, nodeCpus, nodeMemoryGi } = software;
   const nodeName = machine.name;
   const rented = preset.hasCloud ? { labels: placeLabels(machine), storageDrivers: [nodeDriver] } : {};
-  const own = {
-    ...(nodeCpus !== undefined && { capacity: { cpu: String(nodeCpus) } }),
+  const capacity = {
+    ...(nodeCpus !== undefined && { cpu: String(nodeCpus) }),
+    ...(nodeMemoryGi !== undefined && { memory: `${nodeMemoryGi}Gi` }),
   };
   const start = (sim: Sim, { argv, exit }: Launch): void => {
     const role = sources.machines.controlPlanes.includes(machine) ? controlPlane : undefined;
@@ -165,7 +167,7 @@ function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daem
         ),
       runtimeAddress: runtimeAddress(nodeName),
       ...rented,
-      ...own,
+      capacity,
       ...(role && { taints: role.taints }),
     });
     if (role !== undefined) sim.spawn(markNode(sim, role));

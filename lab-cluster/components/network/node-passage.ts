@@ -40,7 +40,7 @@ export interface Passing {
 /** `isOwn`: a process of this machine sends the packet, so it passes OUTPUT instead of PREROUTING and FORWARD. */
 export function passNode({ network, rng, notes }: Passing, at: Machine, before: Packet, isOwn: boolean): NodePassage {
   const ruleset = (at.kernel.get(NETFILTER_SLOT) as Ruleset | undefined) ?? EMPTY_RULESET;
-  const policies = at.kernel.get(POLICY_SLOT) as Ruleset | undefined;
+  const policies = network.skipsPolicies === true ? undefined : (at.kernel.get(POLICY_SLOT) as Ruleset | undefined);
   const recent = recentSenders(at, network.nowUs);
   const host = (outgoingAddress: string): RuleHost => ({
     isLocal: (address) => address === at.address || address === gatewayOf(at) || address.startsWith('127.'),

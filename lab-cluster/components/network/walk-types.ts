@@ -55,6 +55,8 @@ export interface ClusterNetwork {
   readonly link?: (a: Machine, b: Machine) => FaultyLink | undefined;
   /** Whether a node passes on packets that are not for itself: `net.ipv4.ip_forward`. Absent: all do. */
   readonly forwards?: (machine: Machine) => boolean;
+  /** The packet passes all NetworkPolicies, as that of an allowed client would. */
+  readonly skipsPolicies?: boolean;
   readonly isOut?: (service: Outage) => boolean;
   /** How long the machine has been up, or down, in microseconds. */
   unchangedUs(machine: Machine): number;

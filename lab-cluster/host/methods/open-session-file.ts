@@ -1,5 +1,6 @@
 // Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
 // wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
+import { isTiming } from '../../base/sim/timing.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { LessonFeed } from '../lesson-feed.ts';
 import { ComputerCaller } from '../computer-caller.ts';
@@ -35,6 +36,8 @@ const optionChecks: Readonly<Record<string, Check<unknown>>> = {
   keySecret: text,
   addons: flag,
   nodeCpus: wholeFrom(1, 1024, 'a whole number from 1 to 1024'),
+  nodeMemoryGi: wholeFrom(1, 8192, 'a whole number from 1 to 8192'),
+  timing: { holds: isTiming, words: 'four times of at most ten minutes, in milliseconds' },
   compactionIntervalMs: count,
   etcdHistoryLimit: count,
   eventsBefore: count,

@@ -134,7 +134,7 @@ function quotedLike({ text, isJson }: Source, range: Range, value: string): stri
 }
 
 /** Changes `root`. False if the edit does not fit it. */
-function applyEdit(root: unknown, edit: FieldEdit): boolean {
+export function applyEdit(root: unknown, edit: FieldEdit): boolean {
   let owner = root;
   for (const [index, step] of edit.path.entries()) {
     if (typeof owner !== 'object' || owner === null || step === '__proto__') return false;

@@ -6,7 +6,7 @@ import { packetAction } from '../../inputs/packet-action.ts';
 import { applyManifests } from '../../../clients/kubectl/apply.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { RestMapper } from '../../../clients/kubectl/resources.ts';
-import { ClusterApi } from '../../../command/cluster-api.ts';
+import { ClusterApi } from '../../inputs/cluster-api.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { faults } from '../../../testing/fixtures/faults.ts';
 import { deploymentManifest } from '../../../testing/fixtures/manifests.ts';

@@ -41,6 +41,10 @@ export const downloads = {
   findArchive: etcdRelease,
   /** The objects that run Calico on each node. */
   calico: (): string => textOf('calico'),
+  /** What a rehearsal installs for routes that come without a controller. */
+  ingressController: (): string => textOf('ingress-nginx'),
+  gatewayKinds: (): string => textOf('crds'),
+  gatewayController: (): string => textOf('controller'),
 };
 
 function textOf(name: string): string {

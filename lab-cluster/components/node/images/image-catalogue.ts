@@ -1,5 +1,6 @@
 // Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import type { Timing } from '../../../base/sim/timing.ts';
 import { type ImageFile, imageFiles } from '../generated/images.ts';
 import { asBase, builtDefinition, SCRATCH_IMAGE } from './built/built-definition.ts';
 import { type BuiltImage, type ImageRecipe, layerBytes, SCRATCH } from './built/built-image.ts';
@@ -11,7 +12,7 @@ import { officialImages } from './official-images.ts';
 import { placeholderOf } from './program-traits.ts';
 import { hasInventedTag, hasMovedToLegacy, isMissingLatest } from './registries.ts';
 import { hasTag } from './tag-rule.ts';
-import { unlistedImage, sizeFromName } from './unlisted-image.ts';
+import { unlistedImage, sizeFromName, withTiming } from './unlisted-image.ts';
 import { imageOfVersion } from './versions.ts';
 
 /** `missing`: why the pull fails. */
@@ -37,12 +38,14 @@ const MAX_CACHED_NAMES = 1_000;
 export class ImageCatalogue {
   readonly registry = new ImageRegistry();
   readonly #built = new WeakMap<BuiltImage, PresentImage>();
+  readonly #timing: Timing | undefined;
   #cachedVersion = 0;
   readonly #userImages = new Map<string, ImageDefinition>();
   readonly #cache = new Map<string, FoundImage | undefined>();
 
   /** The user's images replace built-in ones with the same name. */
-  constructor(userImages: readonly ImageDefinition[] = []) {
+  constructor(userImages: readonly ImageDefinition[] = [], timing?: Timing) {
+    this.#timing = timing;
     for (const image of userImages) for (const name of [image.repository, ...image.aliases]) this.#userImages.set(name, image);
   }
 
@@ -117,7 +120,7 @@ export class ImageCatalogue {
     if (definition?.tags === undefined && !this.#userImages.has(canonical) && hasInventedTag(reference))
       return { ...reference, missing: 'tag' };
     const plain = definition?.isUnlisted === true ? placeholderOf(definition, canonical) : (definition ?? unlistedImage(canonical));
-    const found = imageOfVersion(plain, `${repository}:${tag}${reference.digest && '@'}`);
+    const found = imageOfVersion(withTiming(plain, this.#timing), `${repository}:${tag}${reference.digest && '@'}`);
     return { ...reference, definition: /alpine/.test(tag) ? alpineVariant(found) : found, sizeBytes: sizeOf(found, tag) };
   }
 }

@@ -1,4 +1,5 @@
 // Describes an image that has no image file: a server on the ports that the pod declares or its probes use.
+import type { Timing } from '../../../base/sim/timing.ts';
 import type { ImageDefinition } from './image-definition.ts';
 
 const PAGE = '{image} in pod {pod}: kubelab simulates this image and does not know its pages.\n{services}';
@@ -33,6 +34,12 @@ export function unlistedImage(repository: string): ImageDefinition {
     files: {},
     env: {},
   };
+}
+
+/** An image file knows its own times. */
+export function withTiming(image: ImageDefinition, timing: Timing | undefined): ImageDefinition {
+  if (timing === undefined || image.isUnlisted !== true) return image;
+  return { ...image, startMs: timing.startMs, stop: { afterMs: timing.stopMs, code: 0 } };
 }
 
 /** Bytes, computed from the name: 15 to 240 MB for most images, 5 to 40 MB for those with a small base system. */

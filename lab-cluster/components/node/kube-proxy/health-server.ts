@@ -1,8 +1,9 @@
 // Answers the health checks of load balancers on a node: a port for each Service whose externalTrafficPolicy is Local.
 // Models pkg/proxy/healthcheck/service_health.go.
-import { healthChecksOf, setHealthChecks } from '../../../base/sim/health-checks.ts';
+import { type HealthChecks, setHealthChecks } from '../../../base/sim/health-checks.ts';
 import { slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
+import { afterLag } from '../../../base/sim/timing.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { createBaseImage } from '../../../unix/files/base-image.ts';
 import { Volume } from '../../../unix/files/volume.ts';
@@ -14,7 +15,7 @@ import { socketsAt } from '../../../unix/sockets/machine-sockets.ts';
 import { ContainerSystem } from '../../../unix/system/container-system.ts';
 import { isolatedNetwork } from '../runtime/isolated-network.ts';
 import type { ServiceBlock } from './service-block.ts';
-import { endpointsOf, usable } from './service-endpoints.ts';
+import { endpointsOf } from './service-endpoints.ts';
 
 const NAME = 'kube-proxy';
 
@@ -23,6 +24,7 @@ export class HealthServer {
   readonly #nodeName: string;
   /** `namespace/name` of the Service, by port. */
   #services: ReadonlyMap<number, string> = new Map();
+  #counts: HealthChecks = new Map();
   /** Open ports. They belong to the kernel, which does not close them when kube-proxy is killed. */
   readonly #listeners: Map<number, Listener>;
 
@@ -45,7 +47,8 @@ export class HealthServer {
     }
     if (services.size === 0 && this.#services.size === 0) return;
     this.#services = services;
-    setHealthChecks(this.#sim.machine, counts);
+    this.#counts = counts;
+    afterLag(this.#sim, 'balancerLagMs', () => setHealthChecks(this.#sim.machine, counts));
     this.#close([...this.#listeners.keys()].filter((port) => !services.has(port)));
     for (const port of services.keys()) if (!this.#listeners.has(port)) this.#open(port);
   }
@@ -66,7 +69,7 @@ export class HealthServer {
           return answer();
         },
       });
-    const answer = (): HttpResponse => answerFor(this.#services.get(port) ?? '', healthChecksOf(machine).get(port) ?? 0);
+    const answer = (): HttpResponse => answerFor(this.#services.get(port) ?? '', this.#counts.get(port) ?? 0);
     const network = {
       ...isolatedNetwork(machine.address),
       listen: (...ports: number[]) => {
@@ -81,12 +84,12 @@ export class HealthServer {
   }
 }
 
-/** The pods on this node that can answer, each counted once. */
+/** Models LocalReadyEndpoints: a terminating pod does not count, so the load balancer leaves the node while that pod still answers. */
 function localEndpoints({ service, slices }: ServiceBlock, nodeName: string): number {
   const addresses = (service.spec.ports ?? []).flatMap(({ name = '', protocol = 'TCP' }) =>
     endpointsOf(slices, name, protocol.toLowerCase() as 'tcp' | 'udp' | 'sctp').filter((endpoint) => endpoint.nodeName === nodeName),
   );
-  return new Set(usable(addresses).map(({ address }) => address)).size;
+  return new Set(addresses.filter(({ ready }) => ready).map(({ address }) => address)).size;
 }
 
 function answerFor(key: string, count: number): HttpResponse {

@@ -14,6 +14,7 @@ import { createClient } from '../../client/rest-client.ts';
 import { createSeriesRecorder } from '../../client/series-recorder.ts';
 import { NETFILTER_SLOT } from '../../../base/sim/netfilter.ts';
 import type { Context, Sim, Task, Timer } from '../../../base/sim/sim.ts';
+import { afterLag } from '../../../base/sim/timing.ts';
 import { HealthServer } from './health-server.ts';
 import { hasHints } from './service-endpoints.ts';
 import { type ProxySettings, rulesetFor } from './proxy-mode.ts';
@@ -157,10 +158,12 @@ class Proxier {
     const next = rulesetFor(this.#settings, this.#blocks);
     this.#nextSyncUs = clock.nowUs + MIN_SYNC_PERIOD_US;
     clock.after(RESTORE_US, span.background, () => {
-      const before = rulesIn(machine.kernel.get(NETFILTER_SLOT));
-      machine.kernel.set(NETFILTER_SLOT, next);
-      this.#health.update(next.blocks);
-      trace.end(span, syncTexts(this.#site.nodeName, before, next, changedKeys(before, next)));
+      afterLag(this.#sim, 'rulesLagMs', () => {
+        const before = rulesIn(machine.kernel.get(NETFILTER_SLOT));
+        machine.kernel.set(NETFILTER_SLOT, next);
+        this.#health.update(next.blocks);
+        trace.end(span, syncTexts(this.#site.nodeName, before, next, changedKeys(before, next)));
+      });
       this.#syncing = false;
       if (this.#dirty.size > 0) this.#schedule();
     });

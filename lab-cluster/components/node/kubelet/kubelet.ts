@@ -52,7 +52,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
   const begun = begin(sim, given, start);
   if (begun === undefined) return;
   const { options, settings } = begun;
-  const allocatable = allocatableOf(settings, options.capacity?.cpu);
+  const allocatable = allocatableOf(settings, options.capacity);
   // The installed certificate has the machine's name, whatever --hostname-override says.
   const user = { name: `system:node:${given.nodeName}`, groups: ['system:nodes', 'system:authenticated'] };
   const identity = { name: sim.name, user, userAgent: userAgentOf('kubelet'), qps: QPS, burst: BURST };

@@ -283,7 +283,7 @@ export class NodeAgent {
     const { sim, options, settings, allocatable } = this.#parts;
     return {
       options,
-      capacity: capacityOf(settings, options.capacity?.cpu),
+      capacity: capacityOf(settings, options.capacity),
       allocatable,
       address: sim.machine.address,
       port: settings.port,

@@ -16,7 +16,7 @@ export interface KubeletOptions {
   /** Address of the node's container runtime. */
   readonly runtimeAddress: string;
   /** For a machine with more CPUs than the others. */
-  readonly capacity?: { readonly cpu: string };
+  readonly capacity?: { readonly cpu?: string; readonly memory?: string };
   /** The network of the node, for requests of the kubelet itself. */
   readonly network?: (cause: Context) => Network;
   /** The machine of the node with this name or address, if this machine reaches it. */

@@ -105,10 +105,12 @@ export type NodeResources = Readonly<Record<'cpu' | 'ephemeral-storage' | 'memor
 /** What a machine has by default. */
 export const machineResources = { cpu: '4', 'ephemeral-storage': '100Gi', memory: '8Gi' } as const;
 type MachineResource = keyof typeof machineResources;
+type MachineSize = Partial<Pick<NodeResources, 'cpu' | 'memory'>>;
 
-export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, cpu: string = machineResources.cpu): NodeResources {
+export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, size?: MachineSize): NodeResources {
+  const { cpu, memory } = { ...machineResources, ...size };
   const pods = podsPerCore > 0 ? Math.min(maxPods, podsPerCore * Number(cpu)) : maxPods;
-  return { cpu, 'ephemeral-storage': machineResources['ephemeral-storage'], memory: machineResources.memory, pods: String(pods) };
+  return { cpu, 'ephemeral-storage': machineResources['ephemeral-storage'], memory, pods: String(pods) };
 }
 
 /** What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative. */
@@ -125,8 +127,8 @@ export function unreserved(
  * What pods can request. Models GetNodeAllocatableReservation. Simplified: hard eviction thresholds are subtracted only if the file sets
  * them, so that a new node has round numbers.
  */
-export function allocatableOf(settings: KubeletConfiguration, cpu?: string): NodeResources {
-  const capacity = capacityOf(settings, cpu);
+export function allocatableOf(settings: KubeletConfiguration, size?: MachineSize): NodeResources {
+  const capacity = capacityOf(settings, size);
   const hard = settings.evictionHard === defaultSettings.evictionHard ? {} : settings.evictionHard;
   const left = (resource: MachineResource, threshold = '0'): string => {
     const amount = threshold.endsWith('%') ? String(shareOf(threshold, milliValue(capacity[resource]) / 1000)) : threshold;

@@ -39,7 +39,7 @@ export class EvictionManager {
 
   constructor(kubelet: Kubelet, onImagesRemoved: () => void) {
     const { settings } = kubelet;
-    this.#memory = unreserved(settings, 'memory');
+    this.#memory = unreserved(settings, 'memory', kubelet.options.capacity?.memory);
     this.#kubelet = kubelet;
     this.#thresholds = thresholdsOf(settings);
     this.#transitionUs = durationUs(settings.evictionPressureTransitionPeriod);

@@ -1,10 +1,10 @@
 // Tests that one apply creates a definition and its objects in a whole cluster.
 import { expect, test } from 'vitest';
 import { ClusterApi } from './cluster-api.ts';
-import { bootedCluster } from '../testing/fixtures/boot.ts';
-import { definitionManifest } from '../testing/fixtures/definitions.ts';
-import { applyManifests, deleteManifests } from '../clients/kubectl/apply.ts';
-import { RestMapper } from '../clients/kubectl/resources.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { definitionManifest } from '../../testing/fixtures/definitions.ts';
+import { applyManifests, deleteManifests } from '../../clients/kubectl/apply.ts';
+import { RestMapper } from '../../clients/kubectl/resources.ts';
 
 test('applies a definition before its objects, and deletes it after them', async () => {
   const api = new ClusterApi(bootedCluster());

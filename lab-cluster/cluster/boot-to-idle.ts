@@ -1,5 +1,6 @@
 // Starts a new cluster in virtual time, for the commands that run one without a clock.
-import { bootLimitUs, type Cluster, createBootCheck } from '../index.ts';
+import type { Cluster } from './cluster-types.ts';
+import { bootLimitUs, createBootCheck } from './observe/boot-check.ts';
 
 /**
  * False if the cluster does not start. The add-ons finish their start, too, so that later steps are those of the user's objects.

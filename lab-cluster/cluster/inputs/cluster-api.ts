@@ -1,6 +1,8 @@
-// A KubeApi for the command line: each request runs the simulation until it is answered.
-import type { ApiRequest, ApiResponse, Cluster, ObjectList, SpanId } from '../index.ts';
-import type { KubeApi, WatchListener, WatchSession } from '../clients/kubectl/kube-api.ts';
+// A KubeApi for callers without a clock: each request runs the simulation until it is answered.
+import type { ApiRequest, ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
+import type { SpanId } from '../../base/sim/sim.ts';
+import type { Cluster } from '../cluster-types.ts';
+import type { KubeApi, WatchListener, WatchSession } from '../../clients/kubectl/kube-api.ts';
 
 /** Virtual time after which a request fails, as in kubectl. */
 const REQUEST_LIMIT_US = 60_000_000;

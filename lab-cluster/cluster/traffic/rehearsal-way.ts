@@ -1,0 +1,32 @@
+// Decides where a request of a rehearsal enters the cluster. Its client is no pod, so no drain, quota or policy affects it.
+import type { Endpoints } from '../../api/core/endpoints/kind.ts';
+import { keyOf } from '../../api/shared/object/object.ts';
+import type { Sim } from '../../base/sim/sim.ts';
+import { lagUs } from '../../base/sim/timing.ts';
+import type { PacketSender } from '../../components/network/walk-types.ts';
+import type { ClusterParts } from '../cluster-types.ts';
+import type { Visit } from '../inputs/visits.ts';
+import type { TrafficPlan } from './traffic-plan.ts';
+
+export interface Way {
+  readonly from: PacketSender;
+  /** Undefined if the name of a headless Service has no address. */
+  readonly to: Visit['to'] | undefined;
+}
+
+/** Through the load balancer if the Service has an open one. Otherwise from a random node that runs. */
+export function rehearsalWay(sim: Sim, { kernel, machines, store }: ClusterParts, plan: TrafficPlan, index: number): Way {
+  const { type, clusterIP = '', loadBalancerSourceRanges = [], ports = [] } = plan.entry.spec;
+  const outside = plan.outside?.[index];
+  if (type === 'LoadBalancer' && loadBalancerSourceRanges.length === 0 && outside) return { from: { kind: 'internet' }, to: outside };
+  const pick = <T>(items: readonly T[]): T | undefined => items[sim.rng.below(Math.max(1, items.length))];
+  const from = { kind: 'node', node: pick(machines.workers.filter((machine) => kernel.isOn(machine)))?.name ?? '' } as const;
+  if (clusterIP !== 'None') return { from, to: { address: clusterIP, port: plan.urls[index]?.port ?? 0 } };
+  // Simplified: the client sends no DNS query. It knows the ready pods as late as kube-proxy does.
+  const known = store.objectAt(`endpoints/${keyOf(plan.entry)}`, sim.clock.nowUs - lagUs(sim, 'rulesLagMs')) as Endpoints | undefined;
+  const wanted = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP')?.name ?? '';
+  const servers = (known?.subsets ?? []).flatMap(({ addresses = [], ports: open = [] }) =>
+    open.filter(({ name = '' }) => name === wanted).flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
+  );
+  return { from, to: pick(servers) };
+}

@@ -1,0 +1,50 @@
+// Writes a rehearsal as JUnit XML, with a case for each scenario. One that is not judged is an error, because CI passes skipped cases.
+import { escapeXml } from '../clients/drawing/paint/pen.ts';
+import { loadRehearsal, type RehearsalReport } from '../index.ts';
+
+interface Case {
+  readonly name: string;
+  readonly element: 'failure' | 'error' | 'skipped' | undefined;
+  readonly lines: readonly string[];
+}
+
+const ELEMENTS = { passed: undefined, failed: 'failure', 'not-judged': 'error', skipped: 'skipped' } as const;
+
+export function junitOfReport(application: string, report: RehearsalReport, showPath: (path: string) => string): string {
+  const { remarkLines, reportLines } = loadRehearsal();
+  const remarks = [...report.findings, ...report.notJudged];
+  const cases = report.scenarios.map(({ name, outcome }): Case => {
+    const lines = remarks.filter(({ scenarios }) => scenarios.includes(name)).flatMap((remark) => remarkLines(remark, showPath));
+    return { name, element: ELEMENTS[outcome], lines };
+  });
+  return suiteOf(
+    application,
+    cases,
+    reportLines(report, showPath).map(({ text }) => text),
+  );
+}
+
+export function junitOfErrors(application: string, lines: readonly string[]): string {
+  return suiteOf(application, [{ name: 'start', element: 'error', lines }], lines);
+}
+
+function suiteOf(application: string, cases: readonly Case[], printed: readonly string[]): string {
+  const count = (wanted: Case['element']): number => cases.filter(({ element }) => element === wanted).length;
+  const counts = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="kubelab test" ${counts}>`,
+    `  <testsuite name="${escapeXml(application)}" ${counts}>`,
+    ...cases.flatMap(({ name, element, lines }) => [
+      `    <testcase classname="${escapeXml(application)}" name="${name}">`,
+      ...(element === undefined
+        ? []
+        : [`      <${element} message="${escapeXml(lines[0] ?? '')}">${escapeXml(lines.join('\n'))}</${element}>`]),
+      '    </testcase>',
+    ]),
+    `    <system-out>${escapeXml(printed.join('\n'))}</system-out>`,
+    '  </testsuite>',
+    '</testsuites>',
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,82 @@
+// `kubelab test`: reads an application, rehearses it, and prints the report.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { releaseNameOf } from '../clients/sources/source-of.ts';
+import type { Output } from '../host/node/terminal-output.ts';
+import { loadRehearsal, type RehearsalSource } from '../index.ts';
+import type { SourceArguments } from './chart-arguments.ts';
+import { readImageFolder } from './image-folder.ts';
+import { shownPath } from './named-sources.ts';
+import type { RehearsalArguments } from './rehearsal-arguments.ts';
+import { junitOfErrors, junitOfReport } from './rehearsal-junit.ts';
+import { type RunInput, readRunInputs } from './run-inputs.ts';
+import { RunScreen } from './run-screen.ts';
+
+const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
+
+/** Returns the exit code. */
+export async function runRehearsal(args: RehearsalArguments, output: Output): Promise<number> {
+  const errors: string[] = [];
+  const err = (line: string): void => {
+    errors.push(line);
+    output.err(line);
+  };
+  const done = await rehearseFiles(args, { ...output, err }).catch((error: Error) => void err(`error: ${error.message}`));
+  if (args.junit === undefined) return done?.code ?? 1;
+  try {
+    mkdirSync(path.dirname(args.junit), { recursive: true });
+    // Without a new file, CI would show the result of an earlier run.
+    writeFileSync(args.junit, done?.junit ?? junitOfErrors(args.files.join(' '), errors));
+    return done?.code ?? 1;
+  } catch (error) {
+    output.err(`error: the file of --junit cannot be written: ${(error as Error).message}`);
+    return 1;
+  }
+}
+
+/** Undefined after errors, which it has printed. */
+async function rehearseFiles(
+  args: RehearsalArguments,
+  output: Output,
+): Promise<{ readonly code: number; readonly junit: string } | undefined> {
+  const inputs = readRunInputs(args, output);
+  const from = inputs && (args.from.length === 0 ? [] : readPrevious(args, inputs, output));
+  if (inputs === undefined || from === undefined) return undefined;
+  const { rehearse, reportJson, reportLines } = loadRehearsal();
+  const { terminal } = output;
+  const images = args.images === undefined ? [] : readImageFolder(args.images);
+  const request = { ...args, images, sources: sourcesOf(inputs, args), from: args.from.length === 0 ? undefined : from };
+  const result = await rehearse(request, ({ done, total, text }) => {
+    terminal?.showProgress(`run ${done + 1} of ${total}: ${text}`);
+    return 'continue';
+  }).finally(() => terminal?.showProgress(''));
+  if (result.type === 'refused') for (const line of result.errors) output.err(line);
+  if (result.type !== 'report') return undefined;
+  const { report } = result;
+  const showPath = (file: string): string => {
+    const named = inputs.flatMap((input) => ('named' in input ? [input.named] : []))[0];
+    return named === undefined || inputs.some((input) => 'source' in input && input.source === file) ? file : shownPath(file, named);
+  };
+  if (args.format === 'json') output.out(reportJson(report, showPath));
+  else if (terminal === undefined) for (const { text } of reportLines(report, showPath)) output.out(text);
+  else for (const { text, tone } of reportLines(report, showPath)) new RunScreen(terminal).say(text, tone);
+  return { code: EXIT_CODES[report.outcome], junit: junitOfReport(args.files.join(' '), report, showPath) };
+}
+
+/** Both versions of a chart are one release with the same values, whatever their folders are called. */
+function readPrevious(args: RehearsalArguments, inputs: readonly RunInput[], output: Output): readonly RehearsalSource[] | undefined {
+  const [chart, another] = inputs.flatMap((input) =>
+    'rendered' in input && input.rendered.source.type === 'chart' ? [input.rendered.source] : [],
+  );
+  const named =
+    chart && !another ? { valueFiles: [], set: [], ...args.chart, release: args.chart?.release ?? releaseNameOf(chart) } : args.chart;
+  const previous = { ...args, files: args.from, chart: named };
+  const old = readRunInputs(previous, output);
+  return old && sourcesOf(old, previous);
+}
+
+function sourcesOf(inputs: readonly RunInput[], { chart }: SourceArguments): readonly RehearsalSource[] {
+  return inputs.map((input) =>
+    'rendered' in input ? { ...input, release: chart?.release, set: chart?.set } : { path: input.source, text: input.text },
+  );
+}

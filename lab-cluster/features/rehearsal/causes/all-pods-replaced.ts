@@ -1,0 +1,22 @@
+// The strategy of an update stops all pods before a new one is ready.
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { wantedPods } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+
+export const allPodsReplaced = defineCause({
+  name: 'all-pods-replaced',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'no-pods') || run.disturbance !== 'update') return undefined;
+    const strategy = ['spec', symptom.object.kind === 'Deployment' ? 'strategy' : 'updateStrategy'];
+    if (valueAt(symptom.object, [...strategy, 'type']) === 'Recreate')
+      return { field: [...strategy, 'type'], because: 'the strategy Recreate stops all pods before it starts new ones' };
+    const field = [...strategy, 'rollingUpdate', 'maxUnavailable'];
+    const most = String(valueAt(symptom.object, field));
+    const stopsAll =
+      most === '100%' ||
+      Number(most) >= wantedPods(symptom) ||
+      (wantedPods(symptom) === 1 && valueAt(symptom.object, [...strategy, 'rollingUpdate', 'maxSurge']) === 0);
+    return stopsAll ? { field, because: `maxUnavailable: ${most} lets the update stop all pods before a new one is ready` } : undefined;
+  },
+});

@@ -1,0 +1,36 @@
+// A cause explains a symptom by a field of a manifest. It never reports a field that has caused no symptom.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { Mistake } from '../../../clients/application/model-types.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
+import type { Run } from '../run/run.ts';
+import type { Loss, Symptom } from '../run/symptom.ts';
+
+export interface Cause {
+  /** Users write it after `--ignore`, so it never changes. */
+  readonly name: string;
+  readonly verdict: 'finding' | 'unavoidable' | 'not-judged';
+  /** Undefined if this is not the cause. */
+  explain(symptom: Symptom, run: Run): Explanation | undefined;
+}
+
+export interface Explanation {
+  readonly because: string;
+  /** Default: the object of the symptom. */
+  readonly object?: KubeObject | undefined;
+  readonly field?: Path | undefined;
+  readonly advice?: string | undefined;
+  /** The editor's warning about the same field. */
+  readonly mistake?: Mistake;
+  /** The loss lasts until the scenario ends it. */
+  readonly isOpenEnded?: boolean;
+}
+
+export function defineCause(cause: Cause): Cause {
+  return cause;
+}
+
+/** Without `fates`, any loss of a workload. */
+export function isLoss(symptom: Symptom, ...fates: readonly Loss['fate'][]): symptom is Loss & { readonly workload: Workload } {
+  return symptom.type === 'loss' && symptom.workload !== undefined && (fates.length === 0 || fates.includes(symptom.fate));
+}

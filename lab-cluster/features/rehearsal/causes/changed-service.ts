@@ -1,0 +1,26 @@
+// An upgrade changes a Service at once, while its pods change one by one.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import { defineCause } from './cause.ts';
+
+export const changedService = defineCause({
+  name: 'changed-service',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (symptom.type !== 'loss' || run.disturbance !== 'update') return undefined;
+    const { service, fate } = symptom;
+    const first = run.store.versionsOf(run.keyOf(service))[0]?.value;
+    const name = fate === 'no-pods' ? 'selector' : 'ports';
+    if (fate === 'ending' || deepEqual(valueAt(first, ['spec', name]), service.spec[name])) return undefined;
+    const advice =
+      name === 'ports'
+        ? 'Keep the port, and use a name as targetPort in both versions'
+        : 'Give the pods the new labels in one release, and change the selector in the next';
+    return {
+      object: service,
+      field: ['spec', name],
+      because: `the upgrade changes the ${name} of Service ${service.metadata.name} while the old pods still serve it`,
+      advice,
+    };
+  },
+});

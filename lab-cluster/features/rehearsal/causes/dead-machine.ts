@@ -1,0 +1,12 @@
+// Kubernetes and load balancers need time to notice that a machine has died.
+import { defineCause } from './cause.ts';
+
+export const deadMachine = defineCause({
+  name: 'dead-machine',
+  verdict: 'unavoidable',
+  explain(symptom) {
+    return symptom.type === 'loss' && symptom.fate === 'dead-machine'
+      ? { because: 'a machine that has died gets requests until its failure is noticed' }
+      : undefined;
+  },
+});

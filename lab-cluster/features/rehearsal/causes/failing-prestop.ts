@@ -1,0 +1,18 @@
+// A preStop hook fails, so SIGTERM follows at once.
+import { serverOf } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+import { eventsOf } from './evidence.ts';
+
+export const failingPrestop = defineCause({
+  name: 'failing-prestop',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'ending')) return undefined;
+    const { container, path } = serverOf(symptom.workload, symptom.port);
+    if (symptom.pod === undefined || eventsOf(run, [symptom.pod], 'FailedPreStopHook').length === 0) return undefined;
+    return {
+      field: [...path, 'lifecycle', 'preStop'],
+      because: `the preStop hook of container ${container.name} fails, so the container stops while it still gets requests`,
+    };
+  },
+});

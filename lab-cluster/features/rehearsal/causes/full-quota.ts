@@ -1,0 +1,24 @@
+// A ResourceQuota rejects the pod that a workload needs next.
+import { defineCause } from './cause.ts';
+import { eventsOf } from './evidence.ts';
+
+export const fullQuota = defineCause({
+  name: 'full-quota',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (symptom.type !== 'stuck') return undefined;
+    const { object } = symptom;
+    const owners = [object, ...run.store.listAt('replicasets').filter((set) => run.ownerOf(set) === run.keyOf(object))];
+    const [, name, resource = '', amounts] =
+      /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(eventsOf(run, owners, 'FailedCreate').join('\n')) ?? [];
+    const quota = run.store.objectAt(`resourcequotas/${object.metadata.namespace}/${name}`);
+    return (
+      quota && {
+        object: quota,
+        field: ['spec', 'hard', resource],
+        because: `ResourceQuota ${name} has no room for another pod (${amounts})`,
+        advice: 'Raise the quota',
+      }
+    );
+  },
+});

@@ -1,0 +1,18 @@
+// Pods do not start for a reason that lies in the simulated cluster: its nodes, its storage or its programs.
+import { isUnschedulable } from '../run/workloads.ts';
+import { defineCause } from './cause.ts';
+import { eventsOf, shownMistake } from './evidence.ts';
+
+export const outsideSimulation = defineCause({
+  name: 'outside-simulation',
+  verdict: 'not-judged',
+  explain(symptom, run) {
+    if (symptom.type !== 'stuck' || (run.disturbance !== 'none' && run.setup.previous === undefined)) return undefined;
+    const why = run.cluster.why(run.keyOf(symptom.object));
+    const waiting = eventsOf(run, run.podsOf(symptom).filter(isUnschedulable), 'FailedScheduling');
+    const lack = waiting.find((text) => /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match Pod's node affinity/.test(text));
+    if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };
+    const hasAssumption = why !== undefined && !why.isProblem && why.assumed.length > 0 && run.disturbance === 'none';
+    return hasAssumption && shownMistake(run, symptom.object) === undefined ? { because: `it does not run here. ${why.text}` } : undefined;
+  },
+});

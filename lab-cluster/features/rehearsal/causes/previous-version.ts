@@ -1,0 +1,21 @@
+// The pods that end in an upgrade have the hooks of the previous version.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
+import { serverOf } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+
+export const previousVersion = defineCause({
+  name: 'previous-version',
+  verdict: 'unavoidable',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'ending') || run.disturbance !== 'update') return undefined;
+    const first = run.store.versionsOf(run.keyOf(symptom.object))[0]?.value;
+    const [before, now] = [first && workloadOf(first), symptom.workload].map((each) => [
+      each?.spec.terminationGracePeriodSeconds,
+      each && serverOf(each, symptom.port).container.lifecycle,
+    ]);
+    return deepEqual(before, now)
+      ? undefined
+      : { because: 'the old pods end with the preStop hooks and the grace period of the previous version' };
+  },
+});

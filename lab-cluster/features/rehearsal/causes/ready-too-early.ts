@@ -1,0 +1,23 @@
+// A new pod counts as ready before its program has opened the port.
+import { serverOf } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+
+export const readyTooEarly = defineCause({
+  name: 'ready-too-early',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'closed') || run.disturbance === 'none') return undefined;
+    const { container, path } = serverOf(symptom.workload, symptom.port);
+    const status = symptom.pod?.status?.containerStatuses?.find(({ name }) => name === container.name);
+    if ((status?.restartCount ?? 0) > 0) return undefined;
+    if (container.readinessProbe === undefined)
+      return {
+        field: path,
+        because: `container ${container.name} has no readiness probe, so a new pod gets requests before its program listens`,
+      };
+    return {
+      field: [...path, 'readinessProbe'],
+      because: `the readiness probe of container ${container.name} passes before port ${symptom.port} is open`,
+    };
+  },
+});

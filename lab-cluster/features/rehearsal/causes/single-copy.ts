@@ -1,0 +1,17 @@
+// The only pod of a database cannot be replaced without a pause. More replicas would not share its data.
+import { holdsOwnData } from '../run/data-folders.ts';
+import { wantedPods } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+
+export const singleCopy = defineCause({
+  name: 'single-copy',
+  verdict: 'unavoidable',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'no-pods') || run.disturbance === 'none' || wantedPods(symptom) !== 1 || !holdsOwnData(run, symptom.workload))
+      return undefined;
+    return {
+      because: 'one pod holds the data, and only a program that replicates it could avoid the pause',
+      isOpenEnded: run.disturbance === 'power-loss',
+    };
+  },
+});

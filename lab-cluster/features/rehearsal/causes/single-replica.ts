@@ -1,0 +1,18 @@
+// The only pod of a workload is gone before its replacement is ready.
+import { autoscalersOf } from '../../../clients/application/hazards/reading/replicas.ts';
+import { wantedPods } from '../run/workloads.ts';
+import { defineCause, isLoss } from './cause.ts';
+
+export const singleReplica = defineCause({
+  name: 'single-replica',
+  verdict: 'finding',
+  explain(symptom, run) {
+    if (!isLoss(symptom, 'no-pods') || run.disturbance === 'none' || wantedPods(symptom) !== 1) return undefined;
+    // A rolling update of a Deployment starts the new pod first.
+    if (run.disturbance === 'update' && symptom.object.kind === 'Deployment') return undefined;
+    const [scaler] = autoscalersOf(symptom.object, run.application.around);
+    if (scaler !== undefined)
+      return { object: scaler, field: ['spec', 'minReplicas'], because: 'its autoscaler lets it run with only one pod' };
+    return { field: ['spec', 'replicas'], because: 'it has only one pod' };
+  },
+});

@@ -1,0 +1,22 @@
+// A budget refuses the eviction although all pods are ready.
+import { counted } from '../../../base/text/phrases.ts';
+import { workloadOf } from '../../../clients/application/workload.ts';
+import { wantedPods } from '../run/workloads.ts';
+import { defineCause } from './cause.ts';
+import { budgetsOf, limitOf } from './evidence.ts';
+
+export const strictBudget = defineCause({
+  name: 'strict-budget',
+  verdict: 'finding',
+  explain(symptom, run) {
+    const workload = symptom.type === 'not-evicted' ? workloadOf(symptom.object) : undefined;
+    const [budget] = workload !== undefined && run.isComplete(workload) ? budgetsOf(run, workload) : [];
+    if (workload === undefined || budget === undefined) return undefined;
+    const { field, text } = limitOf(budget);
+    return {
+      object: budget,
+      field,
+      because: `PodDisruptionBudget ${budget.metadata.name} has ${text}, which allows no eviction with ${counted(wantedPods(workload), 'pod')}`,
+    };
+  },
+});

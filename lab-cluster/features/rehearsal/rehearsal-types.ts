@@ -1,0 +1,151 @@
+// What a caller asks of a rehearsal, and the report that it gets. The report is plain data.
+import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { Micros } from '../../base/sim/sim.ts';
+import type { Timing } from '../../base/sim/timing.ts';
+import type { FieldEdit, ObjectName } from '../../clients/application/model-types.ts';
+import type { Range } from '../../clients/manifests/field-ranges.ts';
+import type { Place, SourceFiles } from '../../clients/rendering/rendering.ts';
+import type { RenderedSource } from '../../clients/sources/source-types.ts';
+import type { ClusterOptions } from '../../cluster/cluster-types.ts';
+import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
+
+export type RehearsalSource = ManifestSource | BuiltSource;
+
+export interface ManifestSource {
+  /** The report repeats it unchanged. */
+  readonly path: string;
+  readonly text: string;
+}
+
+/** A chart or an overlay. `release` and `set` are those with which the chart was rendered. */
+export interface BuiltSource {
+  readonly rendered: RenderedSource;
+  readonly files: SourceFiles;
+  readonly release?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+}
+
+export interface RehearsalRequest {
+  readonly sources: readonly RehearsalSource[];
+  /** The previous version, for the scenario `upgrade`. */
+  readonly from?: readonly RehearsalSource[] | undefined;
+  /** Names of scenarios. Default: all. */
+  readonly only?: readonly string[] | undefined;
+  /** Causes that the user accepts: `single-replica`, or `single-replica:cache` for one object. */
+  readonly ignored?: readonly string[] | undefined;
+  /** For objects that name none. Default: `default`. */
+  readonly namespace?: string | undefined;
+  readonly images?: readonly ImageDefinition[] | undefined;
+  /** The first seed. Default 1. */
+  readonly seed?: number | undefined;
+}
+
+export interface Progress {
+  /** Finished runs. `total` grows when repairs need their proof. */
+  readonly done: number;
+  readonly total: number;
+  /** The next run: `rollout, seed 2`. */
+  readonly text: string;
+}
+
+/** Called before each run. A caller in an event loop waits for a turn of that loop here. */
+export type BeforeRun = (progress: Progress) => 'continue' | 'cancel' | Promise<'continue' | 'cancel'>;
+
+export type RehearsalResult =
+  | { readonly type: 'report'; readonly report: Report }
+  /** The request cannot be rehearsed. Each error is a line for the user. */
+  | { readonly type: 'refused'; readonly errors: readonly string[] }
+  | { readonly type: 'cancelled' };
+
+export type Outcome = 'passed' | 'failed' | 'not-judged';
+
+export interface Report {
+  readonly outcome: Outcome;
+  readonly scenarios: readonly ScenarioResult[];
+  readonly findings: readonly Finding[];
+  /** The findings that the request has accepted. They have no repairs. */
+  readonly ignored: readonly Finding[];
+  readonly unavoidable: readonly UnavoidableLoss[];
+  readonly notJudged: readonly Remark[];
+  /** Sentences. */
+  readonly assumptions: readonly string[];
+  readonly variations: readonly Variation[];
+}
+
+export interface ScenarioResult {
+  readonly name: string;
+  /** What it does, as a clause. */
+  readonly summary: string;
+  /** `skipped`: the application has nothing that the scenario acts on. */
+  readonly outcome: Outcome | 'skipped';
+  readonly runs: number;
+}
+
+/** Each scenario runs once with each variation. */
+export interface Variation {
+  readonly seed: number;
+  readonly timing: Timing;
+  /** Pods get the worst nodes that their manifests allow. */
+  readonly hasWorstPlacement: boolean;
+}
+
+export interface Remark {
+  /** The name of a cause, such as `no-prestop`. */
+  readonly cause: string;
+  readonly scenarios: readonly string[];
+  /** What can happen, as a clause: `Deployment web can lose requests`. */
+  readonly what: string;
+  /** A clause that follows "because". */
+  readonly because: string;
+  /** What the user can try. No run has proven it. */
+  readonly advice?: string | undefined;
+  /** The field that causes it. The last steps of the path may be missing in the object. */
+  readonly object?: ObjectName | undefined;
+  readonly field: Path;
+  /** Undefined if no file has the object. */
+  readonly place?: FilePlace | undefined;
+}
+
+export interface Finding extends Remark {
+  /** Present only if a second run has proven it. */
+  readonly repair?: ProvenRepair | undefined;
+  readonly instant: FailingInstant;
+}
+
+export interface UnavoidableLoss extends Remark {
+  /** The longest time for which requests failed in one run. */
+  readonly seconds: number;
+  /** They still failed when the scenario switched the machines on again. */
+  readonly isOpenEnded: boolean;
+}
+
+export interface FilePlace extends Place {
+  /** From 1. */
+  readonly line: number;
+  /** The YAML document in that file, if it is the object as written. Absent for charts, overlays and items of a List. */
+  readonly document?: Range | undefined;
+}
+
+export interface ProvenRepair {
+  /** A sentence without an end. */
+  readonly text: string;
+  readonly changes: readonly (ObjectChange & { readonly place: FilePlace | undefined })[];
+  /** The second run also had the repairs of other findings. */
+  readonly isProvenWithOthers: boolean;
+}
+
+export interface ObjectChange {
+  readonly object: ObjectName;
+  readonly edits: readonly FieldEdit[];
+  /** A new manifest that belongs beside the object. */
+  readonly added?: Readonly<Record<string, unknown>> | undefined;
+}
+
+/** A timeline, and the instant in it at which the finding first shows. */
+export interface FailingInstant {
+  readonly scenario: string;
+  readonly options: ClusterOptions;
+  /** As in a session file: `inputs.map(inputIn)` gives the log for `replay`. */
+  readonly inputs: readonly unknown[];
+  readonly timeUs: Micros;
+}

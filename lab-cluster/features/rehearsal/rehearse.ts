@@ -1,0 +1,92 @@
+// Rehearses an application: runs each scenario with each variation, proves the repairs, and writes the report.
+import { listed } from '../../base/text/phrases.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { causes } from './causes/registry.ts';
+import { proveRepairs } from './proof.ts';
+import type * as Types from './rehearsal-types.ts';
+import { Release } from './release/release.ts';
+import { sizeFor } from './release/sizing.ts';
+import { isIgnored, type Merged, type Round, Rounds } from './rounds.ts';
+import type { Setup } from './run/run.ts';
+import { scenarios } from './scenarios/registry.ts';
+import { variationsFrom } from './variations.ts';
+
+export async function rehearse(
+  request: Types.RehearsalRequest,
+  beforeRun: Types.BeforeRun = () => 'continue',
+): Promise<Types.RehearsalResult> {
+  const { only = [], ignored = [], namespace = 'default', images = [], seed = 1 } = request;
+  const release = new Release(request.sources, namespace);
+  const previous = request.from && new Release(request.from, namespace);
+  const errors = [...nameErrors(request), ...release.errors, ...(previous?.errors ?? [])];
+  if (errors.length > 0) return { type: 'refused', errors };
+  const size = sizeFor([release.objects, previous?.objects ?? []]);
+  if (typeof size === 'string') return { type: 'refused', errors: [`error: ${size}`] };
+  const setup: Setup = { release, previous, size, images, changes: [] };
+  const variations = variationsFrom(seed);
+  const rounds = new Rounds(setup, variations, beforeRun);
+  const chosen = scenarios.filter(({ name, startsWithPrevious }) =>
+    only.length > 0 ? only.includes(name) : !startsWithPrevious || previous,
+  );
+  const round = await rounds.play(chosen);
+  const repairs = round && (await proveRepairs(rounds, round, ignored));
+  if (round === undefined || repairs === undefined) return { type: 'cancelled' };
+  const assumptions = [...assumptionsOf(size, variations), ...round.assumptions];
+  return { type: 'report', report: { ...resultsOf(round, release, repairs, ignored), assumptions, variations } };
+}
+
+function nameErrors({ only = [], ignored = [], from }: Types.RehearsalRequest): readonly string[] {
+  const unknown = (noun: string, given: readonly string[], known: readonly { readonly name: string }[]): readonly string[] => {
+    const names = known.map(({ name }) => name);
+    return given
+      .filter((name) => !names.includes(name))
+      .map((name) => `error: no ${noun} has the name "${name}". There are ${listed(names, Infinity)}`);
+  };
+  const lacking = scenarios.filter(({ name, startsWithPrevious }) => startsWithPrevious && from === undefined && only.includes(name));
+  return [
+    ...unknown('scenario', only, scenarios),
+    ...unknown(
+      'cause',
+      ignored.map((entry) => entry.replace(/:.*/, '')),
+      causes.filter(({ verdict }) => verdict === 'finding'),
+    ),
+    ...lacking.map(({ name }) => `error: the scenario ${name} needs the previous version. Name it with --from`),
+  ];
+}
+
+function resultsOf(
+  round: Round,
+  release: Release,
+  repairs: ReadonlyMap<string, Types.ProvenRepair>,
+  ignored: readonly string[],
+): Omit<Types.Report, 'assumptions' | 'variations'> {
+  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field }: Merged): Types.Remark => {
+    return { cause, scenarios: names, what, because, advice, object, field, place: object && release.placeOf(object, field) };
+  };
+  const findingOf = (seen: Merged): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
+  const having = (wanted: Merged['verdict']): readonly Merged[] => round.seen.filter(({ verdict }) => verdict === wanted);
+  const findings = having('finding')
+    .filter((seen) => !isIgnored(seen, ignored))
+    .map(findingOf)
+    .sort(byPlace);
+  const notJudged = having('not-judged').map(remarkOf);
+  const results = round.played.map(({ scenario: { name, summary }, runs, isSkipped }): Types.ScenarioResult => {
+    const isIn = (remarks: readonly Types.Remark[]): boolean => remarks.some((remark) => remark.scenarios.includes(name));
+    return { name, summary, runs, outcome: isIn(findings) ? 'failed' : isIn(notJudged) ? 'not-judged' : isSkipped ? 'skipped' : 'passed' };
+  });
+  const isJudged = notJudged.length === 0 && results.some(({ outcome }) => outcome === 'passed');
+  return {
+    outcome: findings.length > 0 ? 'failed' : isJudged ? 'passed' : 'not-judged',
+    scenarios: results,
+    findings,
+    ignored: having('finding')
+      .filter((seen) => isIgnored(seen, ignored))
+      .map(findingOf),
+    unavoidable: having('unavoidable').map((seen) => ({ ...remarkOf(seen), seconds: seen.seconds, isOpenEnded: seen.isOpenEnded })),
+    notJudged,
+  };
+}
+
+function byPlace({ place: a }: Types.Remark, { place: b }: Types.Remark): number {
+  return a?.path === b?.path ? (a?.line ?? 0) - (b?.line ?? 0) : (a?.path ?? '') < (b?.path ?? '') ? -1 : 1;
+}

@@ -1,0 +1,9 @@
+// Tries the editor's quick fix for a mistake.
+import { defineRepair, editing } from './repair.ts';
+
+export const quickFix = defineRepair({
+  causes: ['broken', 'data-not-kept'],
+  plan({ explanation: { mistake } }) {
+    return mistake?.repair.edits && editing(mistake.object, mistake.repair.text, mistake.repair.edits);
+  },
+});

@@ -1,0 +1,14 @@
+// Lets a pod become ready only when its port is open. The paths of the program are not known, so the probe only connects.
+import { isLoss } from '../causes/cause.ts';
+import { serverOf } from '../run/workloads.ts';
+import { defineRepair, editing } from './repair.ts';
+
+export const readinessProbe = defineRepair({
+  causes: ['ready-too-early'],
+  plan({ symptom }) {
+    if (!isLoss(symptom)) return undefined;
+    const { object, workload, port } = symptom;
+    const path = [...serverOf(workload, port).path, 'readinessProbe'];
+    return editing(object, `Set a readinessProbe on port ${port}`, [{ op: 'set', path, value: { tcpSocket: { port }, periodSeconds: 5 } }]);
+  },
+});

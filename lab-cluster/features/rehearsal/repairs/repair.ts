@@ -1,0 +1,33 @@
+// A repair proposes changes for the findings of some causes. The report has it only after a second run has proven it.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { FieldEdit } from '../../../clients/application/model-types.ts';
+import type { Explanation } from '../causes/cause.ts';
+import type { ObjectChange } from '../rehearsal-types.ts';
+import type { Run } from '../run/run.ts';
+import type { Symptom } from '../run/symptom.ts';
+import { identityOf } from '../run/workloads.ts';
+
+export interface Repair {
+  readonly causes: readonly string[];
+  /** Undefined if it does not fit this case. */
+  plan(found: { readonly symptom: Symptom; readonly explanation: Explanation; readonly run: Run }): RepairPlan | undefined;
+}
+
+/** Several repairs can have the same change, so applying one twice must do no harm. */
+export interface RepairPlan {
+  readonly text: string;
+  readonly changes: readonly ObjectChange[];
+}
+
+export function defineRepair(repair: Repair): Repair {
+  return repair;
+}
+
+export function editing(object: KubeObject, text: string, edits: readonly FieldEdit[]): RepairPlan {
+  return { text, changes: [{ object: identityOf(object), edits }] };
+}
+
+export function joined(plans: readonly (RepairPlan | undefined)[]): RepairPlan {
+  const distinct = new Map(plans.flatMap((plan) => (plan === undefined ? [] : [[plan.text, plan.changes] as const])));
+  return { text: [...distinct.keys()].join('. '), changes: [...distinct.values()].flat() };
+}

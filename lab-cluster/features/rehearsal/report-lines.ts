@@ -1,0 +1,93 @@
+// Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real cluster.
+import { counted, listed } from '../../base/text/phrases.ts';
+import { grouped } from '../../clients/application/surroundings.ts';
+import type { Finding, Remark, Report, UnavoidableLoss } from './rehearsal-types.ts';
+
+export interface ReportLine {
+  /** It can contain text of the user's files, so a terminal needs `printable`. */
+  readonly text: string;
+  readonly tone: 'plain' | 'good' | 'bad' | 'risky' | 'strong' | 'faint';
+}
+
+type ShowPath = (path: string) => string;
+
+const TONES = { passed: 'good', failed: 'bad', 'not-judged': 'risky', skipped: 'faint' } as const;
+const GAP: ReportLine = { text: '', tone: 'plain' };
+
+export function reportLines(report: Report, showPath: ShowPath = String): readonly ReportLine[] {
+  const section = (title: string, texts: readonly string[]): readonly ReportLine[] =>
+    texts.length === 0
+      ? []
+      : [{ text: title, tone: 'strong' }, ...texts.map((text): ReportLine => ({ text: `  ${text}`, tone: 'plain' })), GAP];
+  const width = Math.max(...report.scenarios.map(({ name }) => name.length));
+  return [
+    ...report.findings.flatMap((finding) => [
+      ...remarkLines(finding, showPath).map((text, index): ReportLine => ({ text, tone: index === 0 ? 'bad' : 'plain' })),
+      GAP,
+    ]),
+    ...section(
+      'Not judged:',
+      report.notJudged.flatMap((remark) => remarkLines(remark, showPath)),
+    ),
+    ...section(
+      'Ignored:',
+      report.ignored.map((remark) => headline(remark, showPath)),
+    ),
+    ...section('No manifest prevents these losses, so they are no failure:', unavoidableLines(report.unavoidable)),
+    ...section('Assumed:', report.assumptions),
+    ...report.scenarios.map(({ name, outcome, summary }) => ({
+      text: `${name.padEnd(width)}  ${outcome.replace('-', ' ').padEnd(10)}  ${outcome === 'skipped' ? 'it applies to no workload' : summary}`,
+      tone: TONES[outcome],
+    })),
+    GAP,
+    { text: lastLine(report), tone: TONES[report.outcome] },
+  ];
+}
+
+export function remarkLines(remark: Remark & Pick<Finding, 'repair'>, showPath: ShowPath = String): readonly string[] {
+  const { because, repair, advice } = remark;
+  const proof = `Proven by a second run${repair?.isProvenWithOthers === true ? ' with all repairs' : ''}.`;
+  const next = repair === undefined ? advice && `${advice}.${'instant' in remark ? ' Not proven.' : ''}` : `${repair.text}. ${proof}`;
+  return [headline(remark, showPath), `  because ${because}.`, ...(next ? [`  → ${next}`] : [])];
+}
+
+/** Without the timelines, whose inputs contain the user's Secrets. */
+export function reportJson(report: Report, showPath: ShowPath = String): string {
+  const placed = <T extends Pick<Remark, 'place'>>({ place, ...rest }: T): object => ({
+    ...rest,
+    ...(place && { file: showPath(place.path), line: place.line }),
+  });
+  const finding = ({ instant: { scenario, options, timeUs }, repair, ...rest }: Finding): object => ({
+    ...placed(rest),
+    repair: repair && { ...repair, changes: repair.changes.map(placed) },
+    instant: { scenario, seed: options.seed, timeUs },
+  });
+  const { findings, ignored, unavoidable, notJudged } = report;
+  const lists = {
+    findings: findings.map(finding),
+    ignored: ignored.map(finding),
+    unavoidable: unavoidable.map(placed),
+    notJudged: notJudged.map(placed),
+  };
+  return JSON.stringify({ ...report, ...lists }, undefined, 2);
+}
+
+function headline({ place, what, scenarios, cause }: Remark, showPath: ShowPath): string {
+  return `${place === undefined ? '' : `${showPath(place.path)}:${place.line}: `}${what} (${scenarios.join(', ')}) [${cause}]`;
+}
+
+function unavoidableLines(losses: readonly UnavoidableLoss[]): readonly string[] {
+  return [...grouped(losses, ({ because, isOpenEnded }) => [`${isOpenEnded} ${because}`]).values()].map((same) => {
+    const [{ because, isOpenEnded }] = same as [UnavoidableLoss];
+    const names = listed(same.map(({ object }) => `${object?.kind} ${object?.name}`));
+    const time = `${isOpenEnded ? 'at least' : 'up to'} ${Math.max(...same.map(({ seconds }) => seconds))} s`;
+    return `Requests to ${names} failed for ${time} (${[...new Set(same.flatMap(({ scenarios }) => scenarios))].join(', ')}), because ${because}.`;
+  });
+}
+
+function lastLine({ outcome, findings }: Report): string {
+  if (outcome === 'not-judged') return 'Not passed: the rehearsal cannot judge all of this application.';
+  if (outcome === 'passed') return 'Passed: no finding under these assumptions.';
+  const proven = findings.filter(({ repair }) => repair !== undefined).length;
+  return `Failed: ${counted(findings.length, 'finding')}, ${proven} with a proven repair. A finding says what can happen, not how often.`;
+}

@@ -1,0 +1,74 @@
+// Finds the folders in which the pods of a workload keep data.
+import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
+import { settingsOf } from '../../../clients/application/container-settings.ts';
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
+import { isPersistent, type Mount, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { usualDataFolder } from '../../../clients/application/hazards/storage/database-folder.ts';
+import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
+import { resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
+import type { Run } from './run.ts';
+import type { DataFolder } from './symptom.ts';
+
+const DATA_WORD = /\b(?:data|db|database|uploads?)\b/;
+const SCRATCH_WORD = /cache|te?mp|scratch|log|conf|run|sock/;
+
+/** The data folder of a known program. For other programs: their claims, and their own volumes whose names say that they hold data. */
+export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder[] {
+  const isShared = ({ mount }: Mount): boolean =>
+    workload.containers.filter(({ container }) => container.volumeMounts?.some(({ name }) => name === mount.name)).length > 1;
+  const seemsData = (mount: Mount): boolean => {
+    const words = `${mount.mount.name} ${mount.at}`;
+    return (
+      !mount.isProjected && !isShared(mount) && DATA_WORD.test(words) && !SCRATCH_WORD.test(words) && workload.object.kind !== 'DaemonSet'
+    );
+  };
+  return workload.containers.flatMap((placed) => {
+    if (placed.role !== 'main') return [];
+    const mounts = mountsOf(placed, workload).filter((mount) => mount.mount.readOnly !== true && (isPersistent(mount) || seemsData(mount)));
+    return (knownFolders(run, workload, placed) ?? mounts.map(({ at }) => at)).map((folder) => ({ placed, folder }));
+  });
+}
+
+/** A second pod would have other data, or could not mount the disk. */
+export function holdsOwnData(run: Run, workload: Workload): boolean {
+  return (
+    hasDisk(run, workload) ||
+    dataFoldersOf(run, workload).some(
+      ({ placed, folder }) => !mountsOf(placed, workload).some((mount) => mount.at === folder && isPersistent(mount)),
+    )
+  );
+}
+
+/** It mounts a claim that only one node can use. */
+export function hasDisk({ store }: Run, workload: Workload): boolean {
+  const mounts = workload.containers.flatMap((placed) => mountsOf(placed, workload)).filter(isPersistent);
+  return mounts.some(({ volume }) => {
+    const claim = store.objectAt(
+      `persistentvolumeclaims/${workload.object.metadata.namespace}/${volume?.persistentVolumeClaim?.claimName}`,
+    );
+    return (claim as PersistentVolumeClaim | undefined)?.spec.accessModes?.some((mode) => mode.endsWith('Many')) !== true;
+  });
+}
+
+/** Undefined if the program is not known to keep data. */
+function knownFolders(run: Run, workload: Workload, placed: PlacedContainer): readonly string[] | undefined {
+  const { around } = run.application;
+  const { name, definition } = imageOf(placed.container, around);
+  const usual = usualDataFolder(name);
+  if (definition?.data === undefined && usual === undefined) return undefined;
+  const { variables, words, files } = settingsOf(workload, placed, around);
+  const options = words.map(({ text }) => text);
+  const line = options.join(' ');
+  // A replica gets its data again, and a cache that saves nothing has none.
+  if (/--(?:replicaof|slaveof)\b|--save (?:""|''| |$)/.test(line) && !/--appendonly yes/.test(line)) return [];
+  // A script or a configuration file may move the folder, or run only a client.
+  const settings = [...words, ...files.values()];
+  const named = mountsOf(placed, workload).filter((mount) => isPersistent(mount) && settings.some(({ text }) => text.includes(mount.at)));
+  if (named.length > 0) return named.map(({ at }) => at);
+  if (placed.container.command !== undefined && definition?.executables.some((program) => line.includes(program)) !== true)
+    return undefined;
+  const variable = (key: string): string => variables.get(key)?.text ?? definition?.env[key] ?? '';
+  const workingDir = placed.container.workingDir ?? definition?.workingDir ?? '/';
+  const folder = definition?.data === undefined ? usual : resolvePath('{data}', definition, { options, variable, workingDir });
+  return folder === undefined ? undefined : [folder];
+}

@@ -1,0 +1,90 @@
+// Installs a release with the repairs to prove: manifests and overlays as kubectl does, and a chart as helm does.
+import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
+import type { ApiRequest } from '../../../api/shared/requests/request.ts';
+import { parsePath, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { loadHelm } from '../../../clients/helm/load-helm.ts';
+import { applyManifests, type Outcome } from '../../../clients/kubectl/apply.ts';
+import { RestMapper } from '../../../clients/kubectl/resources.ts';
+import { applyEdit } from '../../../clients/manifests/warnings/field-edits.ts';
+import { releaseNameOf } from '../../../clients/sources/source-of.ts';
+import type { ChartSource } from '../../../clients/sources/source-types.ts';
+import type { BuiltSource } from '../rehearsal-types.ts';
+import { isNamed, type Release } from '../release/release.ts';
+import type { Run } from './run.ts';
+
+/** These only observe an application, so it runs the same without their operator. */
+const OBSERVERS = /^monitoring\.(?:coreos|googleapis)\.com\//;
+
+export async function install(run: Run, release: Release): Promise<void> {
+  const changes = release === run.setup.release ? run.setup.changes : [];
+  const repaired = (manifest: unknown): unknown => {
+    const copy: unknown = cloneValue(manifest);
+    for (const { object, edits } of changes)
+      for (const edit of release.isManifestOf(manifest, object) ? edits : [])
+        if (edit.op !== 'remove' || valueAt(copy, edit.path) !== undefined) applyEdit(copy, edit);
+    return copy;
+  };
+  for (const { source, path, manifests } of release.parts) {
+    if ('rendered' in source && source.rendered.source.type === 'chart') await installChart(run, release, source, repaired);
+    else for (const manifest of manifests) await applyOne(run, repaired(manifest), path, release.namespace);
+  }
+  for (const { added, object } of changes)
+    if (added !== undefined) await applyOne(run, added, 'the repair', object.namespace ?? release.namespace);
+}
+
+async function applyOne(run: Run, manifest: unknown, source: string, namespace: string): Promise<void> {
+  if (
+    isNamed(manifest) &&
+    OBSERVERS.test(manifest.apiVersion) &&
+    run.store.catalog.kindOf(manifest.apiVersion, manifest.kind) === undefined
+  ) {
+    run.assumptions.add(`The kind ${manifest.kind} only observes the application, so it was left out.`);
+    return;
+  }
+  for (const outcome of await applyManifests(run.api, new RestMapper(run.api), [manifest], { source, namespace }))
+    record(run, outcome, manifest);
+}
+
+async function installChart(run: Run, release: Release, source: BuiltSource, repaired: (manifest: unknown) => unknown): Promise<void> {
+  const chart = source.rendered.source as ChartSource;
+  const api = {
+    // Repairs change rendered objects, so they take effect on the way to the API server.
+    request: (request: ApiRequest) =>
+      run.api.request(
+        typeof request.body === 'string' && run.setup.changes.length > 0
+          ? { ...request, body: JSON.stringify(repaired(JSON.parse(request.body))) }
+          : request,
+      ),
+    dateMs: () => run.cluster.dateMs,
+    pause: (ms: number) => Promise.resolve(run.cluster.runUntil(run.cluster.nowUs + ms * 1000)),
+  };
+  const order = {
+    name: source.release ?? releaseNameOf(chart),
+    namespace: release.namespace,
+    chart: chart.path,
+    valueFiles: chart.valueFiles,
+    set: source.set ?? [],
+  };
+  const { ok, lines, outcomes } = await loadHelm().installOrUpgrade(api, source.files, order);
+  for (const outcome of outcomes) {
+    const isIt = ({ apiVersion, kind }: Release['objects'][number]): boolean =>
+      run.store.catalog.kindOf(apiVersion, kind)?.collection === outcome.ref?.plural;
+    record(
+      run,
+      outcome,
+      release.objects.find((object) => object.metadata.name === outcome.ref?.name && isIt(object)),
+    );
+  }
+  if (!ok && outcomes.every((outcome) => outcome.ok))
+    run.report({ type: 'rejected', object: undefined, field: [], message: lines.slice(1).join(' ') || lines.join('') });
+}
+
+function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown): void {
+  const stored = after ?? before;
+  if (ok && stored !== undefined) run.applied.add(run.keyOf(stored));
+  if (ok) return;
+  const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
+  const named = status?.details?.causes?.[0]?.field ?? /unknown field "([^"]+)"/.exec(message)?.[1];
+  const field = parsePath(named ?? '');
+  run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message });
+}

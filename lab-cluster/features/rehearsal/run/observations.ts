@@ -1,0 +1,117 @@
+// Collects the symptoms of a run. Each is explained at once, while the cluster is still in the state that shows its cause.
+import { invariant } from '../../../base/sim/invariant.ts';
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { Cause, Explanation } from '../causes/cause.ts';
+import { causes } from '../causes/registry.ts';
+import type { Remark } from '../rehearsal-types.ts';
+import { repairs } from '../repairs/registry.ts';
+import type { RepairPlan } from '../repairs/repair.ts';
+import type { Run } from './run.ts';
+import type { Disturbance, Symptom } from './symptom.ts';
+import { identityOf } from './workloads.ts';
+
+export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
+  /** Equal for the same cause in the same object, in all runs. */
+  readonly key: string;
+  readonly verdict: Cause['verdict'];
+  /** The key of the object that has the symptom. */
+  readonly subject: string | undefined;
+  readonly scenario: string;
+  readonly plan: RepairPlan | undefined;
+  readonly timeUs: Micros;
+  /** The longest series of failed requests. */
+  readonly seconds: number;
+  readonly isOpenEnded: boolean;
+}
+
+interface Entry {
+  readonly first: Omit<Observation, 'seconds'>;
+  fromUs: Micros;
+  toUs: Micros;
+  longestUs: Micros;
+}
+
+/** Failures that are further apart belong to different series. */
+const SERIES_GAP_US = 20_000_000;
+
+const STUCK: Readonly<Record<Disturbance, string>> = {
+  none: 'does not work',
+  update: 'can hang in an update',
+  eviction: 'may not recover from a drain',
+  'power-loss': 'may not recover when its machine returns',
+  scaling: 'cannot scale',
+  deletion: 'may not recover from the loss of a pod',
+};
+
+export class Observations {
+  /** Every run begins with the start of the application. */
+  scenario = 'start';
+  readonly #entries = new Map<string, Entry>();
+  readonly #ofLosses = new Map<string, Entry>();
+
+  get all(): readonly Observation[] {
+    return [...this.#entries.values()].map(({ first, longestUs }) => ({
+      ...first,
+      seconds: Math.max(1, Math.ceil(longestUs / 1_000_000)),
+    }));
+  }
+
+  add(symptom: Symptom, run: Run): void {
+    if (symptom.type !== 'loss') return void this.#entryFor(symptom, run);
+    const { fate, service, pod, atUs } = symptom;
+    const alike = [run.disturbance, fate, service.metadata.uid, pod?.metadata.uid, ...run.deadNodes].join();
+    const entry = this.#ofLosses.get(alike) ?? this.#entryFor(symptom, run);
+    this.#ofLosses.set(alike, entry);
+    if (atUs - entry.toUs > SERIES_GAP_US) entry.fromUs = atUs;
+    entry.toUs = atUs;
+    entry.longestUs = Math.max(entry.longestUs, atUs - entry.fromUs);
+  }
+
+  #entryFor(symptom: Symptom, run: Run): Entry {
+    const [{ name: cause, verdict }, explanation] = explain(symptom, run);
+    const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
+    const detail = symptom.type === 'untried' || object === undefined ? because : isOpenEnded;
+    const key = [cause, object && run.keyOf(object), ...field, detail].join(' ');
+    const known = this.#entries.get(`${this.scenario} ${key}`);
+    if (known !== undefined) return known;
+    const name = symptom.object === undefined ? 'The application' : `${symptom.object.kind} ${symptom.object.metadata.name}`;
+    const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
+    const first = {
+      key,
+      cause,
+      verdict,
+      field,
+      timeUs,
+      isOpenEnded,
+      scenario: this.scenario,
+      subject: symptom.object && run.keyOf(symptom.object),
+      object: object && identityOf(object),
+      what: `${name} ${verdict === 'not-judged' ? 'is not judged' : effectOf(symptom, run)}`,
+      because: because.replace(/\.$/, ''),
+      advice: advice?.replace(/\.$/, '') || undefined,
+      plan: repairs.find((repair) => repair.causes.includes(cause))?.plan({ symptom, explanation, run }),
+    };
+    const entry = { first, fromUs: timeUs, toUs: timeUs, longestUs: 0 };
+    this.#entries.set(`${this.scenario} ${key}`, entry);
+    return entry;
+  }
+}
+
+function explain(symptom: Symptom, run: Run): readonly [Cause, Explanation] {
+  for (const cause of causes) {
+    const explanation = cause.explain(symptom, run);
+    if (explanation !== undefined) return [cause, explanation];
+  }
+  invariant(false, () => `no cause explains the symptom ${symptom.type}`);
+}
+
+function effectOf(symptom: Symptom, { disturbance }: Run): string {
+  if (symptom.type === 'loss') return symptom.fate === 'no-pods' ? 'can be left without a ready pod' : 'can lose requests';
+  if (symptom.type === 'stuck') return STUCK[disturbance];
+  return {
+    rejected: 'cannot be applied',
+    'not-evicted': 'blocks the drain of its node',
+    'data-lost': 'loses its data with its pod',
+    untried: '',
+  }[symptom.type];
+}

@@ -1,0 +1,60 @@
+// Gives pods the worst nodes that their manifests allow. On a real cluster, full nodes and earlier drains do that.
+import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
+import { zoneOfMachine } from '../../../components/cloud/zones.ts';
+import { hasDisk } from './data-folders.ts';
+import type { Run } from './run.ts';
+import { isUnschedulable, wantedPods } from './workloads.ts';
+
+export type Domain = 'node' | 'zone';
+
+export const ZONE_KEY = 'topology.kubernetes.io/zone';
+
+/** The nodes that fail together. */
+export function nodeGroups({ nodes }: Run, domain: Domain): readonly (readonly string[])[] {
+  if (domain === 'node') return nodes.map((node) => [node]);
+  return [...new Set(nodes.map(zoneOfMachine))].map((zone) => nodes.filter((node) => zoneOfMachine(node) === zone));
+}
+
+/** Replaces the pods while only one node or zone has room. A pod whose rules forbid that waits, and then goes elsewhere. */
+export async function gather(run: Run, domain: Domain): Promise<void> {
+  if (!run.variation.hasWorstPlacement) return;
+  const several = run.workloads.filter((workload) => wantedPods(workload) > 1 && workload.object.kind !== 'DaemonSet');
+  const movable = several.filter((workload) => !hasDisk(run, workload) && !prefersSpreading(workload, domain));
+  if (movable.length < several.length)
+    run.assumptions.add('The scheduler has room to spread pods that prefer it, and pods with disks of their own.');
+  if (movable.length === 0) return;
+  run.disturbance = 'deletion';
+  await onOtherNodes(run, nodeGroups(run, domain).slice(1).flat(), async () => {
+    for (const pod of movable.flatMap((workload) => run.podsOf(workload))) await run.delete(pod);
+  });
+}
+
+/** The pods that `act` causes avoid the nodes if they can. Ends when the workloads have settled. */
+export async function onOtherNodes(run: Run, nodes: readonly (string | undefined)[], act: () => Promise<void>): Promise<void> {
+  await run.withoutNodes(nodes, async () => {
+    await act();
+    if (nodes.length === 0) return;
+    for (const _ of run.whileProgressing())
+      if (run.workloads.every((workload) => run.isComplete(workload) || run.podsOf(workload).some(isUnschedulable))) break;
+  });
+  run.settle();
+}
+
+/** The nodes that a new pod must avoid in order to miss its disk. */
+export function nodesWithDisks(run: Run): readonly (string | undefined)[] {
+  const sharing = run.workloads.filter((workload) => workload.object.kind === 'Deployment' && hasDisk(run, workload));
+  return run.variation.hasWorstPlacement ? sharing.flatMap((workload) => run.podsOf(workload).map(({ spec }) => spec.nodeName)) : [];
+}
+
+function prefersSpreading({ spec, labels }: Workload, domain: Domain): boolean {
+  const constraints = (spec.topologySpreadConstraints ?? []).filter(
+    (each) => each.whenUnsatisfiable === 'ScheduleAnyway' || each.nodeTaintsPolicy === 'Honor',
+  );
+  const terms = (spec.affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+    ({ podAffinityTerm }) => podAffinityTerm,
+  );
+  return [...constraints, ...terms].some(
+    ({ topologyKey, labelSelector }) => matchesSelector(labelSelector, labels) && (domain === 'node' || topologyKey === ZONE_KEY),
+  );
+}

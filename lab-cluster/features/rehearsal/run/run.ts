@@ -1,0 +1,186 @@
+// One run: a cluster with the application, and the actions and waits of which scenarios are made.
+import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
+import type { ApiResponse } from '../../../api/shared/requests/request.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import type { Application } from '../../../clients/application/application.ts';
+import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
+import { createCluster } from '../../../cluster/create-cluster.ts';
+import { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
+import type { StoreObserver } from '../../../cluster/observe/observe-store.ts';
+import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import { type ContainerRecord, containerTable, doingAt } from '../../../components/node/runtime/container-table.ts';
+import type { ObjectChange, Variation } from '../rehearsal-types.ts';
+import type { Release } from '../release/release.ts';
+import type { Size } from '../release/sizing.ts';
+import type { Disturbance, Symptom } from './symptom.ts';
+import { isComplete, patienceSeconds } from './workloads.ts';
+
+export interface Setup {
+  readonly release: Release;
+  readonly previous: Release | undefined;
+  readonly size: Size;
+  readonly images: readonly ImageDefinition[];
+  /** The repairs to prove. */
+  readonly changes: readonly ObjectChange[];
+}
+
+const MAX_WAIT_US = 3_600_000_000;
+
+export class Run {
+  readonly setup: Setup;
+  readonly variation: Variation;
+  readonly options: ClusterOptions;
+  readonly cluster: Cluster;
+  readonly store: StoreObserver;
+  readonly api: ClusterApi;
+  readonly assumptions = new Set<string>();
+  /** The keys of the application's objects, and of those that scenarios leave out because they have failed. */
+  readonly applied = new Set<string>();
+  readonly failed = new Set<string>();
+  /** The machines that are off. */
+  readonly deadNodes = new Set<string>();
+  disturbance: Disturbance = 'none';
+  readonly report: (symptom: Symptom) => void;
+  /** Called after each virtual second. */
+  onSecond: (() => void) | undefined;
+  readonly #owners = new Map<string | undefined, string>();
+
+  constructor(setup: Setup, variation: Variation, report: (symptom: Symptom) => void) {
+    this.setup = setup;
+    this.variation = variation;
+    this.report = report;
+    this.options = { ...setup.size, seed: variation.seed, timing: variation.timing, images: setup.images };
+    this.cluster = createCluster(this.options);
+    this.store = this.cluster.parts.store;
+    this.api = new ClusterApi(this.cluster);
+  }
+
+  get application(): Application {
+    return this.cluster.parts.application.at();
+  }
+
+  /** The application's objects that have not failed, as they are now. */
+  get objects(): readonly KubeObject[] {
+    return [...this.applied].flatMap((key) => (this.failed.has(key) ? [] : (this.store.objectAt(key) ?? [])));
+  }
+
+  /** Those of them whose pods keep running. */
+  get workloads(): readonly Workload[] {
+    const all = this.objects.flatMap((object) => workloadOf(object) ?? []);
+    return all.filter(({ object, spec }) => spec.restartPolicy === 'Always' && valueAt(object, ['spec', 'replicas']) !== 0);
+  }
+
+  get nodes(): readonly string[] {
+    return this.cluster.parts.machines.workers.map(({ name }) => name);
+  }
+
+  /** `plural/namespace/name` */
+  keyOf({ apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
+    return [this.store.catalog.kindOf(apiVersion, kind)?.collection, ...(namespace === undefined ? [] : [namespace]), name].join('/');
+  }
+
+  /** The key of the workload that the user wrote. */
+  ownerOf(object: KubeObject): string {
+    const { uid, namespace } = object.metadata;
+    const known = this.#owners.get(uid);
+    if (known !== undefined) return known;
+    const key = this.keyOf(object);
+    const reference = this.applied.has(key) ? undefined : controllerOf(object);
+    const owner = reference && this.store.objectAt(`${reference.kind.toLowerCase()}s/${namespace}/${reference.name}`);
+    const found = owner === undefined ? key : this.ownerOf(owner);
+    this.#owners.set(uid, found);
+    return found;
+  }
+
+  podsOf({ object }: Pick<Workload, 'object'>): readonly Pod[] {
+    const key = this.keyOf(object);
+    return this.store.listAt<Pod>('pods').filter((pod) => this.ownerOf(pod) === key);
+  }
+
+  /** The URL of a pod, a node or a workload. */
+  pathOf({ apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
+    return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${kind.toLowerCase()}s/${name}`;
+  }
+
+  async patch(object: KubeObject, body: object): Promise<void> {
+    const headers = { 'content-type': 'application/merge-patch+json' };
+    this.#expect(object, await this.api.request({ method: 'PATCH', path: this.pathOf(object), headers, body }));
+  }
+
+  async delete(pod: Pod): Promise<void> {
+    this.#expect(pod, await this.api.request({ method: 'DELETE', path: this.pathOf(pod) }));
+  }
+
+  /** Cordons the nodes while `act` runs. */
+  async withoutNodes(names: readonly (string | undefined)[], act: () => Promise<void>): Promise<void> {
+    const nodes = this.store.listAt('nodes').filter(({ metadata }) => names.includes(metadata.name));
+    for (const node of nodes) await this.patch(node, { spec: { unschedulable: true } });
+    await act();
+    for (const node of nodes) await this.patch(node, { spec: { unschedulable: null } });
+  }
+
+  wait(seconds: number): void {
+    for (let passed = 0; passed < seconds; passed++) {
+      this.cluster.runUntil(this.cluster.nowUs + 1_000_000);
+      this.onSecond?.();
+    }
+  }
+
+  /** Yields after each second, until the pods have not reached a new state for longer than their settings explain. */
+  *whileProgressing(): Iterable<void> {
+    const { cluster, workloads } = this;
+    const patienceUs = Math.max(0, ...workloads.map((workload) => patienceSeconds(workload, cluster.parts.images))) * 1_000_000;
+    const states = new Set<string>();
+    const endUs = cluster.nowUs + MAX_WAIT_US;
+    for (let changedUs = cluster.nowUs; cluster.nowUs - changedUs <= patienceUs; ) {
+      if (cluster.nowUs > endUs) return this.#giveUp();
+      this.wait(1);
+      yield;
+      const before = states.size;
+      for (const pod of this.store.listAt<Pod>('pods'))
+        if (pod.spec.restartPolicy === 'Always') states.add(`${pod.metadata.uid} ${pod.status?.phase} ${isPodReady(pod)}`);
+      if (states.size > before) changedUs = cluster.nowUs;
+    }
+  }
+
+  waitForPrograms(): void {
+    const isStarting = (container: ContainerRecord): boolean =>
+      container.config.attempt === 0 && doingAt(container, this.cluster.nowUs)?.doing === 'starting';
+    const { workers } = this.cluster.parts.machines;
+    for (const _ of this.whileProgressing())
+      if (!workers.some((machine) => [...containerTable(machine).containers.values()].some(isStarting))) return;
+  }
+
+  isComplete(workload: Workload): boolean {
+    return isComplete(workload, () => this.podsOf(workload));
+  }
+
+  /** Waits until each workload has all its pods, and reports those that never do. */
+  settle(): void {
+    for (const _ of this.whileProgressing()) if (this.workloads.every((workload) => this.isComplete(workload))) return;
+    for (const workload of this.workloads) if (!this.isComplete(workload)) this.fail(workload.object);
+  }
+
+  /** Reports the object as stuck, and leaves it out from now on. */
+  fail(object: KubeObject): void {
+    this.report({ type: 'stuck', object });
+    this.failed.add(this.keyOf(object));
+  }
+
+  #giveUp(): void {
+    this.report({ type: 'untried', object: undefined, because: 'one step of the scenario takes more than a virtual hour' });
+    for (const key of this.applied) this.failed.add(key);
+  }
+
+  #expect(object: KubeObject, { code, body }: ApiResponse): void {
+    if (code >= 300)
+      this.report({
+        type: 'untried',
+        object,
+        because: `the API server rejects the scenario's request: ${String(valueAt(body, ['message']))}`,
+      });
+  }
+}

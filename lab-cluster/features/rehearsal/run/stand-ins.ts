@@ -1,0 +1,124 @@
+// Supplies what an application expects of its cluster: namespaces, labels of nodes, classes, and controllers for its routes.
+import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
+import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { listed } from '../../../base/text/phrases.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
+import { applyManifests } from '../../../clients/kubectl/apply.ts';
+import { readObjects } from '../../../clients/kubectl/read-objects.ts';
+import { RestMapper } from '../../../clients/kubectl/resources.ts';
+import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
+import { itemsAt } from '../release/release.ts';
+import { podSpecIn } from '../release/sizing.ts';
+import type { Run } from './run.ts';
+
+type Objects = readonly KubeObject[];
+
+export async function installStandIns(run: Run): Promise<void> {
+  const { release, previous } = run.setup;
+  const objects = [...release.objects, ...(previous?.objects ?? [])];
+  // The order of files does not matter for definitions. helm installs those of a chart itself.
+  const plain = (previous ?? release).parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay');
+  const definitions = plain.flatMap(({ manifests }) => manifests.filter((each) => valueAt(each, ['kind']) === 'CustomResourceDefinition'));
+  const ofCharts = ofKind(objects, 'Namespace').filter((one) =>
+    [release, previous].some((each) =>
+      each?.parts.some(
+        ({ source, manifests }) => 'rendered' in source && source.rendered.source.type === 'chart' && manifests.includes(one),
+      ),
+    ),
+  );
+  const namespaces = [release.namespace, ...textsAt(objects, ['metadata', 'namespace'])].filter((name) =>
+    isAbsent(run, ofCharts, 'namespaces', name),
+  );
+  const manifests = [
+    ...namespaces.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+    ...definitions,
+    ...storageClasses(run, objects),
+    ...ingressController(run, objects),
+    ...gatewayController(run, objects),
+  ];
+  if (manifests.length > 0)
+    await applyManifests(run.api, new RestMapper(run.api), manifests, { source: 'stand-ins', namespace: release.namespace });
+  await labelNodes(run, objects);
+}
+
+function storageClasses(run: Run, objects: Objects): readonly unknown[] {
+  const claims = [
+    ...ofKind(objects, 'PersistentVolumeClaim'),
+    ...objects.flatMap((object) => itemsAt(object, ['spec', 'volumeClaimTemplates'])),
+  ];
+  const ofVolumes = textsAt(ofKind(objects, 'PersistentVolume'), ['spec', 'storageClassName']);
+  const names = textsAt(claims, ['spec', 'storageClassName']).filter(
+    (name) => !ofVolumes.includes(name) && isAbsent(run, ofKind(objects, 'StorageClass'), 'storageclasses', name),
+  );
+  const usual = run.store
+    .listAt('storageclasses')
+    .find(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true');
+  for (const name of names) run.assumptions.add(`StorageClass ${name} exists, and gives disks that belong to one zone.`);
+  return names.map((name) => ({ ...usual, metadata: { name } }));
+}
+
+function ingressController(run: Run, objects: Objects): readonly unknown[] {
+  const ingresses = ofKind(objects, 'Ingress');
+  if (ingresses.length === 0 || ofKind(objects, 'IngressClass').length > 0) return [];
+  run.assumptions.add('ingress-nginx serves the Ingresses, and does not fail itself. It follows the pods at once.');
+  const names = textsAt(ingresses, ['spec', 'ingressClassName']).filter((name) => name !== 'nginx');
+  const spec = { controller: 'k8s.io/ingress-nginx' };
+  const classes = names.map((name) => ({ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', metadata: { name }, spec }));
+  return [...readObjects(loadDownloads().ingressController()).objects, ...classes];
+}
+
+function gatewayController(run: Run, objects: Objects): readonly unknown[] {
+  const own = objects.filter(({ apiVersion }) => apiVersion.startsWith(`${GATEWAY_GROUP}/`));
+  if (own.length === 0 || textsAt(objects, ['spec', 'group']).includes(GATEWAY_GROUP)) return [];
+  run.assumptions.add("kubelab's own controller serves the Gateways, and does not fail itself. It follows the pods at once.");
+  const apiVersion = `${GATEWAY_GROUP}/v1`;
+  const defined = textsAt(ofKind(own, 'GatewayClass'), ['metadata', 'name']);
+  const names = textsAt(own, ['spec', 'gatewayClassName']).filter((name) => !defined.includes(name));
+  const spec = { controllerName: 'kubelab.example/gateway-controller' };
+  const texts = [loadDownloads().gatewayKinds(), loadDownloads().gatewayController()];
+  return [
+    ...texts.flatMap((text) => readObjects(text).objects),
+    ...names.map((name) => ({ apiVersion, kind: 'GatewayClass', metadata: { name }, spec })),
+  ];
+}
+
+/** Different values of one label take turns, so that each has nodes in all zones. Labels that the nodes have stay. */
+async function labelNodes(run: Run, objects: Objects): Promise<void> {
+  const nodes = run.nodes.flatMap((name) => run.store.objectAt(`nodes/${name}`) ?? []);
+  const wanted = objects
+    .flatMap((object) => wantedLabels(podSpecIn(object)))
+    .filter(([key]) => nodes[0]?.metadata.labels?.[key] === undefined);
+  for (const [key, pairs] of grouped(wanted, ([name]) => [name])) {
+    const values = [...new Set(pairs.map(([, value]) => value))];
+    for (const [index, node] of nodes.entries())
+      await run.patch(node, { metadata: { labels: { [key]: values[Math.floor(index / 3) % values.length] } } });
+    run.assumptions.add(`Each zone has nodes with ${listed(values.map((value) => `${key}=${value}`))}.`);
+  }
+}
+
+function wantedLabels(spec: unknown): readonly (readonly [string, string])[] {
+  const selector = valueAt(spec, ['nodeSelector']);
+  const terms = ['affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms', 0, 'matchExpressions'];
+  const required = itemsAt(spec, terms).filter((term) => ['In', 'Exists'].includes(String(valueAt(term, ['operator']))));
+  const pairs = [
+    ...Object.entries(isPlainObject(selector) ? selector : {}),
+    ...required.map((term) => [valueAt(term, ['key']), valueAt(term, ['values', 0]) ?? '']),
+  ];
+  return pairs.flatMap(([key, value]) => (typeof key === 'string' && typeof value === 'string' ? [[key, value] as const] : []));
+}
+
+function isAbsent({ store }: Run, written: Objects, plural: string, name: string): boolean {
+  return store.objectAt(`${plural}/${name}`) === undefined && !written.some(({ metadata }) => metadata.name === name);
+}
+
+function ofKind(objects: Objects, wanted: string): Objects {
+  return objects.filter(({ kind }) => kind === wanted);
+}
+
+function textsAt(objects: readonly unknown[], path: Path): readonly string[] {
+  return [...new Set(objects.map((object) => valueAt(object, path)))].filter(
+    (value): value is string => typeof value === 'string' && value !== '',
+  );
+}

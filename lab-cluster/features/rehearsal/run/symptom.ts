@@ -1,0 +1,46 @@
+// What a run has seen go wrong. A symptom has only facts; `causes/` explains it.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Service } from '../../../api/core/service/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
+
+/** What a scenario does to pods. */
+export type Disturbance = 'none' | 'update' | 'eviction' | 'power-loss' | 'scaling' | 'deletion';
+
+export type Symptom =
+  | Loss
+  /** A workload does not get all its pods ready, or another object is broken. */
+  | { readonly type: 'stuck'; readonly object: KubeObject }
+  | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
+  | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
+  | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder }
+  /** The rehearsal could not try something. */
+  | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly because: string };
+
+/** A request has failed. */
+export interface Loss {
+  readonly type: 'loss';
+  /** The workload that should have answered. Without one, the Service. */
+  readonly object: KubeObject;
+  readonly workload: Workload | undefined;
+  readonly service: Service;
+  readonly atUs: Micros;
+  readonly endUs: Micros;
+  /**
+   * `no-pods`: the Service had no ready pod. `ending`: the request went to a deleted pod, or to its node. `closed`: a pod that counted as
+   * ready refused it.
+   */
+  readonly fate: 'dead-machine' | 'no-pods' | 'ending' | 'closed' | 'other';
+  /** The pod that it was sent to, in its newest version, and the port there. */
+  readonly pod: Pod | undefined;
+  readonly port: number;
+  /** `refused`, `status 503`. */
+  readonly failure: string;
+}
+
+export interface DataFolder {
+  readonly placed: PlacedContainer;
+  readonly folder: string;
+}

@@ -1,0 +1,91 @@
+// Sends steady requests to the Services and routes of the application while a scenario disturbs it.
+import type { Service } from '../../../api/core/service/types.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
+import { kindKeyOf } from '../../../clients/application/surroundings.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
+import { trafficAction } from '../../../cluster/traffic/traffic-action.ts';
+import { SYNC_MS } from '../variations.ts';
+import { LossReader } from './losses.ts';
+import type { Run } from './run.ts';
+import type { Disturbance } from './symptom.ts';
+
+/** A request has its result after so many seconds. */
+const ANSWER_SECONDS = 3;
+/** A dead machine loses requests for most of a minute, and an ending pod only for a moment. */
+const RATES = { 'power-loss': 2, other: 10 } as const;
+
+/** Reports each request that fails during `act`, or before all rules have followed it. */
+export async function underTraffic(run: Run, disturbance: Disturbance, act: () => void | Promise<void>): Promise<void> {
+  const { cluster } = run;
+  const targets = targetsOf(run);
+  const { rulesLagMs, balancerLagMs } = run.variation.timing;
+  const lagSeconds = (rulesLagMs + SYNC_MS + (targets.some(followsPods) ? balancerLagMs : 0)) / 1000;
+  run.waitForPrograms();
+  run.wait(lagSeconds);
+  const reader = new LossReader(run);
+  const perSecond = RATES[disturbance === 'power-loss' ? disturbance : 'other'];
+  for (const object of targets) {
+    const order = { action: 'start', target: run.keyOf(object), perSecond, isRehearsal: true, ...pathFor(run, object) } as const;
+    cluster.act(trafficAction(order), ({ isRejected, lines }) => {
+      if (isRejected) run.report({ type: 'untried', object, because: `it got no requests: ${lines.join(' ')}` });
+    });
+  }
+  run.disturbance = disturbance;
+  run.onSecond = () => reader.readUntil(cluster.nowUs - ANSWER_SECONDS * 1_000_000);
+  await act();
+  run.wait(lagSeconds);
+  cluster.act(trafficAction({ action: 'stop' }));
+  run.wait(ANSWER_SECONDS);
+  run.onSecond = undefined;
+}
+
+/** Its load balancer sends only to the nodes that have one of its pods. */
+export function followsPods(object: KubeObject): boolean {
+  return isService(object) && object.spec.type === 'LoadBalancer' && object.spec.externalTrafficPolicy === 'Local';
+}
+
+export function servicesOf(run: Run, workload: Workload): readonly Service[] {
+  return run.objects.filter(isService).filter((service) => selects(service, workload));
+}
+
+function targetsOf(run: Run): readonly KubeObject[] {
+  const { objects, workloads } = run;
+  const services = workloads.flatMap((workload) => {
+    const all = servicesOf(run, workload);
+    // A headless Service beside another one, or one that lists unready pods, is for peers.
+    const balanced = all.filter(({ spec }) => spec.clusterIP !== 'None');
+    const chosen = balanced.length > 0 ? balanced : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
+    const { kind, metadata } = workload.object;
+    if (chosen.length === 0 && run.failed.size === 0)
+      run.assumptions.add(`${kind} ${metadata.name} has no Service for clients, so it may pause.`);
+    return chosen;
+  });
+  if (services.some(({ spec }) => spec.clusterIP === 'None'))
+    run.assumptions.add('Clients of a headless Service do not cache its addresses.');
+  if (services.some(({ spec }) => (spec.ports?.length ?? 0) > 1))
+    run.assumptions.add('The first TCP port of a Service stands for its other ports.');
+  if (objects.some(({ kind }) => kind === 'NetworkPolicy'))
+    run.assumptions.add('The NetworkPolicies allow the clients of each Service inside the cluster.');
+  return [...new Set(services), ...objects.filter((object) => ['Ingress', 'HTTPRoute'].includes(kindKeyOf(object)))];
+}
+
+/** At `/`, the stand-in of an unknown program tries all Services that it names. That takes time, and its answer does not depend on them. */
+function pathFor(run: Run, target: KubeObject): { readonly path?: string } {
+  const servers = isService(target) ? run.workloads.filter((workload) => selects(target, workload)) : [];
+  const mains = servers.flatMap(({ containers }) => containers.filter(({ role }) => role === 'main'));
+  return mains.length > 0 && mains.every(({ container }) => imageOf(container, run.application.around).definition === undefined)
+    ? { path: '/rehearsal' }
+    : {};
+}
+
+function isService(object: KubeObject): object is Service {
+  return kindKeyOf(object) === 'Service';
+}
+
+function selects({ metadata, spec }: Service, { object, labels }: Workload): boolean {
+  return (
+    metadata.namespace === object.metadata.namespace && Object.keys(spec.selector ?? {}).length > 0 && matchesLabels(spec.selector, labels)
+  );
+}

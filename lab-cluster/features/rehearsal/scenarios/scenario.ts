@@ -1,0 +1,17 @@
+// A scenario does something to an application that has started. It reports symptoms, and knows nothing of their causes.
+import type { Run } from '../run/run.ts';
+
+export interface Scenario {
+  /** Users write it after `--only`, so it never changes. */
+  readonly name: string;
+  readonly summary: string;
+  readonly startsWithPrevious?: true;
+  /** Another scenario that the repairs of its findings must pass. */
+  readonly alsoProvenBy?: string;
+  /** `skipped`: it applies to no workload. */
+  play(run: Run): Promise<'skipped' | void>;
+}
+
+export function defineScenario(scenario: Scenario): Scenario {
+  return scenario;
+}
