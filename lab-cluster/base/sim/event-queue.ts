@@ -1,4 +1,4 @@
-// The queue of future events: a binary heap ordered by time, then by the order in which the events were added.
+// The queue of future events: a heap with four children for each parent, ordered by time, then by the order in which the events were added.
 import type { Micros, Timer } from './sim.ts';
 
 /** The process run that set an event. When it ends, its events are dropped. */
@@ -42,6 +42,8 @@ export class SimEvent implements Timer {
  */
 export class EventQueue {
   #heap: SimEvent[] = [];
+  /** The time of each event of the heap. Comparing them here is faster than reading events that lie far apart in memory. */
+  #times = new Float64Array(1024);
   #sequence = 0;
   #cancelled = 0;
   #foreground = 0;
@@ -61,8 +63,8 @@ export class EventQueue {
   push(atUs: Micros, owner: Owner | undefined, background: boolean, act: () => void): Timer {
     const event = new SimEvent(this, atUs, this.#sequence++, owner, background, act);
     if (!background) this.#foreground++;
-    this.#heap.push(event);
-    this.#up(this.#heap.length - 1);
+    if (this.#heap.push(event) > this.#times.length) this.#grow();
+    this.#up(this.#heap.length - 1, event);
     return event;
   }
 
@@ -110,47 +112,57 @@ export class EventQueue {
   #compact(): void {
     this.#heap = this.#heap.filter((event) => event.act !== undefined);
     this.#cancelled = 0;
-    for (let i = (this.#heap.length >> 1) - 1; i >= 0; i--) this.#down(i);
+    for (let i = this.#heap.length - 1; i >= 0; i--) this.#down(i, this.#heap[i] as SimEvent);
+  }
+
+  #grow(): void {
+    const times = new Float64Array(2 * this.#times.length);
+    times.set(this.#times);
+    this.#times = times;
   }
 
   #removeTop(): void {
     const last = this.#heap.pop();
-    if (last === undefined || this.#heap.length === 0) return;
-    this.#heap[0] = last;
-    this.#down(0);
+    if (last !== undefined && this.#heap.length > 0) this.#down(0, last);
   }
 
-  #up(from: number): void {
+  /** The event is the newest, so it stays below those of the same time. */
+  #up(from: number, event: SimEvent): void {
     const heap = this.#heap;
-    const event = heap[from] as SimEvent;
+    const times = this.#times;
+    const { atUs } = event;
     let i = from;
     while (i > 0) {
-      const parent = (i - 1) >> 1;
-      const above = heap[parent] as SimEvent;
-      if (!isBefore(event, above)) break;
-      heap[i] = above;
+      const parent = (i - 1) >> 2;
+      if ((times[parent] as number) <= atUs) break;
+      heap[i] = heap[parent] as SimEvent;
+      times[i] = times[parent] as number;
       i = parent;
     }
     heap[i] = event;
+    times[i] = atUs;
   }
 
-  #down(from: number): void {
+  #down(from: number, event: SimEvent): void {
     const heap = this.#heap;
-    const event = heap[from] as SimEvent;
+    const times = this.#times;
+    const { atUs } = event;
     let i = from;
     for (;;) {
-      let child = 2 * i + 1;
-      if (child >= heap.length) break;
-      const right = child + 1;
-      if (right < heap.length && isBefore(heap[right] as SimEvent, heap[child] as SimEvent)) child = right;
-      if (!isBefore(heap[child] as SimEvent, event)) break;
-      heap[i] = heap[child] as SimEvent;
-      i = child;
+      let first = i;
+      let firstUs = atUs;
+      let firstEvent = event;
+      for (let child = 4 * i + 1; child <= 4 * i + 4 && child < heap.length; child++) {
+        const childUs = times[child] as number;
+        if (childUs > firstUs || (childUs === firstUs && (heap[child] as SimEvent).sequence > firstEvent.sequence)) continue;
+        first = child;
+        firstUs = childUs;
+        firstEvent = heap[child] as SimEvent;
+      }
+      heap[i] = firstEvent;
+      times[i] = firstUs;
+      if (first === i) return;
+      i = first;
     }
-    heap[i] = event;
   }
-}
-
-function isBefore(a: SimEvent, b: SimEvent): boolean {
-  return a.atUs < b.atUs || (a.atUs === b.atUs && a.sequence < b.sequence);
 }

@@ -11,33 +11,45 @@ const uuidCodes: number[] = new Array<number>(36).fill(0);
 
 /** Creates a random stream that depends only on `seed` and `name`. */
 export function createRng(seed: number, name: string): Rng {
-  const generator = xoroshiro128plus(mixName(seed, name));
-  const word = (): number => generator.next() >>> 0;
-  const below = (bound: number): number => Math.floor((word() / 0x1_0000_0000) * bound);
-  const letters = (alphabet: string, length: number): string => {
+  return new RandomStream(mixName(seed, name));
+}
+
+/** A class, because each node has a dozen streams, and closures would need much more memory. */
+class RandomStream implements Rng {
+  readonly #generator: ReturnType<typeof xoroshiro128plus>;
+
+  constructor(seed: number) {
+    this.#generator = xoroshiro128plus(seed);
+  }
+
+  unit(): number {
+    return (this.#generator.next() >>> 0) / 0x1_0000_0000;
+  }
+
+  below(bound: number): number {
+    return Math.floor(this.unit() * bound);
+  }
+
+  suffix(length: number): string {
     let text = '';
-    for (let i = 0; i < length; i++) text += alphabet[below(alphabet.length)];
+    for (let i = 0; i < length; i++) text += SAFE_ALPHABET[this.below(SAFE_ALPHABET.length)];
     return text;
-  };
-  return {
-    below,
-    unit: () => word() / 0x1_0000_0000,
-    suffix: (length) => letters(SAFE_ALPHABET, length),
-    uuid: () => {
-      // Write the digits into a buffer. A concatenated string would keep all its parts in memory.
-      let at = 0;
-      for (let drawn = 0; drawn < 4; drawn++) {
-        const bits = word();
-        for (let shift = 28; shift >= 0; shift -= 4) {
-          if (at === 8 || at === 13 || at === 18 || at === 23) uuidCodes[at++] = DASH;
-          uuidCodes[at++] = HEX.charCodeAt((bits >>> shift) & 15);
-        }
+  }
+
+  uuid(): string {
+    // Write the digits into a buffer. A concatenated string would keep all its parts in memory.
+    let at = 0;
+    for (let drawn = 0; drawn < 4; drawn++) {
+      const bits = this.#generator.next();
+      for (let shift = 28; shift >= 0; shift -= 4) {
+        if (at === 8 || at === 13 || at === 18 || at === 23) uuidCodes[at++] = DASH;
+        uuidCodes[at++] = HEX.charCodeAt((bits >>> shift) & 15);
       }
-      uuidCodes[14] = HEX.charCodeAt(4);
-      uuidCodes[19] = HEX.charCodeAt(8 + below(4));
-      return String.fromCharCode.apply(undefined, uuidCodes);
-    },
-  };
+    }
+    uuidCodes[14] = HEX.charCodeAt(4);
+    uuidCodes[19] = HEX.charCodeAt(8 + this.below(4));
+    return String.fromCharCode.apply(undefined, uuidCodes);
+  }
 }
 
 /** FNV-1a hash of the name, with the seed in its start value. */

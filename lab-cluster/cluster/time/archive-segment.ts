@@ -19,8 +19,8 @@ export class ArchiveSegment {
   /** Estimated memory of the versions that are no longer the newest. */
   bytes = 0;
   readonly #keys = new OrderedMap<KeyValue[]>();
-  /** The keys with a version that a thinning may drop. In a large cluster, these are few of all. */
-  readonly #changed = new Set<string>();
+  /** The histories with a version that a thinning may drop. In a large cluster, these are few of all. */
+  readonly #changed = new Set<KeyValue[]>();
   /** The kept revisions and the instants of their commits, oldest first. Never empty. */
   #revisions: number[];
   #timesUs: number[];
@@ -56,8 +56,12 @@ export class ArchiveSegment {
       this.#timesUs.push(timeUs);
     }
     const history = this.#keys.get(version.key);
-    if (history === undefined ? isDeletion(version) : history.length === 1) this.#changed.add(version.key);
-    if (history === undefined) return this.#keys.set(version.key, [version]);
+    if (history === undefined) {
+      const begun = [version];
+      if (isDeletion(version)) this.#changed.add(begun);
+      return this.#keys.set(version.key, begun);
+    }
+    if (history.length === 1) this.#changed.add(history);
     this.bytes += sampledBytes(history.at(-1) as KeyValue, version);
     history.push(version);
   }
@@ -85,6 +89,7 @@ export class ArchiveSegment {
     return found;
   }
 
+  /** Later writes and thinnings change the list. */
   history(key: string): readonly KeyValue[] {
     return this.#keys.get(key) ?? [];
   }
@@ -148,12 +153,11 @@ export class ArchiveSegment {
     const completeFrom = frames.at(-1) as number;
     let keyframeBytes = 0;
     this.bytes = 0;
-    for (const key of this.#changed) {
-      const history = this.history(key);
-      const versions = visibleVersions(history, frames);
-      if (versions.length <= 1) this.#changed.delete(key);
+    for (const versions of this.#changed) {
+      const { key } = versions[0] as KeyValue;
+      dropHiddenVersions(versions, frames);
+      if (versions.length <= 1) this.#changed.delete(versions);
       if (versions.length === 0) this.#keys.delete(key);
-      else if (versions.length < history.length) this.#keys.set(key, versions);
       for (let at = 1; at < versions.length; at++) {
         const next = versions[at] as KeyValue;
         const bytes = sampledBytes(versions[at - 1] as KeyValue, next);
@@ -169,17 +173,17 @@ export class ArchiveSegment {
   }
 }
 
-/** The versions that one of the revisions in `frames` shows, and all after the last of them. */
-function visibleVersions(history: readonly KeyValue[], frames: readonly number[]): KeyValue[] {
-  const versions: KeyValue[] = [];
-  for (const [at, version] of history.entries()) {
+/** Keeps the versions that one of the revisions in `frames` shows, and all after the last of them. */
+function dropHiddenVersions(history: KeyValue[], frames: readonly number[]): void {
+  let kept = 0;
+  for (let at = 0; at < history.length; at++) {
+    const version = history[at] as KeyValue;
     const frame = frames[lastAtMost(frames, version.modRevision - 1) + 1];
     const next = history[at + 1];
     if (frame !== undefined && next !== undefined && next.modRevision <= frame) continue;
-    const previous = versions.at(-1);
-    if (!isDeletion(version) || (previous !== undefined && !isDeletion(previous))) versions.push(version);
+    if (!isDeletion(version) || (kept > 0 && !isDeletion(history[kept - 1] as KeyValue))) history[kept++] = version;
   }
-  return versions;
+  history.length = kept;
 }
 
 /** The index of the last of the sorted numbers that is at most `limit`, or -1. */

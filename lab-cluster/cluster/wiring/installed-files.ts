@@ -1,5 +1,5 @@
 // The registry of the files that nodes have from their installation. `components/node/installed-files.ts` says how they are kept.
-import type { Machine } from '../../base/sim/machine.ts';
+import { type Machine, slot } from '../../base/sim/machine.ts';
 import { helmFiles, kubectlShellFiles } from '../../components/node/commands/kubectl.ts';
 import type { InstalledFiles } from '../../components/node/installed-files.ts';
 import { kernelPreparation } from '../../components/node/kernel/linux.ts';
@@ -39,13 +39,13 @@ type Provider = (installation: Installation) => InstalledFiles;
 const OF_PACKAGES: readonly Provider[] = [
   () => systemUnits,
   ({ machine }) => nodePrograms(runtimeOf(machine)),
-  ({ machine }) => runtimeUnit(runtimeOf(machine)),
-  ({ machine }) => runtimeFiles(runtimeOf(machine)),
+  shared(({ machine }) => runtimeUnit(runtimeOf(machine))),
+  shared(({ machine }) => runtimeFiles(runtimeOf(machine))),
   networkFiles,
   () => cniPrograms,
-  ({ machine, machines }) => packageFiles(runtimeOf(machine).process, { isHeld: !machines.isBare }),
+  shared(({ machine, machines }) => packageFiles(runtimeOf(machine).process, { isHeld: !machines.isBare })),
   () => kubeletUnit,
-  () => enabledUnit('kubelet'),
+  shared(() => enabledUnit('kubelet')),
   () => kubeadmDropIn,
   () => kubectlShellFiles,
 ];
@@ -54,7 +54,7 @@ const OF_PACKAGES: readonly Provider[] = [
 const OF_CLUSTER: readonly Provider[] = [
   () => kernelPreparation,
   ({ machine, machines }) => pkiFiles(machines, machine),
-  ({ machine }) => kubeadmFlags(runtimeOf(machine)),
+  shared(({ machine }) => kubeadmFlags(runtimeOf(machine))),
   ({ machine }) => kubeletFiles(machine),
   () => cniConfiguration,
   ({ machine, machines }) => (machines.controlPlanes.includes(machine) ? helmFiles : {}),
@@ -63,6 +63,13 @@ const OF_CLUSTER: readonly Provider[] = [
 export function filesOfInstallation(installation: Installation): readonly InstalledFiles[] {
   const providers = installation.machines.isBare ? OF_PACKAGES : [...OF_PACKAGES, ...OF_CLUSTER];
   return providers.map((provide) => provide(installation));
+}
+
+/** For files that depend only on the runtime, and on whether the machine is bare. */
+function shared(provide: Provider): Provider {
+  const known = new Map<string, InstalledFiles>();
+  return (installation) =>
+    slot(known, `${runtimeOf(installation.machine).name} ${installation.machines.isBare}`, () => provide(installation));
 }
 
 /** Simplified: /etc/hosts names the nodes that the cluster has when a program first reads it. */

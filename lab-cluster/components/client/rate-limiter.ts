@@ -17,26 +17,40 @@ export interface RateLimits {
   readonly burst: number;
 }
 
-export function createRateLimiter(sim: Sim, { qps, burst }: RateLimits): RateLimiter {
-  let tokens = burst;
-  let atUs = sim.clock.nowUs;
-  const refill = (): void => {
-    const now = sim.clock.nowUs;
-    tokens = Math.min(burst, tokens + ((now - atUs) / 1e6) * qps);
-    atUs = now;
-  };
-  return {
-    *take() {
-      refill();
-      // A negative count reserves a future token, so the next caller waits longer.
-      tokens -= 1;
-      if (tokens < 0) yield* sleep(sim, (-tokens / qps) * 1000);
-    },
-    tryTake() {
-      refill();
-      if (tokens < 1) return false;
-      tokens -= 1;
-      return true;
-    },
-  };
+export function createRateLimiter(sim: Sim, limits: RateLimits): RateLimiter {
+  return new TokenBucket(sim, limits);
+}
+
+class TokenBucket implements RateLimiter {
+  readonly #sim: Sim;
+  readonly #limits: RateLimits;
+  #tokens: number;
+  #atUs: number;
+
+  constructor(sim: Sim, limits: RateLimits) {
+    this.#sim = sim;
+    this.#limits = limits;
+    this.#tokens = limits.burst;
+    this.#atUs = sim.clock.nowUs;
+  }
+
+  *take(): Task<void> {
+    this.#refill();
+    // A negative count reserves a future token, so the next caller waits longer.
+    this.#tokens -= 1;
+    if (this.#tokens < 0) yield* sleep(this.#sim, (-this.#tokens / this.#limits.qps) * 1000);
+  }
+
+  tryTake(): boolean {
+    this.#refill();
+    if (this.#tokens < 1) return false;
+    this.#tokens -= 1;
+    return true;
+  }
+
+  #refill(): void {
+    const { nowUs } = this.#sim.clock;
+    this.#tokens = Math.min(this.#limits.burst, this.#tokens + ((nowUs - this.#atUs) / 1e6) * this.#limits.qps);
+    this.#atUs = nowUs;
+  }
 }

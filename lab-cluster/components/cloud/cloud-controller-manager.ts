@@ -97,6 +97,9 @@ function enqueueBalanced({ services: known }: ServiceTools, enqueue: Enqueue, ct
 }
 
 function isRelevantChange(node: KubeNode, previous: KubeNode): boolean {
+  const { labels, deletionTimestamp } = node.metadata;
+  const sharesFacts = labels === previous.metadata.labels && node.status.addresses === previous.status.addresses;
+  if (sharesFacts && deletionTimestamp === previous.metadata.deletionTimestamp) return isExcluded(node) !== isExcluded(previous);
   const facts = (one: KubeNode): string => {
     const address = one.status.addresses?.find((entry) => entry.type === 'InternalIP')?.address ?? '';
     return `${address} ${one.metadata.deletionTimestamp ?? ''} ${Object.keys(one.metadata.labels ?? {}).join()} ${isExcluded(one)}`;

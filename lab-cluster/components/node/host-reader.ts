@@ -1,10 +1,10 @@
 // Reads the files of a machine for its programs. It does not make the machine's file system, which most machines never need.
-import type { Machine } from '../../base/sim/machine.ts';
+import { type Machine, slot } from '../../base/sim/machine.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
 import type { Inode } from '../../unix/files/inode.ts';
 import { ROOT, type Volume } from '../../unix/files/volume.ts';
 import type { Attempt, Bytes } from '../../unix/open-file.ts';
-import { type InstalledFile, installedContent, installedFiles, installedVolume } from './installed-files.ts';
+import { installedContent, installedFiles, installedVolume } from './installed-files.ts';
 import { hasHostFiles, hostFiles } from './pod-volumes.ts';
 
 export interface HostReader {
@@ -33,20 +33,19 @@ export function isAsInstalled(machine: Machine, path: Bytes): boolean {
 
 /** The files as they were installed. */
 export function installedReader(machine: Machine): HostReader {
+  return slot(machine.disk, 'installedReader', () => createInstalledReader(machine));
+}
+
+function createInstalledReader(machine: Machine): HostReader {
   const files = installedFiles(machine);
   const whole = (): HostReader => volumeReader(installedVolume(machine));
   return {
     read(path) {
       const value = installedContent(machine, path);
       if (value !== undefined) return { ok: true, value };
-      return isPlainlyMissing(files, path) ? { ok: false, error: 'ENOENT' } : whole().read(path);
+      return files.layout.isPlainlyMissing(path) ? { ok: false, error: 'ENOENT' } : whole().read(path);
     },
-    list(folder) {
-      const names = new Set<Bytes>();
-      const start = `${folder}/`;
-      for (const path of files.keys()) if (path.startsWith(start)) names.add(path.slice(start.length).replace(/\/.*/, ''));
-      return [...names].sort();
-    },
+    list: files.layout.list,
     linkTarget(path) {
       const file = files.get(path);
       return file !== undefined && 'link' in file ? file.link : undefined;
@@ -56,14 +55,6 @@ export function installedReader(machine: Machine): HostReader {
       return file !== undefined && 'content' in file ? ((file.mode ?? 0) & 0o111) !== 0 : whole().isExecutable(path);
     },
   };
-}
-
-/** False for a folder, and for a path that passes a link or has `..`. */
-function isPlainlyMissing(files: ReadonlyMap<string, InstalledFile>, path: Bytes): boolean {
-  if (files.has(path) || !/^(?:\/[^/.][^/]*)+$/.test(path)) return false;
-  const inside = `${path}/`;
-  for (const [other, file] of files) if (other.startsWith(inside) || ('link' in file && path.startsWith(`${other}/`))) return false;
-  return true;
 }
 
 function volumeReader(volume: Volume): HostReader {

@@ -4,7 +4,7 @@ import { type Machine, slot } from '../../base/sim/machine.ts';
 import { copyInode, type Inode } from '../../unix/files/inode.ts';
 import { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
-import { layoutOf } from './installed-layout.ts';
+import { type Layout, layoutOf } from './installed-layout.ts';
 import { systemFiles } from './system-files.ts';
 import type { InstalledFile, InstalledFiles } from './installed-types.ts';
 
@@ -17,14 +17,34 @@ export function installFiles(machine: Machine, provide: () => readonly Installed
   machine.disk.set(PROVIDERS, provide);
 }
 
-export function installedFiles(machine: Machine): ReadonlyMap<string, InstalledFile> {
+export function installedFiles(machine: Machine): FileList {
   return slot(machine.disk, 'installedFiles', () => {
     const provide = machine.disk.get(PROVIDERS) as (() => readonly InstalledFiles[]) | undefined;
-    const files = new Map<string, InstalledFile>();
-    for (const some of [systemFiles(machine), ...(provide?.() ?? [])])
-      for (const path in some) files.set(path, some[path] as InstalledFile);
-    return files;
+    return new FileList(systemFiles(machine).concat(provide?.() ?? []));
   });
+}
+
+class FileList {
+  readonly layout: Layout;
+  readonly #parts: readonly InstalledFiles[];
+
+  constructor(parts: readonly InstalledFiles[]) {
+    this.layout = layoutOf(parts);
+    this.#parts = parts;
+  }
+
+  keys(): Iterable<string> {
+    return this.layout.partOf.keys();
+  }
+
+  has(path: string): boolean {
+    return this.layout.partOf.has(path);
+  }
+
+  get(path: string): InstalledFile | undefined {
+    const index = this.layout.partOf.get(path);
+    return index === undefined ? undefined : this.#parts[index]?.[path];
+  }
 }
 
 /** The content that a file had when it was installed. */
@@ -48,7 +68,7 @@ class InstalledVolume extends Volume {
   readonly #opened = new Map<string, Inode>();
 
   constructor(machine: Machine) {
-    const { volume, paths } = layoutOf(installedFiles(machine));
+    const { volume, paths } = installedFiles(machine).layout.empty;
     super({ base: volume });
     this.#machine = machine;
     this.#paths = paths;

@@ -40,6 +40,7 @@ export function openHostFiles(machine: Machine): DiskVolume {
 
 function withDeletions(machine: Machine, whole: SavedFiles): SavedFiles {
   const present = new Set(whole.map(([path]) => path));
-  const deleted = [...installedFiles(machine)].filter(([path, file]) => file.isInEarlierSaves === true && !present.has(path));
-  return [...whole, ...deleted.map(([path]) => [path, 0, 0, 0, 0, 'deleted', ''] as const)];
+  const installed = installedFiles(machine);
+  const deleted = [...installed.keys()].filter((path) => installed.get(path)?.isInEarlierSaves === true && !present.has(path));
+  return [...whole, ...deleted.map((path) => [path, 0, 0, 0, 0, 'deleted', ''] as const)];
 }

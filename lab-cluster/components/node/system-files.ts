@@ -27,23 +27,26 @@ const FOLDERS: InstalledFiles = Object.fromEntries(
 const RELEASE =
   'PRETTY_NAME="Learning Lab Linux"\nNAME="Learning Lab Linux"\nVERSION_ID="12"\nVERSION="12 (bookworm)"\nVERSION_CODENAME=bookworm\nID=debian\n';
 
-export function systemFiles(machine: Machine): InstalledFiles {
-  return {
-    ...FOLDERS,
-    '/tmp': { isFolder: true, mode: 0o1777 },
-    '/lib/systemd': { link: '/usr/lib/systemd' },
+export function systemFiles(machine: Machine): readonly InstalledFiles[] {
+  const own: InstalledFiles = {
     '/etc/hosts': { content: () => hostsOfMachine(machine) },
     '/etc/hostname': { content: `${machine.name}\n` },
     '/etc/machine-id': { content: () => `${machineIdentity(machine).machineId}\n` },
-    '/etc/localtime': { content: 'TZif2\nUTC0\n' },
-    '/etc/os-release': { content: RELEASE },
-    '/etc/fstab': { content: '# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n' },
-    '/etc/sysctl.conf': { content: '# Settings of the kernel. See also /etc/sysctl.d/.\n#net.ipv4.ip_forward=1\n' },
-    '/var/log/syslog': { content: '' },
-    // kube-proxy and iptables lock it.
-    '/run/xtables.lock': { content: '' },
   };
+  return [FOLDERS, SPECIAL_FOLDERS, own, COMMON_FILES];
 }
+
+const SPECIAL_FOLDERS: InstalledFiles = { '/tmp': { isFolder: true, mode: 0o1777 }, '/lib/systemd': { link: '/usr/lib/systemd' } };
+
+const COMMON_FILES: InstalledFiles = {
+  '/etc/localtime': { content: 'TZif2\nUTC0\n' },
+  '/etc/os-release': { content: RELEASE },
+  '/etc/fstab': { content: '# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n' },
+  '/etc/sysctl.conf': { content: '# Settings of the kernel. See also /etc/sysctl.d/.\n#net.ipv4.ip_forward=1\n' },
+  '/var/log/syslog': { content: '' },
+  // kube-proxy and iptables lock it.
+  '/run/xtables.lock': { content: '' },
+};
 
 export function hostsOfMachine({ name, address }: Machine): Bytes {
   return `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${address}\t${name}\n`;

@@ -55,8 +55,8 @@ export interface NodeInfo {
 const nothing: MilliResources = {};
 
 export function emptyNodeInfo(node: KubeNode): NodeInfo {
-  return {
-    ...nodeFacts(node),
+  // With a spread at the start, V8 would give each node a layout of its own.
+  return Object.assign(nodeFacts(node), {
     milliCpu: 0,
     memoryBytes: 0,
     scoredMilliCpu: 0,
@@ -68,12 +68,16 @@ export function emptyNodeInfo(node: KubeNode): NodeInfo {
     hostPorts: [],
     antiAffine: [],
     preferring: [],
-  };
+  });
 }
 
 /** Replaces the Node object and keeps the pods. */
 export function withNode(info: NodeInfo, node: KubeNode): NodeInfo {
-  return { ...info, ...nodeFacts(node) };
+  const { metadata, spec, status } = info.node;
+  const hasSameStatus = status.allocatable === node.status.allocatable && status.images === node.status.images;
+  return hasSameStatus && spec === node.spec && metadata.labels === node.metadata.labels
+    ? { ...info, node }
+    : { ...info, ...nodeFacts(node) };
 }
 
 export function withPod(info: NodeInfo, pod: PodInfo): NodeInfo {

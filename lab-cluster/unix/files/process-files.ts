@@ -277,7 +277,7 @@ export class ProcessFiles implements Files {
     if (path.endsWith('/')) return 'EISDIR';
     const mode = (options.mode ?? 0o666) & ~this.#user.umask;
     const made = this.#create(found, { type: 'file', content: '' }, mode);
-    return typeof made === 'string' ? made : { ...made, isNew: true };
+    return typeof made === 'string' ? made : { isNew: true, ...made };
   }
 
   #make(operation: FileOperation, path: Bytes, content: Content, mode: number): Attempt<void> {

@@ -143,8 +143,10 @@ export class Volume {
     if (!this.#hasSpace(size)) return 'ENOSPC';
     const number = this.#nextNumber++;
     const common = { number, mode, uid, gid, modifiedAt: nowS, accessedAt: nowS, changedAt: nowS, links: 1 };
-    const inode: Inode =
-      content.type === 'folder' ? { ...common, type: 'folder', entries: new Map(), parent: ROOT } : { ...common, ...content };
+    const inode: Inode = Object.assign(
+      common,
+      content.type === 'folder' ? { type: content.type, entries: new Map(), parent: ROOT } : content,
+    );
     this.#own.set(number, inode);
     this.#use(size);
     this.#files++;

@@ -39,8 +39,9 @@ export function validateNodeStatusUpdate(next: KubeNode, previous: KubeNode): re
   const errors: Errors = [];
   // Kubelets update the status every few seconds, mostly without changes. An unchanged status was validated before.
   if (next.status !== previous.status) {
-    validateResources(errors, next);
-    validateNodeAddresses(errors, next);
+    const { capacity, allocatable, addresses } = previous.status;
+    if (next.status.capacity !== capacity || next.status.allocatable !== allocatable) validateResources(errors, next);
+    if (next.status.addresses !== addresses) validateNodeAddresses(errors, next);
   }
   if (next.spec === previous.spec) return errors;
   const before = previous.spec.podCIDRs ?? [];

@@ -59,14 +59,13 @@ function isSameToleration(left: Toleration, right: Toleration): boolean {
 export function templateForNode(set: DaemonSet, hash: string, node: string): PodTemplateSpec {
   const { metadata, spec } = set.spec.template;
   const generation = set.metadata.annotations?.[TEMPLATE_GENERATION];
-  const labels = {
-    ...metadata?.labels,
-    ...(generation === undefined ? {} : { [GENERATION_LABEL]: generation }),
+  // With a spread at the start, V8 would give each pod a layout of its own.
+  const labels = Object.assign({}, metadata?.labels, generation === undefined ? {} : { [GENERATION_LABEL]: generation }, {
     [REVISION_HASH_LABEL]: hash,
-  };
+  });
   return {
     metadata: { ...metadata, labels },
-    spec: { ...spec, tolerations: daemonTolerations(spec), affinity: affinityToNode(spec.affinity, node) },
+    spec: Object.assign({}, spec, { tolerations: daemonTolerations(spec), affinity: affinityToNode(spec.affinity, node) }),
   };
 }
 

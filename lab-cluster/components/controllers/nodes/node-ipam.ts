@@ -53,7 +53,7 @@ export const nodeIpamController = defineController<Memory>({
     tools.memory.assigned.set(number, name);
     const patched = yield* tools.client.patch(ctx, nodes, undefined, name, { spec: { podCIDR: cidr, podCIDRs: [cidr] } }, 'strategic');
     const report = { saw: `node ${name} has no range`, decided: `assign ${cidr}, the first free range` };
-    if (patched.ok) return done({ ...report, wrote: `nodes/${name}` });
+    if (patched.ok) return done({ wrote: `nodes/${name}`, ...report });
     tools.memory.assigned.delete(number);
     return retry(patched.status, report);
   },

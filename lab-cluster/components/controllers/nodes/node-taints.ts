@@ -1,7 +1,6 @@
 // Calculates the taints for a node's conditions. Pure: it writes nothing.
 // Models pkg/controller/nodelifecycle/node_lifecycle_controller.go and pkg/util/taints.
 import type { KubeNode, Taint } from '../../../api/core/node/types.ts';
-import type { TaintEffect } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import { conditionOf } from '../shared/conditions.ts';
 import type { Outage } from './zone-outage.ts';
@@ -26,11 +25,15 @@ const managed: Readonly<Record<string, readonly string[]>> = {
 export function wantedTaints(node: KubeNode, effect: 'NoSchedule' | 'NoExecute', now: string, outage: Outage = 'none'): readonly Taint[] {
   const present = node.spec.taints ?? [];
   const keys = effect === 'NoSchedule' ? noScheduleKeys(node) : evictingKeys(node, outage);
-  const isManaged = (taint: Taint): boolean => taint.effect === effect && (managed[effect] ?? []).includes(taint.key);
-  const kept = present.filter((taint) => !isManaged(taint) || keys.includes(taint.key));
-  const missing = keys.filter((key) => !present.some((taint) => taint.key === key && taint.effect === effect));
-  if (missing.length === 0 && kept.length === present.length) return present;
-  return [...kept, ...missing.map((key): Taint => ({ key, effect: effect as TaintEffect, timeAdded: now }))];
+  const missing = new Set(keys);
+  const wanted: Taint[] = [];
+  for (const taint of present) {
+    if (taint.effect === effect) missing.delete(taint.key);
+    if (taint.effect !== effect || keys.includes(taint.key) || managed[effect]?.includes(taint.key) !== true) wanted.push(taint);
+  }
+  if (missing.size === 0 && wanted.length === present.length) return present;
+  for (const key of missing) wanted.push({ key, effect, timeAdded: now });
+  return wanted;
 }
 
 function readinessKeys(node: KubeNode): readonly string[] {
@@ -42,10 +45,8 @@ function readinessKeys(node: KubeNode): readonly string[] {
 /** If all nodes fail, no pods are evicted. If most nodes of a zone fail, no further nodes get the taint. */
 function evictingKeys(node: KubeNode, outage: Outage): readonly string[] {
   if (outage === 'all') return [];
-  const taints = node.spec.taints ?? [];
-  return readinessKeys(node).filter(
-    (key) => outage === 'none' || taints.some((taint) => taint.key === key && taint.effect === 'NoExecute'),
-  );
+  if (outage === 'none') return readinessKeys(node);
+  return readinessKeys(node).filter((key) => node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute'));
 }
 
 function noScheduleKeys(node: KubeNode): readonly string[] {
@@ -53,9 +54,7 @@ function noScheduleKeys(node: KubeNode): readonly string[] {
   // A node that has never been ready keeps the taint from its creation.
   if (conditionOf(node.status.conditions, 'Ready') === undefined && (node.spec.taints ?? []).some((taint) => taint.key === notReady))
     keys.push(notReady);
-  for (const [type, key] of Object.entries(pressures)) {
-    if (conditionOf(node.status.conditions, type)?.status === 'True') keys.push(key);
-  }
+  for (const type in pressures) if (conditionOf(node.status.conditions, type)?.status === 'True') keys.push(pressures[type] as string);
   if (node.spec.unschedulable === true) keys.push(unschedulable);
   return keys;
 }

@@ -46,7 +46,7 @@ export const ttlController = defineController<Memory>({
       { metadata: { annotations: { [annotation]: wanted } } },
       'strategic',
     );
-    if (patched.ok || patched.status.reason === 'NotFound') return done({ ...report, wrote: `nodes/${name}` });
+    if (patched.ok || patched.status.reason === 'NotFound') return done({ wrote: `nodes/${name}`, ...report });
     return retry(patched.status, report);
   },
 });

@@ -63,11 +63,11 @@ export function kubeconfigProfiles(node: NodeNames): Readonly<Record<KubeconfigN
   const local = `https://${node.advertiseAddress}:${node.bindPort ?? 6443}`;
   const server = node.endpoint === undefined ? local : `https://${node.endpoint}`;
   return {
-    admin: { ...clientProfile('kubernetes-admin', [ADMINS]), server },
-    'super-admin': { ...clientProfile('kubernetes-super-admin', ['system:masters']), server },
-    kubelet: { ...clientProfile(`system:node:${node.nodeName}`, ['system:nodes']), server },
-    'controller-manager': { ...clientProfile('system:kube-controller-manager'), server: local },
-    scheduler: { ...clientProfile('system:kube-scheduler'), server: local },
+    admin: { server, ...clientProfile('kubernetes-admin', [ADMINS]) },
+    'super-admin': { server, ...clientProfile('kubernetes-super-admin', ['system:masters']) },
+    kubelet: { server, ...clientProfile(`system:node:${node.nodeName}`, ['system:nodes']) },
+    'controller-manager': { server: local, ...clientProfile('system:kube-controller-manager') },
+    scheduler: { server: local, ...clientProfile('system:kube-scheduler') },
   };
 }
 

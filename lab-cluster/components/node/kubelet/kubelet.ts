@@ -1,6 +1,7 @@
 // The kubelet: the agent that runs the pods of one node and reports their status. It keeps no lasting state:
 // the API server and the container runtime have it, so the kubelet can be killed at any moment.
 // Models pkg/kubelet/kubelet.go.
+import { withResult } from '../../../base/sim/task.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -200,15 +201,11 @@ function syncByUid(kubelet: Kubelet, uid: string, ctx: Context): void {
 function watchNode(kubelet: Kubelet, agent: NodeAgent): void {
   const { sim, client, options } = kubelet;
   const informer = createInformer<KubeNode>(sim, client, nodes, { fieldSelector: `metadata.name=${options.nodeName}` });
-  function* registerStorage(node: KubeNode, ctx: Context): Task<void> {
-    yield* registerDrivers(sim, client, ctx, node, options.storageDrivers ?? []);
-    agent.markStorage(ctx);
-  }
   const take = (node: KubeNode, ctx: Context): void => {
     agent.update(node, ctx);
     const isNew = kubelet.node?.metadata.uid !== node.metadata.uid;
     kubelet.node = node;
-    if (isNew) sim.spawn(registerStorage(node, ctx));
+    if (isNew) sim.spawn(withResult(registerDrivers(sim, client, ctx, node, options.storageDrivers ?? []), () => agent.markStorage(ctx)));
     sim.spawn(reportVolumesInUse(ctx, kubelet));
     kubelet.network.setRange(node.spec.podCIDR, ctx);
   };
@@ -239,12 +236,12 @@ function startPodInformer(kubelet: Kubelet, { agent, staticPods }: PodWatchers, 
     },
   });
   informer.start();
-  sim.spawn(
-    (function* (): Task<void> {
-      yield* informer.waitForSync();
-      yield* removeOrphans(kubelet, start);
-    })(),
-  );
+  sim.spawn(removeOrphansAfter(informer.waitForSync(), kubelet, start));
+}
+
+function* removeOrphansAfter(synced: Task<void>, kubelet: Kubelet, start: Context): Task<void> {
+  yield* synced;
+  yield* removeOrphans(kubelet, start);
 }
 
 function addPod(kubelet: Kubelet, pod: Pod, ctx: Context): void {

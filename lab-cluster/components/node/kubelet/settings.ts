@@ -1,4 +1,6 @@
 // The fields of a KubeletConfiguration that have an effect, their defaults, and the resources that they leave for pods.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
+import { remembered } from '../../../base/text/remembered.ts';
 import { milliValue, subtractQuantities } from '../../../api/shared/quantities/quantity.ts';
 import { parseDuration } from '../../../base/text/duration.ts';
 
@@ -129,6 +131,15 @@ export function unreserved(
  */
 export function allocatableOf(settings: KubeletConfiguration, size?: MachineSize): NodeResources {
   const capacity = capacityOf(settings, size);
+  if (last?.settings !== settings || !deepEqual(last.capacity, capacity))
+    last = { settings, capacity, allocatable: computeAllocatable(settings, capacity) };
+  return last.allocatable;
+}
+
+/** Most nodes have the same settings and size. */
+let last: { readonly settings: KubeletConfiguration; readonly capacity: NodeResources; readonly allocatable: NodeResources } | undefined;
+
+function computeAllocatable(settings: KubeletConfiguration, capacity: NodeResources): NodeResources {
   const hard = settings.evictionHard === defaultSettings.evictionHard ? {} : settings.evictionHard;
   const left = (resource: MachineResource, threshold = '0'): string => {
     const amount = threshold.endsWith('%') ? String(shareOf(threshold, milliValue(capacity[resource]) / 1000)) : threshold;
@@ -145,10 +156,10 @@ export function shareOf(percentage: string, whole: number): number {
 }
 
 /** `1m30s` in microseconds. NaN if the text is no duration. Simplified: no setting may be negative. */
-export function durationUs(text: string): number {
+export const durationUs = remembered((text): number => {
   const nanos = parseDuration(text);
   return typeof nanos === 'string' || nanos < 0n ? Number.NaN : Math.round(Number(nanos) / 1000);
-}
+});
 
 const MIN_MS = 1_000;
 /** About a year, which keeps the times of events in whole numbers. */

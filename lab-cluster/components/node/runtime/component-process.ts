@@ -6,7 +6,7 @@ import type { Context } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import type { ComponentName, ImageDefinition } from '../images/image-definition.ts';
-import { hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
+import { FilledVolume, hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
 import type { ComponentContainer, ComponentProcess, ComponentSocket } from './component-types.ts';
 import { type ContainerRecord, logOf } from './container-table.ts';
 import type { ContainerConfig, CriSandbox } from './cri.ts';
@@ -75,6 +75,8 @@ export function startComponent(daemon: Daemon, container: ContainerRecord, sandb
     listen: (sockets) => listenOn(daemon, container.id, sockets),
     variable: (name) => container.config.env.findLast((one) => one.name === name)?.value ?? '',
     readFile: (path) => {
+      const filled = filledFile(daemon, container, sandbox, path);
+      if (filled !== undefined) return filled;
       const found = place.mounted(path);
       const content = found?.files.readFile(found.path);
       return content?.ok === true ? toText(content.value) : undefined;
@@ -132,13 +134,26 @@ function endWith({ sim, table }: Daemon, id: string, cause: Context, exitCode: n
 }
 
 /** It touches only that volume, because others make their content at the first use. */
+function mountOf({ mounts }: ContainerConfig, path: string): ContainerConfig['mounts'][number] | undefined {
+  return mounts.filter((each) => isWithin(path, each.path)).toSorted((one, other) => other.path.length - one.path.length)[0];
+}
+
+/** Reads a file of a ConfigMap or Secret without making the volume's file system. kube-proxy does this on each node. */
+function filledFile({ sim }: Daemon, { config }: ContainerRecord, sandbox: CriSandbox, path: string): string | undefined {
+  const mount = mountOf(config, path);
+  const volume = podVolumes(sim.machine).get(`${sandbox.config.podUid}/${mount?.volume}`);
+  if (mount === undefined || mount.subPath || !(volume instanceof FilledVolume)) return undefined;
+  const file = volume.fileAt(toBytes(path.slice(mount.path.length).replace(/^\//, '')));
+  return file && toText(file.content);
+}
+
 function findMounted(
   { sim: { machine, clock } }: Daemon,
   { config }: ContainerRecord,
   sandbox: CriSandbox,
   path: string,
 ): ReturnType<ComponentContainer['mounted']> {
-  const mount = config.mounts.filter((each) => isWithin(path, each.path)).toSorted((one, other) => other.path.length - one.path.length)[0];
+  const mount = mountOf(config, path);
   const found = podVolumes(machine).get(`${sandbox.config.podUid}/${mount?.volume}`);
   if (mount === undefined || found === undefined) return undefined;
   const inside = [found.path, toBytes(mount.subPath ?? ''), toBytes(path.slice(mount.path.length))]

@@ -57,8 +57,8 @@ export function startRuntime(sim: Sim, options: RuntimeOptions): void {
     catalogue: options.catalogue ?? new ImageCatalogue(),
     table: containerTable(sim.machine),
     processes: options.processes ?? {
-      ...unixProcesses(sim, product, (id) => openSystem(daemon, id)),
       connect: (sandbox, port, client) => forwardPort(sim, sandbox, port, client),
+      ...unixProcesses(sim, product, (id) => openSystem(daemon, id)),
     },
     network: options.network ?? ((sandbox) => isolatedNetwork(sandbox.ip)),
     nodeNetwork: options.nodeNetwork ?? (() => isolatedNetwork(sim.machine.address)),

@@ -1,4 +1,5 @@
 // Turns `ExecStart=`, `Environment=` and environment files into the arguments and environment of a process. Models systemd.exec(5).
+import { remembered } from '../../../base/text/remembered.ts';
 
 export interface CommandLine {
   readonly argv: readonly string[];
@@ -7,7 +8,7 @@ export interface CommandLine {
 }
 
 /** Splits at white space outside of quotes. Undefined if a quote is not closed. */
-export function splitWords(text: string): readonly string[] | undefined {
+export const splitWords = remembered((text): readonly string[] | undefined => {
   const words: string[] = [];
   let word: string | undefined;
   let quote = '';
@@ -25,7 +26,7 @@ export function splitWords(text: string): readonly string[] | undefined {
   }
   if (quote !== '') return undefined;
   return word === undefined ? words : [...words, word];
-}
+});
 
 /** `$NAME` as a word of its own is split into words; `${NAME}` never is. No shell reads the line. */
 export function expandCommand(line: string, environment: ReadonlyMap<string, string>): CommandLine {
@@ -42,18 +43,18 @@ export function expandCommand(line: string, environment: ReadonlyMap<string, str
 }
 
 /** The variables of one `Environment=` line. */
-export function assignmentsOf(line: string): readonly (readonly [string, string])[] {
+export const assignmentsOf = remembered((line): readonly (readonly [string, string])[] => {
   return (splitWords(line) ?? []).flatMap((word) => {
     const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
     return name === undefined ? [] : [[name, value] as const];
   });
-}
+});
 
 /** The variables of an `EnvironmentFile=`. Other lines, such as those with `export`, are ignored. */
-export function variablesOf(text: string): readonly (readonly [string, string])[] {
+export const variablesOf = remembered((text): readonly (readonly [string, string])[] => {
   const assignment = /^[ \t]*([A-Za-z_]\w*)[ \t]*=[ \t]*(?:"([^"]*)"?|'([^']*)'?)?(.*)/gm;
   return [...text.replaceAll('\\\n', '').matchAll(assignment)].map(([, name = '', double, single, rest = '']) => [
     name,
     (double ?? single ?? '') + rest.trim(),
   ]);
-}
+});

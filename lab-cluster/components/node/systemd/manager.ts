@@ -114,7 +114,7 @@ export class Systemd {
   }
 
   service(name: string): Service {
-    const host: ServiceHost = { ...this.#options, unit: (unit) => this.unit(unit) };
+    const host: ServiceHost = { unit: (unit) => this.unit(unit), ...this.#options };
     const service = slot(this.#services, name, () => new Service(this.sim, host, name, this.#daemonOf(name)));
     service.catchUp();
     return service;

@@ -51,8 +51,7 @@ export function begin(sim: Sim, given: KubeletOptions, start: Context): Begun | 
   const { version } = machine;
   writeJournal(sim, 'kubelet', 'I', 'server.go:529', () => `"Kubelet version" kubeletVersion="${version}"`);
   reportNotSimulated(sim, plan.notSimulated, print);
-  const options: KubeletOptions = {
-    ...given,
+  const options: KubeletOptions = Object.assign({}, given, {
     nodeName,
     version,
     transport: connect(sim, given, plan, start),
@@ -60,7 +59,7 @@ export function begin(sim: Sim, given: KubeletOptions, start: Context): Begun | 
     registerLabels: labels,
     taints: [...(given.taints ?? []), ...settings.registerWithTaints],
     ...(settings.providerID !== '' && { providerId: settings.providerID }),
-  };
+  });
   return { options, settings };
 }
 

@@ -1,4 +1,5 @@
 // The kubelet's configuration file as kubeadm writes it, and the settings that follow from it.
+import { remembered } from '../../../../base/text/remembered.ts';
 import { defaultSettings, type KubeletConfiguration } from '../settings.ts';
 
 export const CLIENT_CA_FILE = '/etc/kubernetes/pki/ca.crt';
@@ -67,7 +68,7 @@ volumeStatsAggPeriod: 0s
 }
 
 /** What a kubelet reads from that file. A kubelet whose file is untouched takes these, and parses nothing. */
-export function installedSettings(socket: string): KubeletConfiguration {
+export const installedSettings = remembered((socket): KubeletConfiguration => {
   return {
     ...defaultSettings,
     authentication: { anonymous: { enabled: false }, x509: { clientCAFile: CLIENT_CA_FILE } },
@@ -76,7 +77,7 @@ export function installedSettings(socket: string): KubeletConfiguration {
     containerRuntimeEndpoint: endpointOf(socket),
     staticPodPath: MANIFESTS,
   };
-}
+});
 
 function endpointOf(socket: string): string {
   return `unix://${socket.replace(/^\/run/, '/var/run')}`;
