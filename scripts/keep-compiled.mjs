@@ -11,6 +11,9 @@ const [program] = process.argv.slice(2);
 const folder = path.dirname(program);
 const scripts = new Map();
 
+// A run would end this process.
+const { exit } = process;
+Object.assign(process, { exit() {} });
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 await runUntil('trace hash', ['run', sample]);
 writeFileSync(path.join(folder, 'run.v8'), scripts.get(program).createCachedData());
@@ -20,6 +23,7 @@ await runUntil('trace hash', ['run', sample, '--preset', 'stacked', '--nodes', '
 await runUntil('trace hash', ['run', path.join(root, 'scripts/lib/pod-with-shell.yaml')]);
 await runUntil('"ready":true', ['serve', '--port', '0']);
 for (const [file, script] of scripts) writeFileSync(path.join(folder, `${path.basename(file, '.cjs')}.v8`), script.createCachedData());
+Object.assign(process, { exit });
 // On Windows a real signal would end the process before it has removed its files.
 process.emit('SIGTERM', 'SIGTERM');
 

@@ -18,6 +18,9 @@ process.on('uncaughtException', (error: unknown) => {
   process.exit(1);
 });
 
-void runCommand(parseArguments(process.argv.slice(2)), output).then((code) => {
+const args = parseArguments(process.argv.slice(2));
+void runCommand(args, output).then((code) => {
   process.exitCode = code;
+  // A run leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.
+  if (args.command === 'run' && process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
 });

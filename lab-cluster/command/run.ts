@@ -87,8 +87,9 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const spans = cluster.eachSpan(startUs, cluster.nowUs, false);
   say('');
   for (const line of droppedStepLines(cluster, startUs)) say(line, 'risky');
-  if (screen === undefined) for (const line of spanLines(spans)) say(line);
-  else screen.steps(runSteps(spans));
+  if (screen !== undefined) screen.steps(runSteps(spans));
+  else if (output.outAll !== undefined) output.outAll(spanLines(spans));
+  else for (const line of spanLines(spans)) say(line);
   say('');
   for (const line of withoutControllerLines(objects)) say(line, 'risky');
   if (screen === undefined) for (const line of verdictLines(cluster, objects)) say(line);

@@ -5,6 +5,8 @@ import { printable } from '../../base/text/printable.ts';
 export interface Output {
   out(line: string): void;
   err(line: string): void;
+  /** Like `out` for each line, but with fewer writes. */
+  readonly outAll?: (lines: Iterable<string>) => void;
   /** Absent if standard output is a pipe or a file. */
   readonly terminal?: Terminal | undefined;
 }
@@ -27,10 +29,12 @@ export type Tone = keyof typeof STYLES;
 /** The terminal's theme decides what these colours look like. */
 const STYLES = { plain: '', faint: '2', strong: '1', actor: '36', good: '32', risky: '33', bad: '31' } as const;
 const DEFAULT_COLUMNS = 80;
+const WRITE_LENGTH = 16_384;
 
 export const terminalOutput: Output = {
   out: (line) => void process.stdout.write(`${printable(line)}\n`),
   err: (line) => void process.stderr.write(`${printable(line)}\n`),
+  outAll: (lines) => writeLines(process.stdout, lines),
   get terminal() {
     return terminalOf(process.stdout, process.env);
   },
@@ -40,6 +44,17 @@ interface Stream {
   readonly isTTY?: boolean;
   readonly columns?: number;
   write(text: string): unknown;
+}
+
+export function writeLines(stream: Stream, lines: Iterable<string>): void {
+  let text = '';
+  for (const line of lines) {
+    text += `${printable(line)}\n`;
+    if (text.length < WRITE_LENGTH) continue;
+    stream.write(text);
+    text = '';
+  }
+  stream.write(text);
 }
 
 export function terminalOf(stream: Stream, environment: Readonly<Record<string, string | undefined>>): Terminal | undefined {

@@ -12,15 +12,20 @@ export function fillStatus(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: Kube
 }
 
 function fillValue(schema: ValueSchema, value: unknown): void {
-  if (typeof value !== 'object' || value === null) return;
-  if (schema.form === 'struct') fillStruct(schema.struct, value as Fields);
-  else if (schema.form !== 'scalar' && schema.item.form !== 'scalar') {
-    for (const item of Array.isArray(value) ? value : Object.values(value)) fillValue(schema.item, item);
-  }
+  if (typeof value !== 'object' || value === null || schema.form === 'scalar') return;
+  if (schema.form === 'struct') return fillStruct(schema.struct, value as Fields);
+  if (schema.item.form === 'scalar') return;
+  const items: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
+  // V8 needs much longer to optimise recursive functions with iterators.
+  for (let at = 0; at < items.length; at++) fillValue(schema.item, items[at]);
 }
 
 function fillStruct(struct: StructSchema, object: Fields): void {
-  for (const field of printedFieldsOf(struct)) object[field.name] ??= zeroOf(field);
+  const printed = printedFields.get(struct) ?? findPrintedFields(struct);
+  for (let at = 0; at < printed.length; at++) {
+    const field = printed[at] as FieldSchema;
+    object[field.name] ??= zeroOf(field);
+  }
   for (const key in object) {
     const value = object[key];
     const field = typeof value === 'object' ? struct.fields[key] : undefined;
@@ -30,12 +35,9 @@ function fillStruct(struct: StructSchema, object: Fields): void {
 
 const printedFields = new WeakMap<StructSchema, readonly FieldSchema[]>();
 
-function printedFieldsOf(struct: StructSchema): readonly FieldSchema[] {
-  let fields = printedFields.get(struct);
-  if (fields === undefined) {
-    fields = Object.values(struct.fields).filter((field) => zeroOf(field) !== undefined);
-    printedFields.set(struct, fields);
-  }
+function findPrintedFields(struct: StructSchema): readonly FieldSchema[] {
+  const fields = Object.values(struct.fields).filter((field) => zeroOf(field) !== undefined);
+  printedFields.set(struct, fields);
   return fields;
 }
 

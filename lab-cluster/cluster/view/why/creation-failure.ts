@@ -26,7 +26,7 @@ function adviceFor(refusal: string, { metadata }: KubeObject): string {
   const scope = inNamespace(metadata);
   if (refusal.includes('exceeded quota')) return `Delete pods that you do not need, or raise the quota: kubectl describe quota${scope}`;
   if (refusal.includes('kubelab simulates at most'))
-    return 'Start kubelab run or serve with a higher --pod-limit, or scale down a workload: kubectl get deploy,sts,job -A';
+    return 'Only kubelab run and serve can raise the limit, with --pod-limit. Otherwise scale down a workload: kubectl get deploy,sts,job -A';
   if (refusal.includes('failed quota')) return 'Set the named requests or limits on each container';
   if (refusal.includes('service account'))
     return `Create the ServiceAccount, or correct spec.serviceAccountName: kubectl get serviceaccount${scope}`;

@@ -174,7 +174,12 @@ function mergeInOrder(present: List | undefined, given: List | undefined, order:
 
 /** Undefined for items that are no objects, or that are directives. */
 function idsOf(items: List, key: string): List {
-  return items.map((item) => (isPlainObject(item) && item[DIRECTIVE] === undefined ? item[key] : undefined));
+  const ids: unknown[] = [];
+  for (let at = 0; at < items.length; at++) {
+    const item = items[at];
+    ids.push(isPlainObject(item) && item[DIRECTIVE] === undefined ? item[key] : undefined);
+  }
+  return ids;
 }
 
 /** The items in the patch must have the order that the patch itself asks for. */

@@ -99,10 +99,10 @@ function specOf(worker: PodWorker, name: string): Container | undefined {
 }
 
 function describeContainers(status: PodStatus): string {
-  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return all
-    .map(({ name, state, ready }) => `${name} ${describeState(state)}${ready && state?.running !== undefined ? ' and ready' : ''}`)
-    .join(', ');
+  const texts: string[] = [];
+  for (const { name, state, ready } of (status.initContainerStatuses ?? []).concat(status.containerStatuses ?? []))
+    texts.push(`${name} ${describeState(state)}${ready && state?.running !== undefined ? ' and ready' : ''}`);
+  return texts.join(', ');
 }
 
 function describeState(state: ContainerState | undefined): string {

@@ -204,7 +204,8 @@ function retry(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
 function describe(kubelet: Kubelet, worker: PodWorker): string {
   const runtime = kubelet.cache.get(worker.uid);
   if (runtime.sandboxes.length === 0) return `Pod ${worker.key} is bound to this node and has no sandbox yet`;
-  const texts = [...(worker.pod.spec.initContainers ?? []), ...worker.pod.spec.containers].map(({ name }) => {
+  // After `map`, V8 would optimise the whole pass a second time, because its optimised `map` returns another kind of list.
+  const texts = Array.from((worker.pod.spec.initContainers ?? []).concat(worker.pod.spec.containers), ({ name }) => {
     const newest = newestContainer(runtime, name);
     if (newest === undefined) return `${name} has not been started`;
     if (newest.state === 'exited') return `${name} ended with exit code ${newest.exitCode}`;

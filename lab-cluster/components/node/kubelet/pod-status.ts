@@ -186,6 +186,7 @@ type AddCondition = (type: string, yes: boolean, reason?: string, message?: stri
 
 function addInitialized({ pod, computed, initStatuses, statuses }: ConditionInputs, add: AddCondition): void {
   if (computed === 'Succeeded') return add('Initialized', true, 'PodCompleted');
+  if (initStatuses.length === 0) return add('Initialized', true);
   const incomplete = initStatuses
     .filter((status, index) => (pod.spec.initContainers?.[index]?.restartPolicy === 'Always' ? status.started !== true : !status.ready))
     .map((status) => status.name);
@@ -201,8 +202,11 @@ function addReady({ pod, computed, initStatuses, statuses, previous }: Condition
     add('Ready', false, reason);
     return add('ContainersReady', false, reason);
   }
-  const sidecars = initStatuses.filter((_, index) => pod.spec.initContainers?.[index]?.restartPolicy === 'Always');
-  const unready = [...sidecars, ...statuses].filter((status) => !status.ready).map((status) => status.name);
+  const unready: string[] = [];
+  initStatuses.forEach(({ name, ready }, index) => {
+    if (!ready && pod.spec.initContainers?.[index]?.restartPolicy === 'Always') unready.push(name);
+  });
+  for (const { name, ready } of statuses) if (!ready) unready.push(name);
   const message = unready.length === 0 ? '' : `containers with unready status: [${unready.join(' ')}]`;
   const closed = pod.spec.readinessGates?.flatMap(({ conditionType }) => closedGate(conditionType, previous)) ?? [];
   if (unready.length > 0) add('Ready', false, 'ContainersNotReady', message);
