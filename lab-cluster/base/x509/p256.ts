@@ -95,12 +95,17 @@ interface Jacobian {
   readonly z: bigint;
 }
 
-function multiply({ x, y }: Point, scalar: bigint): Point | undefined {
+/** The base point times 1, 2, 4 and so on. Most multiplications need these. */
+const baseDoublings: Jacobian[] = [];
+
+function multiply(point: Point, scalar: bigint): Point | undefined {
+  const doublings = point === BASE ? baseDoublings : [];
+  const bits = scalar.toString(2);
   let sum: Jacobian | undefined;
-  const base: Jacobian = { x, y, z: 1n };
-  for (const bit of scalar.toString(2)) {
-    sum = sum === undefined ? undefined : double(sum);
-    if (bit === '1') sum = join(sum, base);
+  let power: Jacobian | undefined;
+  for (let index = 0; index < bits.length; index++) {
+    power = doublings[index] ??= power === undefined ? { x: point.x, y: point.y, z: 1n } : double(power);
+    if (bits[bits.length - 1 - index] === '1') sum = join(sum, power);
   }
   return plain(sum);
 }
