@@ -1,4 +1,5 @@
 // What the flags and files of an API server decide. `components/control-plane/apiserver/` reads them.
+import { ISSUER } from '../../api/core/service-account/token.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import { NO_SETTINGS, type PodSecuritySettings } from './admission/pod-security/configuration.ts';
 import type { AdmissionPlugin } from './admission/plugin.ts';
@@ -19,6 +20,8 @@ export interface ServerSettings {
   readonly acceptsCertificates: boolean;
   readonly acceptsBootstrapTokens: boolean;
   readonly staticTokens: ReadonlyMap<string, UserInfo>;
+  /** The issuer of the tokens of service accounts, and the server's own audience. */
+  readonly issuer: string;
   /** The range of a new cluster's first ServiceCIDR. */
   readonly serviceRange: string;
   readonly nodePorts: PortRange;
@@ -41,6 +44,7 @@ export const USUAL_SETTINGS: ServerSettings = {
   acceptsCertificates: true,
   acceptsBootstrapTokens: true,
   staticTokens: new Map(),
+  issuer: ISSUER,
   serviceRange: '10.96.0.0/16',
   nodePorts: { first: 30_000, last: 32_767 },
   encryption: [],

@@ -102,7 +102,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     startedUs: sim.clock.nowUs,
     remotes: new Remotes(),
     authorizers: new Authorizers(cache, settings.authorizationModes),
-    tokens: new TokenAuthority(tokenKey(sim, options.keySecret), sim.rng),
+    tokens: new TokenAuthority(tokenKey(sim, options.keySecret), sim.rng, settings.issuer),
     keySecret: options.keySecret,
     clientAuthority: options.clientAuthority ?? (() => ''),
     services: new ServiceAllocator(sim.rng, settings),

@@ -2,7 +2,6 @@
 import type { Now, Rng } from '../../../base/sim/sim.ts';
 import {
   accountUserName,
-  ISSUER,
   type LegacyClaims,
   publicKeySet,
   readToken,
@@ -33,17 +32,19 @@ export interface IssuedToken {
 }
 
 export class TokenAuthority {
+  readonly issuer: string;
   readonly #key: string;
   readonly #rng: Rng;
 
-  constructor(key: string, rng: Rng) {
+  constructor(key: string, rng: Rng, issuer: string) {
+    this.issuer = issuer;
     this.#rng = rng;
     this.#key = key;
   }
 
   issue(subject: TokenSubject, { audiences, expirationSeconds }: TokenSpec, now: Now): IssuedToken {
     const jti = this.#rng.uuid();
-    const grant = { key: this.#key, subject, audiences, expirationSeconds, issued: secondsSinceEpoch(now), jti };
+    const grant = { key: this.#key, issuer: this.issuer, subject, audiences, expirationSeconds, issued: secondsSinceEpoch(now), jti };
     const end = now.calendar.timestamp(now.nowUs + expirationSeconds * 1_000_000);
     return { credentialId: credentialIdOf(jti), status: new TokenStatus(grant, end) };
   }
@@ -62,6 +63,7 @@ export class TokenAuthority {
 /** Everything that a token is made from. `issued` is in seconds since 1970. */
 interface Grant extends TokenSpec {
   readonly key: string;
+  readonly issuer: string;
   readonly subject: TokenSubject;
   readonly issued: number;
   readonly jti: string;
@@ -89,14 +91,14 @@ class TokenStatus {
   }
 }
 
-function claimsOf({ subject, audiences, expirationSeconds, issued, jti }: Grant): TokenClaims {
+function claimsOf({ issuer, subject, audiences, expirationSeconds, issued, jti }: Grant): TokenClaims {
   const { namespace, serviceAccount, pod, secret, node } = subject;
-  const isExtended = pod !== undefined && expirationSeconds === EXTENDED_FROM_SECONDS && audiences.includes(ISSUER);
+  const isExtended = pod !== undefined && expirationSeconds === EXTENDED_FROM_SECONDS && audiences.includes(issuer);
   return {
     aud: audiences,
     exp: issued + (isExtended ? EXTENDED_TO_SECONDS : expirationSeconds),
     iat: issued,
-    iss: ISSUER,
+    iss: issuer,
     jti,
     'kubernetes.io': {
       namespace,

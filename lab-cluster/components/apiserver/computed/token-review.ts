@@ -4,7 +4,6 @@ import { type TokenReview, tokenReviews } from '../../../api/authentication/toke
 import { authenticateToken, type TokenNotes } from '../authn/authenticate.ts';
 import { notesOf } from '../pipeline.ts';
 import type { Server } from '../server-state.ts';
-import { ISSUER } from '../../../api/core/service-account/token.ts';
 import { defineComputed } from './computed.ts';
 import { completeReview, reviewOperation } from './review.ts';
 import { shownUser } from './self-subject-review.ts';
@@ -21,7 +20,7 @@ export const tokenReview = defineComputed({
 });
 
 function statusOf(server: Server, { token = '', audiences }: TokenReview['spec'], notes: TokenNotes): NonNullable<TokenReview['status']> {
-  const accepted = audiences === undefined || audiences.length === 0 ? [ISSUER] : audiences;
+  const accepted = audiences === undefined || audiences.length === 0 ? [server.settings.issuer] : audiences;
   const found = authenticateToken(server, token, accepted, notes);
   if (typeof found === 'string') return { user: {}, error: found };
   return { authenticated: true, user: shownUser(found.user), audiences: found.audiences };

@@ -1,7 +1,7 @@
 // The OpenID documents about the issuer of service account tokens: its metadata and its public keys. Models
 // pkg/serviceaccount/openidmetadata.go.
 import { SERVER_ADDRESS } from './plain.ts';
-import { ISSUER, TOKEN_ALGORITHM } from '../../../api/core/service-account/token.ts';
+import { TOKEN_ALGORITHM } from '../../../api/core/service-account/token.ts';
 
 interface OpenIdDocument {
   readonly contentType: string;
@@ -10,6 +10,7 @@ interface OpenIdDocument {
 
 /** The issuer of tokens. Its keys are created when they are first read. */
 export interface Issuer {
+  readonly issuer: string;
   readonly keySet: object;
 }
 
@@ -18,7 +19,7 @@ export function openIdDocument(path: string, issuer: Issuer): OpenIdDocument | u
   if (path === 'openid/v1/jwks') return { contentType: 'application/jwk-set+json', body: issuer.keySet };
   if (path !== '.well-known/openid-configuration') return undefined;
   const body = {
-    issuer: ISSUER,
+    issuer: issuer.issuer,
     jwks_uri: `https://${SERVER_ADDRESS}/openid/v1/jwks`,
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],

@@ -7,7 +7,7 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import { secrets } from '../../../api/core/secret/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { ISSUER, type TokenSubject } from '../../../api/core/service-account/token.ts';
+import type { TokenSubject } from '../../../api/core/service-account/token.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { writable } from '../../../api/shared/object/writable.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -28,7 +28,6 @@ export const token = defineSubresource({
 });
 
 const DEFAULT_SECONDS = 3600;
-const OWN_AUDIENCE = [ISSUER];
 const MIN_SECONDS = 600;
 const MAX_SECONDS = 2 ** 32;
 const REQUEST = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
@@ -61,7 +60,7 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   writable(posted.value.spec).expirationSeconds ??= DEFAULT_SECONDS;
   const sent = { kind: tokenRequestKind, object: posted.value, query: query.value };
   const refused = yield* admitPosted(call, server, sent, 'mutate');
-  const wanted = wantedBy(posted.value);
+  const wanted = wantedBy(server.settings.issuer, posted.value);
   const { request, audiences, expirationSeconds, bound } = wanted;
   const account = server.cache.get(kind, registryKey(kind, namespace, name));
   const problem = refused ?? checkRequest(call, wanted, account) ?? (yield* admitPosted(call, server, sent, 'validate'));
@@ -91,11 +90,11 @@ function shownRef({ kind, apiVersion, name, uid }: BoundRef): object {
   return { kind, apiVersion, name, ...(uid === '' ? {} : { uid }) };
 }
 
-function wantedBy(request: TokenRequest): Wanted {
+function wantedBy(ownAudience: string, request: TokenRequest): Wanted {
   const { audiences = [], expirationSeconds = DEFAULT_SECONDS, boundObjectRef } = request.spec;
   const { kind = '', apiVersion = '', name = '', uid = '' } = boundObjectRef ?? {};
   const bound = boundObjectRef === undefined ? undefined : { kind, apiVersion, name, uid };
-  return { audiences: audiences.length === 0 ? OWN_AUDIENCE : audiences, expirationSeconds, bound, request };
+  return { audiences: audiences.length === 0 ? [ownAudience] : audiences, expirationSeconds, bound, request };
 }
 
 /** Checks the names, then the account, then the rules of the request. Returns the first error. */

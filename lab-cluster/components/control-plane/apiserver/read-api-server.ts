@@ -38,7 +38,7 @@ export function readApiServer(place: StartPlace): ApiServerStart {
   const clientAuthorities = bundleOf(start, 'client-ca-file', 'client-ca-bundle');
   bundleOf(start, 'requestheader-client-ca-file', 'request-header');
   const access = readAccess(start, clientAuthorities);
-  const settings = { ...access, audit: readAudit(start), ...readAdmission(start), encryption, serviceRange, nodePorts };
+  const settings = { ...USUAL_SETTINGS, ...access, audit: readAudit(start), ...readAdmission(start), encryption, serviceRange, nodePorts };
   const [forEtcd, ofLeases] = ['Error creating leases: error creating storage factory: ', fatal(start, 'instance.go:232')];
   if (!flags.text('etcd-certfile') !== !flags.text('etcd-keyfile'))
     fail(forEtcd + halfPair(flags.text('etcd-certfile'), flags.text('etcd-keyfile')), ofLeases);
