@@ -1,11 +1,11 @@
-// Tests how a fast run treats a server on this computer that has not replied yet.
+// Tests how a fast run treats a server on this computer that has not replied yet, and how far the clock runs ahead for clients.
 import { expect, test } from 'vitest';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { Pace } from './pace.ts';
 
 const cluster = bootedCluster({ workers: 1 });
 
-function heldRun() {
+function paced() {
   let [nowMs, next] = [0, undefined as { atMs: number; act: () => void } | undefined];
   const after = (ms: number, act: () => void): (() => void) => {
     next = { atMs: nowMs + ms, act };
@@ -16,8 +16,6 @@ function heldRun() {
   };
   const pace = new Pace(cluster, { nowMs: () => nowMs, dateMs: () => nowMs, after }, () => {}, rethrow);
   const fromUs = cluster.nowUs;
-  pace.awaitsReply = () => true;
-  void pace.runFast(fromUs + 1_000_000, () => false);
   /** Returns the virtual time that has passed at a real instant. */
   const passedUsAt = (ms: number): number => {
     while (next !== undefined && next.atMs <= ms) {
@@ -29,6 +27,33 @@ function heldRun() {
   };
   return { pace, passedUsAt };
 }
+
+function heldRun() {
+  const run = paced();
+  run.pace.awaitsReply = () => true;
+  void run.pace.runFast(cluster.nowUs + 1_000_000, () => false);
+  return run;
+}
+
+test('a clock that stays on time gains at most 100 ms in a series of requests, and gives them back', () => {
+  const { pace, passedUsAt } = paced();
+  pace.staysOnTime = true;
+  pace.set({ paused: false });
+  let left = 500;
+  const send = (): void => {
+    const answered = pace.addWaitingClient();
+    cluster.apply({ type: 'api', request: { method: 'GET', path: '/version' } }, () => {
+      answered();
+      if (--left > 0) send();
+    });
+  };
+  send();
+  pace.wake();
+  expect(passedUsAt(50)).toBeGreaterThan(140_000);
+  expect(passedUsAt(50)).toBeLessThanOrEqual(150_000);
+  expect(passedUsAt(5000)).toBeLessThanOrEqual(5_000_000);
+  expect(left).toBe(0);
+});
 
 test('a fast run waits for the reply', () => {
   const { pace, passedUsAt } = heldRun();

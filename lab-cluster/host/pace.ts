@@ -33,6 +33,11 @@ export class Pace {
   afterEvent: (() => boolean) | undefined;
   /** Whether a server on this computer has yet to reply. */
   awaitsReply: (() => boolean) | undefined;
+  /**
+   * The time by which the clock runs ahead for clients usually adds up. With this, the lead over real time stays within `AHEAD_US`:
+   * the clock waits afterwards, and a long series of requests takes its virtual time.
+   */
+  staysOnTime = false;
   readonly #platform: Platform;
   readonly #onSlice: () => void;
   readonly #onBug: (error: unknown) => void;
@@ -128,6 +133,7 @@ export class Pace {
     // At full speed, heartbeats alone would keep a processor busy. So an idle cluster waits for the next input.
     if (this.#speed === 'max') return this.#cluster.idle ? undefined : this.#schedule(0);
     const dueMs = (next - this.#anchorUs) / 1000 / this.#speed - (this.#platform.nowMs() - this.#anchorRealMs);
+    if (this.staysOnTime && next <= this.#aheadUs) return this.#schedule(Math.max(1, dueMs - AHEAD_US / 1000));
     this.#schedule(Math.min(Math.max(dueMs, 0) + BURST_MS, MAX_SLEEP_MS));
   }
 
@@ -173,7 +179,8 @@ export class Pace {
   }
 
   #aheadLimitUs(): number {
-    return this.#speed !== 'max' && this.#speed >= 1 ? this.#aheadUs : 0;
+    if (this.#speed === 'max' || this.#speed < 1) return 0;
+    return this.staysOnTime ? Math.min(this.#aheadUs, this.#targetUs() + AHEAD_US) : this.#aheadUs;
   }
 
   #slice(): void {
@@ -190,8 +197,8 @@ export class Pace {
       // Computed again for each event, because an answer in this slice changes how far the clock may run ahead.
       const limitUs = fastRun === undefined ? Math.max(targetUs, this.#aheadLimitUs()) : targetUs;
       if (next === undefined || next > limitUs) {
-        if (targetUs < cluster.nowUs) this.#anchor();
-        else if (Number.isFinite(targetUs)) cluster.runUntil(targetUs);
+        if (targetUs < cluster.nowUs && !this.staysOnTime) this.#anchor();
+        if (targetUs >= cluster.nowUs && Number.isFinite(targetUs)) cluster.runUntil(targetUs);
         break;
       }
       cluster.step();
@@ -226,7 +233,7 @@ export class Pace {
 
   /** The computer is too slow for the chosen speed. The clock then falls behind, so that no events pile up. */
   #fallBehind(): void {
-    if (this.#fastRun === undefined) this.#anchor();
+    if (this.#fastRun === undefined && !this.staysOnTime) this.#anchor();
   }
 
   #anchor(): void {
