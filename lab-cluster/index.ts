@@ -131,3 +131,4 @@ export { selectorText } from './api/shared/selectors/selector.ts';
 export { CONTROL_PLANE_NODES } from './cluster/saved/saved-control-plane.ts';
 export { objectOf } from './cluster/inputs/kubectl-process.ts';
 export { DEFAULT_POD_LIMIT, MAX_POD_LIMIT } from './components/apiserver/write/pod-limit.ts';
+export { findAmong } from './api/registry.ts';

@@ -15,6 +15,7 @@ import { measureChartTyping } from './bench/chart-typing.mjs';
 import { measureCustom } from './bench/custom.mjs';
 import { measureDrawing, measureHiddenView } from './bench/drawing.mjs';
 import { measureLargeRun } from './bench/large-run.mjs';
+import { measureLibrary } from './bench/library.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
@@ -54,6 +55,7 @@ Measures this version of kubelab, and prints a table.
                   growth      memory over many hours and writes
                   time        old revisions, replays, and the start with 10,000 saved objects
                   https       kubelab serve: start, memory, lists, writes, watches
+                  library     startCluster of the npm package: the first cluster of a process, and further ones
                   forward     HTTP requests through kubectl port-forward, beside a bare Node server
                   data        writes with --data
                   sizes       bundles and packages
@@ -97,6 +99,7 @@ const parts = {
   growth: () => measureGrowth({ say }),
   time: () => measureTime({ quick, say }),
   https: () => measureHttps({ quick, say }),
+  library: () => measureLibrary({ quick }),
   forward: () => measurePortForward({ quick, say }),
   data: () => measureSavedWrites({ quick, say, before }),
   sizes: () => measureSizes({ other }),

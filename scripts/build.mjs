@@ -45,6 +45,7 @@ const bundles = [
     options: { ...node, format: 'cjs', banner: { js: '#!/usr/bin/env node' } },
   },
   { entry: 'lab-cluster/command/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  { entry: 'lab-cluster/command/library/entry.ts', file: 'serve/library.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
@@ -105,6 +106,7 @@ if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tas
 if (!flags.has('--command') && broken.length === 0) {
   writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
 }
+await copyFile(path.join(root, 'lab-cluster/command/library/public-types.ts'), path.join(dist, 'serve/library.d.cts'));
 await saveCompiledCode();
 if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);

@@ -15,6 +15,7 @@ import type { Timing } from '../base/sim/timing.ts';
 import type { ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketOrder, PacketWalk } from '../components/network/packet-walk-types.ts';
 import type { FaultBoard, FaultInput } from './faults/board.ts';
+import type { ChosenParts } from './wiring/chosen-parts.ts';
 import type { ClusterKeys, KeyRisk } from './wiring/cluster-keys.ts';
 import type { ComputerCalls, ReplyInput } from './inputs/computer-calls.ts';
 import type { ControlPlaneChange } from './wiring/control-plane-changes.ts';
@@ -65,6 +66,8 @@ export interface ClusterOptions extends ClusterKeys {
    * not resolve, there are no metrics, and kube-proxy is a process of each machine. For tests of other parts.
    */
   readonly addons?: boolean;
+  /** Replaces the control plane of the preset `managed`. The cluster then has no cloud provider and no add-ons. */
+  readonly chosenParts?: ChosenParts;
   /** How many spans the trace keeps. */
   readonly traceLimit?: number;
   /**

@@ -23,6 +23,7 @@ import { ComputerCalls } from './inputs/computer-calls.ts';
 import {
   answeringServer,
   type ApiServers,
+  type ControlPlaneOptions,
   type ControlPlanePrograms,
   controlPlanePrograms,
   runLoadBalancer,
@@ -87,10 +88,8 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
       audit,
       computerCalls,
       signing,
-      compactionIntervalUs: options.compaction === false ? 0 : (options.compactionIntervalMs ?? 0) * 1000,
-      etcdHistoryLimit: options.etcdHistoryLimit,
-      etcdQuotaBytes: options.etcdQuotaBytes,
-      podLimit: options.podLimit,
+      ...storageLimits(options),
+      chosenParts: options.chosenParts,
       contest,
       hasCloud: preset.hasCloud,
       startMember: (added, cause) => startServices(kernel, added, programs(added), cause),
@@ -125,6 +124,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     packets,
     catalogue,
     starts,
+    chosenParts: options.chosenParts,
     signerSeed: signing.signerSeed,
     keys: signing,
     archiveBytes: options.archiveBytes,
@@ -132,6 +132,13 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   });
   resumeTraffic(cluster.parts, options.resume);
   return cluster;
+}
+
+function storageLimits(
+  options: ClusterOptions,
+): Pick<ControlPlaneOptions, 'compactionIntervalUs' | 'etcdHistoryLimit' | 'etcdQuotaBytes' | 'podLimit'> {
+  const { compaction, compactionIntervalMs = 0, etcdHistoryLimit, etcdQuotaBytes, podLimit } = options;
+  return { compactionIntervalUs: compaction === false ? 0 : compactionIntervalMs * 1000, etcdHistoryLimit, etcdQuotaBytes, podLimit };
 }
 
 function fillDisks(kernel: Kernel, machines: Machines, { resume }: ClusterOptions, signing: Signing & ClusterKeys): void {
@@ -161,9 +168,10 @@ function signingOf(options: ClusterOptions): Signing & ClusterKeys {
   return { signerSeed, ...keysOf(options), ...(rootCertificate === undefined ? {} : { rootCertificate }) };
 }
 
-function presetOf({ preset: name, resume, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
+function presetOf({ preset: name, resume, chosenParts, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
   const preset = presetNamed(name);
   invariant(preset !== undefined, () => `no preset has the name ${name}`);
+  if (chosenParts !== undefined) return { ...preset, hasCloud: false, addons: [] };
   return etcdMembers === undefined || preset.isBare === true ? preset : { ...preset, etcdMembers };
 }
 

@@ -18,6 +18,7 @@ import { FaultBoard } from './faults/board.ts';
 import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
 import type { Machines } from './wiring/machines.ts';
+import type { ChosenParts } from './wiring/chosen-parts.ts';
 import { bootSteps } from './observe/observe-boot.ts';
 import { answerRead, frozenRead, isReadOfTheStore } from './observe/observe-read.ts';
 import { verdictsAt } from './observe/observe-verdicts.ts';
@@ -56,6 +57,7 @@ export interface Assembly {
   readonly controllers: WatchedControllers;
   /** How often the cluster has started, including the first time. */
   readonly starts: number;
+  readonly chosenParts: ChosenParts | undefined;
   readonly signerSeed: number;
   readonly keys: ClusterKeys;
   readonly inputLimit?: InputLimit;
@@ -80,6 +82,7 @@ export class RunningCluster implements Cluster {
   readonly diagrams: DiagramObserver;
   readonly #inputLog: InputLog;
   readonly #kernel: Kernel;
+  readonly #chosenParts: ChosenParts | undefined;
   readonly #machines: Machines;
   readonly #kubectl: KubectlProcess;
   readonly #starts: number;
@@ -113,6 +116,7 @@ export class RunningCluster implements Cluster {
     this.#apiServer = apiServer;
     this.#audit = audit;
     this.#kernel = kernel;
+    this.#chosenParts = assembly.chosenParts;
     this.#machines = machines;
     this.#kubectl = kubectl;
     this.#sessions = new Sessions(kubectl, { kernel, machines, packets });
@@ -306,7 +310,7 @@ export class RunningCluster implements Cluster {
   }
 
   boot(): readonly BootStep[] {
-    return bootSteps(this.#kernel, this.#machines, this.#store);
+    return bootSteps(this.#kernel, this.#machines, this.#store, this.#chosenParts);
   }
 
   explain(what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros }): Explanation {

@@ -104,6 +104,7 @@ export type Arguments =
   | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
   | { readonly command: 'etcd'; readonly words: readonly string[] }
+  | { readonly command: 'envtest'; readonly words: readonly string[] }
   | { readonly command: 'version' }
   | Wrong;
 
@@ -195,7 +196,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     return { command: 'help', usage: usageTopic === undefined ? [OVERVIEW, ...Object.values(USAGE)].join('\n\n') : USAGE[usageTopic] };
   if (command === '--version' || command === 'version') return { command: 'version' };
   if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
-  if (usageTopic === 'etcd') return { command: 'etcd', words: rest };
+  if (usageTopic === 'etcd' || usageTopic === 'envtest') return { command: usageTopic, words: rest };
   const parsed = parseOrExplain(usageTopic, rest);
   return typeof parsed === 'string' ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` } : parsed;
 }
@@ -204,7 +205,7 @@ function isTopic(word: string): word is keyof typeof USAGE {
   return Object.hasOwn(USAGE, word);
 }
 
-type Command = Exclude<keyof typeof USAGE, 'etcd'>;
+type Command = Exclude<keyof typeof USAGE, 'etcd' | 'envtest'>;
 
 function parseOrExplain(command: Command, rest: readonly string[]): Parsed {
   try {

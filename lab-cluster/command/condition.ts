@@ -13,7 +13,7 @@ export interface Until {
 }
 
 const DURATION: DurationDialect = { units: ['s', 'm', 'h'], resultUnit: 's', number: /^\d+$/ };
-const MAX_SECONDS = 24 * 3600;
+export const MAX_SECONDS = 24 * 3600;
 
 /** Parses a condition, or returns a sentence about the error in it. */
 export function parseCondition(text: string): Until | string {
@@ -79,13 +79,13 @@ function testOf(what: string): (object: KubeObject) => boolean {
 const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController']);
 
 /** For workloads: all pods are ready, and updated as far as the update does not wait for the user. For others: the condition Ready. */
-function isReady(object: KubeObject): boolean {
+export function isReady(object: KubeObject): boolean {
   if (!WORKLOADS.has(object.kind)) return conditionsOf(object).some(({ type, status }) => type === 'Ready' && status === 'True');
   const { status } = object as KubeObject & { readonly status?: { readonly observedGeneration?: number } };
   const { wanted, ready, total, updated, toUpdate } = workloadCounts(object);
   return status?.observedGeneration === object.metadata.generation && ready === wanted && total === wanted && updated >= toUpdate;
 }
 
-function conditionsOf(object: KubeObject): readonly Condition[] {
+export function conditionsOf(object: KubeObject): readonly Condition[] {
   return (object as { status?: { conditions?: readonly Condition[] } }).status?.conditions ?? [];
 }

@@ -6,10 +6,11 @@ import { type ImageDefinition, readImageText } from '../index.ts';
 const MAX_FILES = 1_000;
 const MAX_BYTES = 1_000_000;
 
-export function readImageFolder(folder: string): readonly ImageDefinition[] {
-  const names = filesIn(folder);
-  if (names.length === 0) throw new Error(`--images ${folder}: no file there ends in .yaml or .yml`);
-  if (names.length > MAX_FILES) throw new Error(`--images ${folder}: at most ${MAX_FILES} files are read, not ${names.length}`);
+/** `setting` comes before the folder in errors. */
+export function readImageFolder(folder: string, setting = '--images'): readonly ImageDefinition[] {
+  const names = filesIn(folder, setting);
+  if (names.length === 0) throw new Error(`${setting} ${folder}: no file there ends in .yaml or .yml`);
+  if (names.length > MAX_FILES) throw new Error(`${setting} ${folder}: at most ${MAX_FILES} files are read, not ${names.length}`);
   const problems: string[] = [];
   const images = names.flatMap((name) => {
     const file = path.join(folder, name);
@@ -23,12 +24,12 @@ export function readImageFolder(folder: string): readonly ImageDefinition[] {
   return images;
 }
 
-function filesIn(folder: string): readonly string[] {
+function filesIn(folder: string, setting: string): readonly string[] {
   try {
     return readdirSync(folder)
       .filter((name) => /\.ya?ml$/.test(name))
       .sort();
   } catch (error) {
-    throw new Error(`--images ${folder} cannot be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(`${setting} ${folder} cannot be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
   }
 }

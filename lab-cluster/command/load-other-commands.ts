@@ -1,6 +1,6 @@
 // Loads the other commands. The build replaces this file, so that they load at the first call (`scripts/lib/lazy-bundles.mjs`).
-import { runOtherCommand } from './other-commands.ts';
+import { commands } from './other-commands.ts';
 
-export function loadOtherCommands(): typeof runOtherCommand {
-  return runOtherCommand;
+export function loadOtherCommands(): typeof commands {
+  return commands;
 }

@@ -1,13 +1,16 @@
 // Runs the commands that `kubelab run` does not need. They have a bundle of their own, so that it starts sooner.
+// The library needs the same host, so it is in this bundle too.
 import type { Arguments } from './arguments.ts';
 import { check } from './check.ts';
 import { checkBesideCluster } from './check-cluster.ts';
 import { draw } from './draw.ts';
+import { envtest } from './envtest/envtest.ts';
 import { runSnapshotCommand } from './etcd-snapshot.ts';
 import { grade } from './grade.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
 import { runRehearsal } from './rehearsal.ts';
+import { startCluster } from './library/library-cluster.ts';
 import { serve } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 import { runSessionCommand } from './session-commands.ts';
@@ -16,8 +19,10 @@ import type { Output } from '../host/node/terminal-output.ts';
 
 type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
 
+export const commands = { run: runOtherCommand, startCluster };
+
 /** Returns the exit code. */
-export async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {
+async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {
   switch (args.command) {
     case 'shell':
       return shell(args, output);
@@ -41,6 +46,8 @@ export async function runOtherCommand(args: OtherArguments, output: Output): Pro
       return runSessionCommand(args, output);
     case 'etcd':
       return runSnapshotCommand(args.words, output);
+    case 'envtest':
+      return envtest(args.words, output);
     case 'lesson':
       return checkLessons(args, output);
     case 'grade':

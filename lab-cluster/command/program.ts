@@ -1,26 +1,35 @@
 // The main program of `kubelab`: connects the command with the process.
 import { terminalOutput as output } from '../host/node/terminal-output.ts';
 import { parseArguments } from './arguments.ts';
+import type { ProgramModule } from './library/entry.ts';
+import { loadOtherCommands } from './load-other-commands.ts';
 import { runCommand } from './run-command.ts';
 
-// The reader of the output has ended, for example `head`, or the terminal was closed.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE' && error.code !== 'EIO') throw error;
-  process.exit(process.exitCode ?? 0);
-});
+// The library loads this bundle too. It leaves the process alone.
+const { takeLibrary } = module as ProgramModule;
+if (takeLibrary === undefined) main();
+else takeLibrary(loadOtherCommands().startCluster);
 
-// If a warning cannot be printed, the server must still end properly.
-process.stderr.on('error', () => {});
+function main(): void {
+  // The reader of the output has ended, for example `head`, or the terminal was closed.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE' && error.code !== 'EIO') throw error;
+    process.exit(process.exitCode ?? 0);
+  });
 
-// Node would print the error itself, with any control sequence that its message quotes.
-process.on('uncaughtException', (error: unknown) => {
-  output.err(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-  process.exit(1);
-});
+  // If a warning cannot be printed, the server must still end properly.
+  process.stderr.on('error', () => {});
 
-const args = parseArguments(process.argv.slice(2));
-void runCommand(args, output).then((code) => {
-  process.exitCode = code;
-  // A run leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.
-  if (args.command === 'run' && process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
-});
+  // Node would print the error itself, with any control sequence that its message quotes.
+  process.on('uncaughtException', (error: unknown) => {
+    output.err(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    process.exit(1);
+  });
+
+  const args = parseArguments(process.argv.slice(2));
+  void runCommand(args, output).then((code) => {
+    process.exitCode = code;
+    // A run leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.
+    if (args.command === 'run' && process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
+  });
+}

@@ -20,6 +20,6 @@ export async function runCommand(args: Arguments, output: Output): Promise<numbe
     case 'run':
       return run(args, output);
     default:
-      return loadOtherCommands()(args, output);
+      return loadOtherCommands().run(args, output);
   }
 }

@@ -72,7 +72,7 @@ export interface Signals {
 const END_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** A second Ctrl-C must not end the process while it saves the cluster or has locked the kubeconfig. */
-const processSignals: Signals = {
+export const processSignals: Signals = {
   onEnd: (act) => {
     for (const signal of END_SIGNALS) process.on(signal, act);
     return () => {

@@ -25,6 +25,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab check FILE…          prints the errors in manifests, charts and overlays, without a cluster
   kubelab test FILE…           rehearses a rollout, a drain and failures, and says what can lose requests or data
   kubelab draw FILE…           draws the application in manifests as an SVG picture, with its broken links
+  kubelab envtest DIR          writes a folder for KUBEBUILDER_ASSETS, so that the Go tests of an operator use the simulation
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
   kubelab --version            prints the version of kubelab`;
@@ -234,6 +235,22 @@ docs/teach/teachers.md describes the format.
 
 Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
 
+const ENVTEST_USAGE = `kubelab envtest DIR [--controllers NAME,…] [--scheduler] [--nodes N] [--images DIR]
+
+Writes the scripts kube-apiserver, etcd and kubectl for controller-runtime's envtest into DIR, and prints its path:
+
+  KUBEBUILDER_ASSETS="$(kubelab envtest bin/kubelab)" go test ./...
+
+Without flags, only the API server runs, as in envtest.
+
+  --controllers NAME,…  also run these controllers, named as for kube-controller-manager: garbagecollector,namespace.
+                        * stands for all, and -NAME leaves one out
+  --scheduler           also run the scheduler
+  --nodes N             also run N nodes, with the controllers nodeipam and nodelifecycle, which make them usable
+  --images DIR          descriptions of your own container images, for these nodes
+
+With KUBEBUILDER_ATTACH_CONTROL_PLANE_OUTPUT=true, envtest shows the server's errors, and the flags that it ignores.`;
+
 const ETCD_USAGE = `kubelab etcd snapshot status FILE [-w table|json|fields]
 kubelab etcd snapshot restore FILE --data-dir DIR [--bump-revision N --mark-compacted] [--skip-hash-check]
 
@@ -251,6 +268,7 @@ export const USAGE = {
   save: SAVE_USAGE,
   replay: REPLAY_USAGE,
   etcd: ETCD_USAGE,
+  envtest: ENVTEST_USAGE,
   check: CHECK_USAGE,
   test: TEST_USAGE,
   draw: DRAW_USAGE,

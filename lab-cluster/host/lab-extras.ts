@@ -27,6 +27,8 @@ export interface LabExtras {
   readonly isMemoryScarce?: () => boolean;
   /** What runs in containers, for tests of sessions. */
   readonly processes?: ClusterOptions['processes'];
+  /** These replace the options of each new cluster. */
+  readonly clusterOptions?: Pick<ClusterOptions, 'calendarMs' | 'chosenParts' | 'rootCertificate'>;
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;
   /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */

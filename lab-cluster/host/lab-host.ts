@@ -20,6 +20,11 @@ export class LabHost {
     this.#lab = new Lab({ post, platform, callMethod, features, extras });
   }
 
+  /** For callers in the same thread, which need no messages. They call `afterChange` after an input. */
+  get lab(): Lab {
+    return this.#lab;
+  }
+
   /** For the HTTPS server. */
   get gateway(): Gateway {
     return this.#lab.gateway;

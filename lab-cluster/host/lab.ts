@@ -139,6 +139,7 @@ export class Lab {
       ...(options.compaction === undefined ? {} : { compaction: options.compaction }),
       ...(this.extras.historyLimits ?? historyLimits(options.historyMegabytes)),
       ...(this.extras.processes === undefined ? {} : { processes: this.extras.processes }),
+      ...this.extras.clusterOptions,
     };
     // Only the first start continues the saved cluster.
     this.#resume = undefined;
@@ -186,6 +187,13 @@ export class Lab {
     this.changeCount++;
     for (const feature of this.#features) feature.afterReplace?.(cluster);
     this.#pace?.set({ paused, speed });
+  }
+
+  /** Stops the cluster for good. Pending and later inputs fail with the reason. */
+  end(reason: string): void {
+    this.#pace?.stop();
+    this.#failure = reason;
+    this.#cancelPending(reason);
   }
 
   /** Applies an input with `put` and waits for its answer. The promise is rejected if the cluster is replaced or fails before. */
@@ -350,9 +358,7 @@ export class Lab {
   }
 
   #fail(error: unknown): void {
-    this.#pace?.stop();
-    this.#failure = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    this.#cancelPending(this.#failure);
+    this.end(error instanceof Error ? (error.stack ?? error.message) : String(error));
     this.afterChange();
   }
 }

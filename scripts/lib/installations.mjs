@@ -1,5 +1,6 @@
 // Tests all ways to install the project, outside the checkout: the npm package, the repository's Git URL and the extension.
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,8 +8,9 @@ import { codeServerEntry, codeServerNode, isCodeServerInstalled } from './code-s
 import { installVsix, makeProfile, removeProfile } from './code-server.mjs';
 import { cleanEnv, duration, mustRun } from './exec.mjs';
 import { root, samples, vsixFile } from './paths.mjs';
+import { packageProgram } from './programs.mjs';
 
-const MAX_BYTES = 3_000_000;
+const MAX_BYTES = 3_300_000;
 const NOTICES = ['NOTICE', 'THIRD-PARTY-NOTICES.md'];
 
 /** Needs the shell, which the command loads from a file of its own. */
@@ -19,6 +21,11 @@ metadata: { name: shell }
 spec:
   restartPolicy: Never
   containers: [{ name: shell, image: busybox, command: [sh, -c, 'exit $((40 + 2))'] }]
+`;
+
+/** It ends only if `stop` leaves no port and no timer. */
+const COMMONJS_USER = `import kubelab = require('kubelab');
+void kubelab.startCluster({ nodes: 1 }).then((cluster) => cluster.stop());
 `;
 
 /** Needs the build and the .vsix. */
@@ -79,7 +86,32 @@ async function installAndRun(folder, source, env) {
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
   await mustRun('npx', ['--no', '--', 'kubelab', 'grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
+  await useLibrary(folder, env);
+  await useEnvtest(folder, env);
   return list.trim().split('\n').length - 1;
+}
+
+/** The project borrows vitest and the compiler from the checkout. */
+async function useLibrary(folder, env) {
+  symlinkSync(path.join(root, 'node_modules/vitest'), path.join(folder, 'node_modules/vitest'), 'junction');
+  copyFileSync(path.join(root, 'scripts/lib/library-user.ts.txt'), path.join(folder, 'library.test.mts'));
+  writeFileSync(path.join(folder, 'common.cts'), COMMONJS_USER);
+  const compile = (...words) =>
+    mustRun(packageProgram('typescript', 'tsc'), ['--strict', '--module', 'nodenext', ...words], { cwd: folder, env });
+  await compile('--noEmit', '--skipLibCheck', 'library.test.mts');
+  await compile('common.cts');
+  await mustRun(packageProgram('vitest'), ['run'], { cwd: folder, env });
+  await mustRun(process.execPath, ['common.cjs'], { cwd: folder, env });
+  await mustRun(process.execPath, ['--input-type=module', '--eval', "import { startCluster } from 'kubelab'"], { cwd: folder, env });
+  const { resolve } = createRequire(path.join(folder, 'package.json'));
+  for (const file of ['package.json', 'package', 'dist/serve/kubelab.cjs', 'dist/api/descriptions']) resolve(`kubelab/${file}`);
+}
+
+async function useEnvtest(folder, env) {
+  await mustRun('npx', ['--no', 'kubelab', 'envtest', 'assets'], { cwd: folder, env });
+  const script = path.join(folder, 'assets', process.platform === 'win32' ? 'kube-apiserver.cmd' : 'kube-apiserver');
+  const { output } = await mustRun(script, ['--version'], { env });
+  if (!output.startsWith('Kubernetes v1.')) throw new Error(`the script of kubelab envtest printed no version:\n${output}`);
 }
 
 /** Uses the VS Code of the tests instead of the `code` command. */

@@ -150,7 +150,7 @@ export const lazyBundles = [
     what: 'The commands of kubelab',
     entry: 'lab-cluster/command/other-commands.ts',
     file: 'serve/commands.cjs',
-    loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'runOtherCommand' }],
+    loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
     ownModules:
       /^lab-cluster\/(command|host|clients\/(drawing\/(paint|layout|svg-file)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,

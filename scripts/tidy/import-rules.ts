@@ -149,6 +149,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: [...lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'), 'package.json'],
     packages: ['node:*', 'yaml'],
   },
+  // It reads the flags of kube-apiserver as a static pod does.
+  'lab-cluster/command/envtest': {
+    ours: lab('base', 'index.ts', 'host', 'command', 'features/cluster-commands', 'components/control-plane/load-control-plane.ts'),
+    packages: ['node:*'],
+  },
 
   extension: {
     ours: [

@@ -4,6 +4,7 @@ import { backendsOf } from '../../components/network/api-load-balancer.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { BootStep } from '../cluster-types.ts';
+import { type ChosenParts, isChosen } from '../wiring/chosen-parts.ts';
 import { instanceName, type Machines } from '../wiring/machines.ts';
 import { openWatches } from './collect-picture.ts';
 import type { StoreObserver } from './observe-store.ts';
@@ -12,7 +13,7 @@ import { hasControlPlane, hasJoined } from '../wiring/machine-roles.ts';
 
 const CLOUD_CONTROLLER = 'cloud-controller-manager';
 
-export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserver): readonly BootStep[] {
+export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserver, chosen?: ChosenParts): readonly BootStep[] {
   if (!hasControlPlane(machines)) return [step('Machines', true, 'without a cluster', '')];
   const watches = openWatches(kernel);
   const isWatching = (process: string, plural: string): boolean => watches.get(process)?.includes(plural) ?? false;
@@ -22,7 +23,9 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   const accounts = store.objectAt('serviceaccounts/default/default') !== undefined;
   const scheduler = isAnyWatching('kube-scheduler', 'pods') && isAnyWatching('kube-scheduler', 'nodes');
   const controllers =
-    isAnyWatching('kube-controller-manager', 'deployments') && isAnyWatching('kube-controller-manager', 'pods') && accounts;
+    chosen !== undefined
+      ? (watches.get('kube-controller-manager') ?? []).length > 0
+      : isAnyWatching('kube-controller-manager', 'deployments') && isAnyWatching('kube-controller-manager', 'pods') && accounts;
   // kube-proxy in a pod starts later, like all pods.
   const processes = kernel.processes();
   const ownProcesses = new Set(processes.filter(({ isSupervised }) => !isSupervised).map(({ name }) => name));
@@ -32,8 +35,8 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
     step('etcd', store.revision > 0, `serving, rev ${store.revision}`, 'opening its data'),
     step('API server', serving, 'serving', 'waiting for etcd'),
     ...(machines.loadBalancer === undefined ? [] : [loadBalancerStep(machines.loadBalancer)]),
-    step('Scheduler', scheduler, 'watching', 'waiting for the API server'),
-    step('Controllers', controllers, 'watching', 'waiting for the API server'),
+    ...(isChosen(chosen, 'kube-scheduler') ? [step('Scheduler', scheduler, 'watching', 'waiting for the API server')] : []),
+    ...(isChosen(chosen, 'kube-controller-manager') ? [step('Controllers', controllers, 'watching', 'waiting for the API server')] : []),
     ...(processes.some(({ name }) => name === CLOUD_CONTROLLER)
       ? [step('Cloud controller', isWatching(CLOUD_CONTROLLER, 'services'), 'watching', 'waiting for the API server')]
       : []),

@@ -23,6 +23,7 @@ import { finished } from '../../base/sim/task.ts';
 import { createAuthority } from '../../base/x509/authority.ts';
 import { dialOf } from './api-dial.ts';
 import { outboundOf } from './api-outbound.ts';
+import { type ChosenParts, isChosen } from './chosen-parts.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import type { ComputerCalls } from '../inputs/computer-calls.ts';
 import { flagOf, openDataFolder } from './etcd-folder.ts';
@@ -54,6 +55,7 @@ export interface ControlPlaneOptions {
   readonly etcdHistoryLimit: number | undefined;
   readonly etcdQuotaBytes: number | undefined;
   readonly podLimit: number | undefined;
+  readonly chosenParts: ChosenParts | undefined;
   readonly contest: Contest;
   readonly hasCloud: boolean;
   /** Starts the member on a machine that was added. */
@@ -75,10 +77,11 @@ export type ControlPlanePrograms = Readonly<
 
 export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
   const { machines } = sources;
-  return {
+  const all = {
     ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options) }),
     ...(machines.controlPlanes.includes(machine) && kubernetesPrograms(sources, machine, options)),
   };
+  return Object.fromEntries(Object.entries(all).filter(([program]) => isChosen(options.chosenParts, program)));
 }
 
 function etcdProgram(machines: Machines, machine: Machine, options: ControlPlaneOptions): ControlPlaneProgram {
@@ -137,7 +140,7 @@ export function memberAddress(machine: Machine): string {
 /** As with kubeadm, the controller manager and the scheduler use the API server of their own machine. */
 function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
   const { kernel, machines } = sources;
-  const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud } = options;
+  const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud, chosenParts } = options;
   const process = instanceName(machines, API_SERVER, machine);
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const address = process === API_SERVER ? API_ADDRESS : backendAddress(process);
@@ -152,7 +155,8 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
       podLimit: options.podLimit,
       outbound: outboundOf(kernel, sim),
       dial: dialOf(sources, sim, options.computerCalls),
-      clientAuthority: () => signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
+      clientAuthority: () =>
+        chosenParts?.clientAuthority ?? signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
       keySecret: signing.keySecret,
       providerObjects: hasCloud ? storageObjects : [],
       addons: machine === machines.controlPlane ? addons : [],
@@ -166,28 +170,11 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
       process,
       begin: () => void servers.delete(process),
       run(sim, container) {
-        if (container === undefined) serve(sim, {}, { addresses: etcdServersOf(machines, machine) });
+        if (container === undefined) serve(sim, { settings: chosenParts?.settings }, { addresses: etcdServersOf(machines, machine) });
         else runStaticApiServer(sim, machines, container, (flags, etcd) => serve(sim, flags, etcd));
       },
     },
-    'kube-controller-manager': {
-      process: instanceName(machines, 'kube-controller-manager', machine),
-      run(sim, container) {
-        if (container === undefined)
-          return startControllerManager(sim, { ...signing, transport: createNetTransport(sim, address), contest });
-        const start = readStart(sim, machines, container, STATIC_PROGRAMS.controllerManager);
-        if (start === undefined) return;
-        const { client, controllers, podRanges } = start;
-        announceControllers(machine, controllers);
-        startControllerManager(sim, {
-          ...signing,
-          transport: apiConnection(sim, address, client, container.print),
-          contest,
-          controllers,
-          podRanges,
-        });
-      },
-    },
+    'kube-controller-manager': managerProgram(machines, machine, address, options),
     'kube-scheduler': {
       process: instanceName(machines, 'kube-scheduler', machine),
       run(sim, container) {
@@ -202,6 +189,33 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
           configuration: () => (text === undefined ? schedulerConfiguration(sim) : finished(text)),
         });
       },
+    },
+  };
+}
+
+function managerProgram(machines: Machines, machine: Machine, address: string, options: ControlPlaneOptions): ControlPlaneProgram {
+  const { signing, contest, chosenParts } = options;
+  return {
+    process: instanceName(machines, 'kube-controller-manager', machine),
+    run(sim, container) {
+      if (container === undefined)
+        return startControllerManager(sim, {
+          ...signing,
+          transport: createNetTransport(sim, address),
+          contest,
+          controllers: chosenParts?.controllers,
+        });
+      const start = readStart(sim, machines, container, STATIC_PROGRAMS.controllerManager);
+      if (start === undefined) return;
+      const { client, controllers, podRanges } = start;
+      announceControllers(machine, controllers);
+      startControllerManager(sim, {
+        ...signing,
+        transport: apiConnection(sim, address, client, container.print),
+        contest,
+        controllers,
+        podRanges,
+      });
     },
   };
 }

@@ -9,6 +9,7 @@ import { etcdFailed, readEtcd } from './etcd/read-etcd.ts';
 import type { StartPlace } from './running/start-types.ts';
 import { schedulerFlags } from './scheduler/flags.ts';
 import { readScheduler } from './scheduler/read-scheduler.ts';
+import { standalone } from './standalone.ts';
 import { attempt, commandFailed } from './start.ts';
 
 export const programs = {
@@ -16,6 +17,7 @@ export const programs = {
   apiServer: (place: StartPlace) => attempt(() => readApiServer(place), commandFailed(place)),
   controllerManager: (place: StartPlace) => attempt(() => readControllerManager(place), commandFailed(place)),
   scheduler: (place: StartPlace) => attempt(() => readScheduler(place), commandFailed(place)),
+  standalone,
   /** What the program prints if its command line alone ends it, as with `--help`. `tag` is that of its image. */
   exitOf(program: string, argv: readonly string[], tag: string): Exit | undefined {
     const table = [etcdFlags, apiServerFlags, controllerManagerFlags, schedulerFlags].find((each) => each.program === program);

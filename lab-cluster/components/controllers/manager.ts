@@ -25,7 +25,7 @@ export interface ControllerManagerOptions {
   /** The default is the API server's address on the simulated network. */
   readonly transport?: Transport;
   /** The controllers to run. The default is all registered ones. */
-  readonly controllers?: readonly Controller[];
+  readonly controllers?: readonly Controller[] | undefined;
   /** Replaces the usual range from which nodes get theirs. */
   readonly podRanges?: PodRanges | undefined;
   /** The seed for the key that signs certificates. Upstream has --cluster-signing-key-file. */

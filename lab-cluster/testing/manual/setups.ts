@@ -19,6 +19,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
   { begins: 'ORACLE_DIR=', reason: 'the same' },
   { begins: 'code ', reason: 'needs VS Code. `npm run e2e` installs the extension in this way' },
+  { begins: 'KUBEBUILDER_ASSETS=', reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does' },
   { begins: 'helm template', reason: 'needs helm' },
   { begins: 'openssl req -x509', reason: 'needs a real OpenSSL, for a server on this computer' },
   { begins: 'etcdctl --endpoints', reason: 'needs a real etcdctl. The tests of `host/node/grpc/` use one' },

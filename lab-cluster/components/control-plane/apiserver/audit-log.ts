@@ -38,7 +38,7 @@ export function readAudit(start: Start): AuditBackend | undefined {
       klogLine(sim, 'W', 'reader.go:76', `Audit policy contains errors, falling back to lenient decoding: ${policy.warning}`),
     );
   const path = flags.text('audit-log-path') ?? '';
-  const write = path === '' ? undefined : path === '-' ? container.print : fileWriter(start, path);
+  const write = path === '' ? undefined : path === '-' ? container.print : (start.openLog?.(path) ?? fileWriter(start, path));
   if (policy === undefined && path !== '')
     container.print(klogLine(sim, 'W', 'audit.go:304', 'No audit policy file provided, no events will be recorded for log backend'));
   return policy && write && backendOf(policy, write);

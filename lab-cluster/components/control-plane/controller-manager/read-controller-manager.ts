@@ -31,7 +31,7 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   const start = begin(controllerManagerFlags, place);
   const { flags } = start;
   checkCommonFlags(start);
-  const chosen = chosenControllers(start);
+  const chosen = chosenControllers(start.flags.list('controllers') ?? ['*'], start.notes);
   failWithAll([portProblem(start)]);
   const path = flags.text('kubeconfig') ?? '';
   // Simplified: the manifests of earlier releases have no --authentication-kubeconfig, and do not mount their kubeconfig.
@@ -60,9 +60,10 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
 }
 
 /** Models IsControllerEnabled: the first entry that names a controller decides. */
-function chosenControllers({ flags, notes }: Start): readonly Controller[] {
+/** `words`: the value of --controllers. `notes` gets the chosen ones that are not simulated. */
+export function chosenControllers(words: readonly string[], notes: string[]): readonly Controller[] {
   const known = controllerNames();
-  const entries = (flags.list('controllers') ?? ['*']).map((word) => {
+  const entries = words.map((word) => {
     const given = word.replace(/^-/, '');
     return { word, given, isOn: given === word, named: known.find(({ name, alias }) => name === given || alias === given) };
   });

@@ -15,6 +15,8 @@ export interface StartPlace {
   readonly open: (path: string) => OpenedFile | undefined;
   /** The same for the files of the machine. */
   readonly openOnHost: (path: string) => OpenedFile | undefined;
+  /** Only for a program on the user's computer: opens a real file, and returns a function that appends a line. */
+  readonly openLog?: (path: string) => (line: string) => void;
   /** The command line that the installer writes for this program on this machine. */
   readonly installedArgv: readonly string[];
 }
