@@ -1,5 +1,5 @@
 // Saves V8's compiled code of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
-// It does the same for the other commands and the programs of containers. `lab-cluster/command/kubelab.ts` loads them.
+// It does the same for the other commands and the programs of containers. `lab-cluster/command/compiled-bundle.ts` loads them.
 import { readFileSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
