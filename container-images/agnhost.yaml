@@ -6,10 +6,8 @@ tags:
   newest: ["2.60"]
 sizeMB: 50
 server: [agnhost]
-startTime: 40ms
+entrypoint: [/agnhost]
+command: [pause]
 memory: 6Mi
-executables: [/agnhost, agnhost]
 contents: busybox
-tools: [bash, curl, dig, host, ss]
-page: |
-  NOW: {iso}
+tools: [/agnhost, /agnhost-2, agnhost, bash, curl, dig, getent, host, nc, ss]

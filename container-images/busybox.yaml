@@ -2,6 +2,7 @@
 image: busybox
 aliases:
   - registry.k8s.io/busybox
+  - registry.k8s.io/e2e-test-images/busybox
   - k8s.gcr.io/busybox
   - gcr.io/google-containers/busybox
   - gcr.io/google_containers/busybox
@@ -13,4 +14,5 @@ tags:
 sizeMB: 2.2
 command: [sh]
 contents: busybox
+tools: [/bin/sysctl, /bin/ip, /bin/ifconfig, /bin/route]
 args: command

@@ -6,7 +6,7 @@ import { type HttpHandler, serveHttp } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';
 import { isLoopback } from '../sockets/loopback.ts';
 import type { CertificateOf } from '../sockets/tls.ts';
-import { serveConnections } from '../sockets/serve-connections.ts';
+import { type ServerLoop, serveConnections } from '../sockets/serve-connections.ts';
 
 export interface HttpProgram {
   readonly ports: readonly number[];
@@ -29,10 +29,11 @@ export interface HttpProgram {
   readonly inUse?: (port: number) => Bytes;
   /** The exit code after SIGTERM. 0 without it. */
   readonly exitCode?: number;
+  readonly onTerm?: ServerLoop['onTerm'];
 }
 
 export function* runHttpServer(process: Process, program: HttpProgram): Task<number> {
-  const { ports, health, inUse, exitCode } = program;
+  const { ports, health, inUse, exitCode, onTerm } = program;
   return yield* serveConnections(process, {
     ports: health === undefined ? ports : [...ports, health.port],
     loopbackPorts: isLoopback(program.address) ? ports : (program.loopbackPorts ?? []),
@@ -40,6 +41,7 @@ export function* runHttpServer(process: Process, program: HttpProgram): Task<num
       health !== undefined && connection.local.endsWith(`:${health.port}`)
         ? serveHealth(connection, health.check)
         : serveHttp(worker, connection, program),
+    onTerm,
     ...(inUse === undefined ? {} : { inUse }),
     ...(exitCode === undefined ? {} : { exitCode }),
   });

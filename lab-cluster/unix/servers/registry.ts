@@ -1,6 +1,6 @@
 // The server programs that images can contain. Unlike the tools, no image has all of them.
 import type { Tool } from '../tool.ts';
-import { agnhost } from './agnhost.ts';
+import { agnhost } from './agnhost/agnhost.ts';
 import { echoBasic } from './echo-basic.ts';
 import { etcd } from './etcd.ts';
 import { gatewayProxy } from './gateway/proxy.ts';

@@ -109,7 +109,8 @@ function* runFile(shell: Shell, path: Bytes): Task<number> {
 
 function setVariables({ variables, process, dialect, isDash }: Shell): void {
   for (const [name, value] of process.environment) {
-    if (!/^[A-Za-z_]\w*$/.test(name)) continue;
+    // Bash and busybox pass on variables such as `my-key`, which no script can read. Dash drops them.
+    if (!/^[A-Za-z_]\w*$/.test(name) && (isDash || /^(?:\d*|.)$/.test(name))) continue;
     variables.set(name, value);
     variables.change(name, { isExported: true });
   }

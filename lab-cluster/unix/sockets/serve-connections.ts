@@ -16,10 +16,15 @@ export interface ServerLoop {
   readonly inUse?: (port: number, error: string) => Bytes;
   /** The exit code after SIGTERM. 0 without it. */
   readonly exitCode?: number;
+  /** Called at SIGTERM. Returns for how many milliseconds the server goes on serving. */
+  readonly onTerm?: (() => number) | undefined;
 }
 
 /** Returns the exit code of the server, after a signal has ended it. */
-export function* serveConnections(process: Process, { ports, loopbackPorts = [], serve, inUse, exitCode = 0 }: ServerLoop): Task<number> {
+export function* serveConnections(
+  process: Process,
+  { ports, loopbackPorts = [], serve, inUse, exitCode = 0, onTerm }: ServerLoop,
+): Task<number> {
   const { network } = process.system;
   const listening = network.listen(...ports);
   if (!listening.ok) {
@@ -32,6 +37,7 @@ export function* serveConnections(process: Process, { ports, loopbackPorts = [],
   listener.loopbackPorts = isKeptOnLoopback(process.system) ? ports : loopbackPorts;
   const number = keepSocket(process, listener);
   for (const signal of ['TERM', 'INT', 'QUIT'] as const) process.onSignal(signal, () => listener.close());
+  if (onTerm !== undefined) process.onSignal('TERM', () => process.system.after(Math.max(0, onTerm()), () => listener.close()));
   process.onSignal('CHLD', () => listener.interrupt());
   let workers: Child[] = [];
   while (!listener.isClosed) {

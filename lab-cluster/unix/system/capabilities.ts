@@ -24,9 +24,14 @@ export interface CapabilityChanges {
 }
 
 export function rootPowers(changes?: CapabilityChanges): RootPowers {
-  const bits = BigInt(`0x${capabilitySet(changes)}`);
-  const has = (name: string): boolean => ((bits >> BigInt(NAMES.indexOf(name))) & 1n) === 1n;
+  const set = capabilitySet(changes);
+  const has = (name: string): boolean => hasCapability(set, name);
   return { givesFilesAway: has('CHOWN'), ignoresModes: has('DAC_OVERRIDE'), actsAsOwner: has('FOWNER') };
+}
+
+/** `set`: in hexadecimal digits. */
+export function hasCapability(set: string, name: string): boolean {
+  return ((BigInt(`0x${set}`) >> BigInt(NAMES.indexOf(name))) & 1n) === 1n;
 }
 
 /** The capabilities after the changes, without `CAP_`, in the order of their numbers. `ALL` counts first, then the single names. */

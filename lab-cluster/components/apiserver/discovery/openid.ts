@@ -1,6 +1,5 @@
 // The OpenID documents about the issuer of service account tokens: its metadata and its public keys. Models
 // pkg/serviceaccount/openidmetadata.go.
-import { SERVER_ADDRESS } from './plain.ts';
 import { TOKEN_ALGORITHM } from '../../../api/core/service-account/token.ts';
 
 interface OpenIdDocument {
@@ -20,7 +19,8 @@ export function openIdDocument(path: string, issuer: Issuer): OpenIdDocument | u
   if (path !== '.well-known/openid-configuration') return undefined;
   const body = {
     issuer: issuer.issuer,
-    jwks_uri: `https://${SERVER_ADDRESS}/openid/v1/jwks`,
+    // Pods must reach this address. Simplified: by default upstream names the server's own IP address.
+    jwks_uri: `https://kubernetes.default.svc.cluster.local/openid/v1/jwks`,
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],
     id_token_signing_alg_values_supported: [TOKEN_ALGORITHM],

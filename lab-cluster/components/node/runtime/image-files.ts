@@ -72,8 +72,9 @@ export function imageFiles(image: ImageDefinition): Volume {
     // An image that starts a shell has no server that its other programs could ask.
     const other = image.command === undefined ? CLIENT_PROGRAM : 'absent';
     for (const name of image.tools) {
-      const standIn = name.split('/').at(-1) === KUBECTL ? KUBECTL : standInFor(name);
-      const program = commonPrograms().has(name) || ETCD_TOOLS.includes(name) ? name : (standIn ?? other);
+      const file = name.slice(name.lastIndexOf('/') + 1);
+      const standIn = file === KUBECTL ? KUBECTL : standInFor(name);
+      const program = commonPrograms().has(file) || ETCD_TOOLS.includes(name) ? file : (standIn ?? other);
       putProgram(volume, name, program, '/', toolkitOf(image.contents));
     }
     for (const [path, content] of Object.entries(image.files)) putOwnFile(volume, toBytes(path), toBytes(content));
@@ -121,13 +122,13 @@ function putAccount(volume: Volume, account: string): void {
 }
 
 /** The program of a simulated server, with its configuration and pages. */
-function putServer(volume: Volume, { server, executables, conditions = [] }: ImageDefinition): void {
+function putServer(volume: Volume, { server, executables, tools, conditions = [] }: ImageDefinition): void {
   if (server !== undefined || conditions.length > 0) putProgram(volume, SERVER_ENTRY, OWN_PROGRAM);
   const [program = ''] = server ?? [];
   const found = loadPrograms().servers.find(({ names }) => names.includes(program));
   // The program may also be a tool, such as stress.
   if (found === undefined) return expectPrograms(volume, commonPrograms().has(program) ? [program] : [], program, '/');
-  const own = executables.filter((path) => found.names.includes(path.replace(/^.*\//, '')));
+  const own = [...executables, ...tools].filter((path) => found.names.includes(path.replace(/^.*\//, '')));
   const folder = found.folder ?? OWN_FOLDER;
   for (const name of found.names) putProgram(volume, `${folder}/${name}`, found.names[0] ?? '');
   for (const name of own.filter((path) => path.includes('/'))) putProgram(volume, name, found.names[0] ?? '');

@@ -3,6 +3,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import type { NetworkLayout } from '../../network.ts';
 import { podGateway } from '../../sockets/pod-addresses.ts';
 import type { Bytes, Process } from '../../program.ts';
+import { hasCapability } from '../../system/capabilities.ts';
 import { defineTool } from '../../tool.ts';
 import { hardwareAddress, ifconfigOfMachine, ipOfMachine, routeTable } from './machine-interfaces.ts';
 
@@ -47,6 +48,7 @@ function* ipNetns(
 function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Task<number> {
   const words = args.filter((word) => !word.startsWith('-'));
   const [object = ''] = words;
+  if (/^(?:add|del|delete|set|change|replace|flush)$/.test(words[1] ?? '')) return yield* refuseChange(process);
   const gateway = podGateway(address);
   const device = /^(?:a|l)/.test(object) ? words.slice(1).find((word) => !/^(?:show|list|ls|dev|up)$/.test(word)) : undefined;
   if (device !== undefined && !links(address).some(({ name }) => name === device)) {
@@ -79,6 +81,17 @@ function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Tas
     return 1;
   }
   return 0;
+}
+
+/** Simplified: the interfaces and routes of a pod cannot change, even with the capability for it. */
+function* refuseChange(process: Process): Task<number> {
+  const status = process.files.readFile('/proc/self/status');
+  const [, set = '0'] = /^CapEff:\t(\w+)/m.exec(status.ok ? status.value : '') ?? [];
+  const why = hasCapability(set, 'NET_ADMIN')
+    ? "kubelab does not simulate changes to a pod's network"
+    : 'RTNETLINK answers: Operation not permitted';
+  yield* process.complain(`ip: ${why}\n`);
+  return 2;
 }
 
 /** The pod's own address goes through lo, those of its node's pods go directly, and others through the gateway. */

@@ -39,7 +39,7 @@ interface Call {
 /** Simplified: both versions have the options of both, and end their output with their input, as `-N` asks for. */
 const run = textTool({
   options: {
-    letters: 'lkp:w:i:vznus:4Ndq:',
+    letters: 'lkp:w:i:vznus:4Ndq:t',
     // Everything after -e is the program with its arguments.
     prepare: (words) => {
       const at = words.indexOf('-e');
@@ -57,6 +57,8 @@ const run = textTool({
       timeoutMs: parseCount(options.value('w')?.replace(/s$/, '') ?? '0') * 1000 || undefined,
       isOpenBsd: hasFullVersion(io.process, 'nc'),
     };
+    // Simplified: -t answers no requests of telnet, because no simulated server sends any.
+    if (options.has('t') && !call.isOpenBsd) throw new UsageFailure("invalid option -- 't'");
     return yield* options.has('l') ? listen(call) : connect(call);
   },
 });

@@ -41,6 +41,7 @@ const LONG: Readonly<Record<string, string>> = {
   'http1.1': '0',
   include: 'i',
   insecure: 'k',
+  interface: 'ξ',
   ipv4: '0',
   json: 'θ',
   location: 'L',
@@ -67,7 +68,7 @@ const LONG: Readonly<Record<string, string>> = {
   'write-out': 'w',
 };
 
-const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνb:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
+const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
 
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 

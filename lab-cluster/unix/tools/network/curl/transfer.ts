@@ -8,6 +8,7 @@ import type { Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
 import { withDeadline } from '../../../sockets/deadline.ts';
 import { openConnection, type OpenConnection } from '../../../sockets/descriptors.ts';
+import { isLoopback } from '../../../sockets/loopback.ts';
 import { resolveHost } from '../../../sockets/resolver.ts';
 import { askForCertificate, CLIENT_PAIR_HEADER } from '../../../sockets/tls.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
@@ -141,6 +142,7 @@ export class Transfer {
     const address = given ?? (yield* this.#resolve(host, port));
     const namelookup = this.#seconds;
     yield* this.#tell(`*   Trying ${address}:${port}...\n`);
+    this.#checkInterface(address);
     const limits = [this.#options.milliseconds('γ'), this.#options.milliseconds('m')].filter((ms) => ms !== undefined);
     const limitMs = limits.length === 0 ? undefined : Math.max(1, Math.min(...limits) - this.#ms);
     const opened = yield* withDeadline(this.#process.system, limitMs, openConnection(this.#process, address, port));
@@ -155,6 +157,14 @@ export class Transfer {
     const pair = url.scheme === 'https' ? yield* this.#startTls(opened.value, url) : undefined;
     yield* this.#tell(`* Connected to ${host} (${address}) port ${port}\n${url.scheme === 'telnet' ? '' : '* using HTTP/1.x\n'}`);
     return { address, opened: opened.value, pair, times: { namelookup, connect, appconnect: url.scheme === 'https' ? this.#seconds : 0 } };
+  }
+
+  /** Simplified: `--interface` must name an interface that reaches the address, but the route still decides the source address. */
+  #checkInterface(address: Bytes): void {
+    const name = this.#options.value('ξ');
+    if (name === undefined || name === 'eth0' || this.#process.system.network.addresses.includes(name)) return;
+    if (name !== 'lo' && !isLoopback(name)) throw new ToolFailure(`Could not bind to '${name}'`, 45);
+    if (!isLoopback(address)) throw new ToolFailure(`Failed to connect to ${address} from ${name}: Could not connect to server`, 7);
   }
 
   *#resolve(host: Bytes, port: number): Task<Bytes> {

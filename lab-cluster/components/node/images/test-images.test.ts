@@ -1,0 +1,81 @@
+// Tests the images of Kubernetes' own end-to-end tests in one cluster.
+import { expect, test } from 'vitest';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
+
+const BASE = '/api/v1/namespaces/default';
+const AGNHOST = 'agnhost:2.56';
+const BUSYBOX = 'busybox:1.37.0-1';
+
+const client = new ClusterClient(bootedCluster({ workers: 1, addons: true }));
+let count = 0;
+
+function create(name: string, image: string, container: object): void {
+  const containers = [{ name: 'c', image: `registry.k8s.io/e2e-test-images/${image}`, ...container }];
+  client.post(`${BASE}/pods`, { metadata: { name, labels: { name } }, spec: { restartPolicy: 'Never', containers } });
+  client.run(15);
+}
+
+function serve(name: string, port: number, image: string, container: object = {}): void {
+  client.post(`${BASE}/services`, { metadata: { name }, spec: { selector: { name }, ports: [{ port }] } });
+  create(name, image, container);
+}
+
+/** The phase and the log of a new pod. */
+function outcome(image: string, container: object): string {
+  const name = `pod-${++count}`;
+  create(name, image, container);
+  return `${client.get<Pod>(`${BASE}/pods/${name}`).status.phase}: ${client.text(`${BASE}/pods/${name}/log`).trim()}`;
+}
+
+const sh = (script: string): object => ({ command: ['sh', '-c', script] });
+
+test.each([
+  [AGNHOST, {}, 'Running: Paused'],
+  [AGNHOST, { args: ['nope'] }, 'Failed: kubelab does not simulate `agnhost nope`'],
+  [AGNHOST, { command: ['/agnhost-2'], args: ['entrypoint-tester', 'a'] }, 'Succeeded: [/agnhost-2 entrypoint-tester a]'],
+  [AGNHOST, { args: ['mounttest', '--fs_type=/dev/shm'] }, 'Succeeded: mount type of "/dev/shm": tmpfs'],
+  [AGNHOST, sh('nc -z -t kubernetes 443 && getent hosts kubernetes | cut -c-9'), 'Succeeded: 10.96.0.1'],
+  [
+    AGNHOST,
+    sh('for i in $(hostname -i) lo 192.0.2.1; do curl -sko out --interface $i https://kubernetes; echo $?; done'),
+    'Succeeded: 0\n7\n45',
+  ],
+  [BUSYBOX, sh('nc -t kubernetes 443 2>&1 | head -1'), "Succeeded: nc: invalid option -- 't'"],
+  [BUSYBOX, { ...sh('env | grep my-'), env: [{ name: 'my-key', value: 'a' }] }, 'Succeeded: my-key=a'],
+  [BUSYBOX, { command: ['/bin/sysctl', 'kernel.shm_rmid_forced'] }, 'Succeeded: kernel.shm_rmid_forced = 0'],
+  [BUSYBOX, sh('ip link add a type dummy'), 'Failed: ip: RTNETLINK answers: Operation not permitted'],
+  [
+    BUSYBOX,
+    { ...sh('ip route del default'), securityContext: { privileged: true } },
+    "Failed: ip: kubelab does not simulate changes to a pod's network",
+  ],
+  ['httpd:2.4.38-4', sh('ls /usr/local/apache2/htdocs'), 'Succeeded: index.html'],
+  ['nonroot:1.4', sh('id -u'), 'Succeeded: 1234'],
+  ['nonewprivs:1.3', { securityContext: { runAsUser: 7 } }, 'Succeeded: Effective uid: 0'],
+  ['nonewprivs:1.3', { securityContext: { runAsUser: 7, allowPrivilegeEscalation: false } }, 'Succeeded: Effective uid: 7'],
+])('%s runs %j', (image, container, expected) => {
+  expect(outcome(image, container)).toBe(expected);
+});
+
+test('a pod verifies its token with the keys that the API server publishes', () => {
+  const token = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+  const verify = 'agnhost test-service-account-issuer-discovery --audience=https://kubernetes.default.svc.cluster.local --token-path';
+  expect(outcome(AGNHOST, sh(`${verify} ${token}`))).toMatch(/^Succeeded: .*OK/);
+  expect(outcome(AGNHOST, sh(`${verify} ${token} --audience=other`))).toMatch(/^Failed: .*not for the audience/);
+  expect(outcome(AGNHOST, sh(`sed s/^e/f/ ${token} >t; ${verify} t`))).toMatch(/^Failed: .*no key of the issuer/);
+});
+
+test('the guestbook writes to its primary, and reads from a replica', () => {
+  serve('agnhost-primary', 6379, AGNHOST, { args: ['guestbook', '--http-port=6379'] });
+  serve('agnhost-replica', 6379, AGNHOST, { args: ['guestbook', '--http-port=6379', '--replicaof=agnhost-primary'] });
+  serve('front', 80, AGNHOST, { args: ['guestbook'] });
+  const script = "curl -s 'front/guestbook?cmd=set&key=k&value=v' 'front/guestbook?cmd=get&key=k'";
+  expect(outcome(AGNHOST, sh(script))).toBe('Succeeded: {"message":"Updated"}{"data":"v"}');
+});
+
+test('nautilus names its picture', () => {
+  serve('picture', 80, 'nautilus:1.7');
+  expect(outcome(AGNHOST, sh('curl -s picture/data.json'))).toBe('Succeeded: { "image": "nautilus.jpg" }');
+});

@@ -1,0 +1,35 @@
+// The HTTPS servers of agnhost, which read their certificate from files.
+import type { Task } from '../../../base/sim/sim.ts';
+import { keyPairProblem } from '../../../base/x509/key-pair.ts';
+import { errorText } from '../../files/error-text.ts';
+import type { Bytes, Process } from '../../program.ts';
+import { readCertificate } from '../../sockets/certificate.ts';
+import { type HttpProgram, runHttpServer } from '../http-program.ts';
+import { fatal } from './subcommand.ts';
+
+export const TLS_FLAGS = { 'tls-cert-file': '', 'tls-private-key-file': '' };
+
+/** Without `tlsPorts`, all ports of the program expect TLS. */
+export function* runHttpsServer(process: Process, flags: typeof TLS_FLAGS, program: HttpProgram): Task<number> {
+  const paths = [flags['tls-cert-file'], flags['tls-private-key-file']];
+  const secured = { tlsPorts: program.ports, ...program };
+  // Simplified: the image's own pair has no files, and clients see no certificate for it.
+  if (paths.every((path) => /^\/?localhost\.(?:crt|key)$/.test(path) && !process.files.facts(path).ok))
+    return yield* runHttpServer(process, secured);
+  const contents: Bytes[] = [];
+  for (const path of paths) {
+    const content = process.files.readFile(path);
+    if (!content.ok) return yield* fatal(process, `open ${path}: ${errorText(content.error).toLowerCase()}`);
+    contents.push(content.value);
+  }
+  const [chain = '', key = ''] = contents;
+  const problem = keyPairProblem(chain, key);
+  if (problem !== undefined) return yield* fatal(process, problem);
+  const certificate = readCertificate(chain);
+  return yield* runHttpServer(process, {
+    ...secured,
+    *certificateOf() {
+      return certificate;
+    },
+  });
+}
