@@ -1,6 +1,8 @@
 // Connects the API server with webhooks and aggregated servers: in the simulation through its network, or on the user's computer.
-// Simplified: the certificates of simulated servers are not verified, because most of them show none.
+// Simplified: a simulated server is verified only if it shows its whole certificate. Most show none.
+import { latinOfBase64 } from '../../base/text/base64.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
+import { certificateProblem } from '../../base/x509/verify.ts';
 import {
   type Dial,
   type DialRequest,
@@ -16,7 +18,7 @@ import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../../unix/network.ts';
 import type { Errno } from '../../unix/open-file.ts';
 import { withDeadline } from '../../unix/sockets/deadline.ts';
-import { startTls } from '../../unix/sockets/tls.ts';
+import { askForCertificate } from '../../unix/sockets/tls.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import type { ComputerCalls } from '../inputs/computer-calls.ts';
 import { nodeNetwork } from './pod-network.ts';
@@ -54,13 +56,24 @@ function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held
   const opened = yield* nodeNetwork(sources, sim, ctx).connect(address, port);
   if (!opened.ok) return fail(`dial tcp ${address}:${port}: ${CONNECT_PROBLEMS[opened.error] ?? 'i/o timeout'}`);
   const connection = (held.connection = opened.value);
-  if (!(yield* startTls(connection))) {
+  const refused = yield* handshakeProblem(sim, connection, request);
+  if (refused !== undefined) {
     connection.close();
-    return fail('http: server gave HTTP response to HTTPS client');
+    return fail(refused);
   }
   const length = body === '' ? [] : [['Content-Length', String(body.length)] as const];
   const isUpgrade = request.headers.some(([name]) => name.toLowerCase() === 'upgrade');
   const headers = [...request.headers, ...length, ['Connection', isUpgrade ? 'Upgrade' : 'close'] as const];
   const answer = yield* proxiedAnswer(sim, connection, { ...request, headers }, ctx, MAX_ANSWER_BYTES + 1);
   return answer.ok && answer.body.length > MAX_ANSWER_BYTES ? fail(TOO_LARGE) : answer;
+}
+
+function* handshakeProblem({ clock }: Sim, connection: Connection, { serverName, caBundle }: DialRequest): Task<string | undefined> {
+  const shown = yield* askForCertificate(connection, serverName);
+  if (shown === undefined) return 'http: server gave HTTP response to HTTPS client';
+  const chain = shown.certificate?.chain;
+  if (chain === undefined || caBundle === undefined) return undefined;
+  const dateMs = clock.calendar.dateUs(clock.nowUs) / 1000;
+  const problem = certificateProblem(chain, { authorities: latinOfBase64(caBundle), dateMs, use: 'server', host: serverName });
+  return problem && `tls: failed to verify certificate: ${problem}`;
 }

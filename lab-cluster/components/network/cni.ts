@@ -1,8 +1,10 @@
 // The network plugin of a node: it gives each pod an address from the node's range, and frees the address later.
 // Models the CNI plugins bridge and host-local.
+import type { HostPort } from '../../api/core/pod/host-ports.ts';
 import { formatAddress, parseRange } from '../../base/sim/address.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { closeSockets } from '../../unix/sockets/machine-sockets.ts';
+import { mapPorts, unmapPorts } from './port-map.ts';
 
 /** Kernel slot with the node's pod range, for example `10.244.1.0/24`. The kubelet writes it once its Node has spec.podCIDR. */
 export const POD_CIDR_SLOT = 'podCidr';
@@ -21,7 +23,7 @@ export type CniResult = { readonly ok: true; readonly address: string } | { read
 /** `podKey` starts with `namespace/name`. More can follow after another slash. */
 export interface Cni {
   /** Allocates an address for a pod, or returns an error. A second call for the same pod returns the same address. */
-  tryAdd(machine: Machine, podKey: string): CniResult;
+  tryAdd(machine: Machine, podKey: string, hostPorts?: readonly HostPort[]): CniResult;
   /** Frees the pod's address. Does nothing when the pod has none. */
   remove(machine: Machine, podKey: string): void;
 }
@@ -50,7 +52,7 @@ export function podCidrOf(machine: Machine): string {
   return typeof cidr === 'string' ? cidr : '';
 }
 
-function addPod(machine: Machine, podKey: string): CniResult {
+function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[]): CniResult {
   const network = podNetworkOf(machine);
   for (const [address, owner] of network) if (owner === podKey) return { ok: true, address };
   const range = parseRange(podCidrOf(machine));
@@ -67,6 +69,7 @@ function addPod(machine: Machine, podKey: string): CniResult {
     const address = formatAddress(value);
     if (network.has(address)) continue;
     network.set(address, podKey);
+    if (hostPorts !== undefined) mapPorts(machine, address, hostPorts);
     machine.disk.set(LAST_RESERVED_FILE, value);
     return { ok: true, address };
   }
@@ -79,6 +82,7 @@ function removePod(machine: Machine, podKey: string): void {
   for (const [address, owner] of network) {
     if (owner !== podKey) continue;
     network.delete(address);
+    unmapPorts(machine, address);
     closeSockets(machine, address);
   }
 }

@@ -12,6 +12,7 @@ import { chainTable } from './chain-table.ts';
 import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
 import { CLUSTER_RANGE, masqueradeRules } from './masquerade.ts';
 import { POLICY_SLOT } from './policy/policy-rules.ts';
+import { mappedDestination } from './port-map.ts';
 import { recentSenders } from './recent-senders.ts';
 import { describeRule } from './rule-words.ts';
 import type { WalkNotes } from './walk-notes.ts';
@@ -43,7 +44,7 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   const policies = network.skipsPolicies === true ? undefined : (at.kernel.get(POLICY_SLOT) as Ruleset | undefined);
   const recent = recentSenders(at, network.nowUs);
   const host = (outgoingAddress: string): RuleHost => ({
-    isLocal: (address) => address === at.address || address === gatewayOf(at) || address.startsWith('127.'),
+    isLocal: (address) => isAddressOf(at, address),
     state: 'NEW',
     outgoingAddress,
     primaryAddress: at.address,
@@ -67,7 +68,7 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
     endByRule(at, entering, notes);
     return { at, before, packet: before, next: 'ended' };
   }
-  const translated = run(ruleset, 'nat', isOwn ? 'OUTPUT' : 'PREROUTING', before).packet;
+  const translated = forwardHostPort(at, run(ruleset, 'nat', isOwn ? 'OUTPUT' : 'PREROUTING', before).packet, notes);
   const { ipvs } = ruleset;
   const virtual = ipvs === undefined ? undefined : virtualServerOf(ipvs, translated, host('').isLocal);
   const routed = virtual === undefined ? translated : balance(at, virtual, translated, network.nowUs, notes);
@@ -104,6 +105,21 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   notes.hop(at.name, at.name, `route to ${route.machine.name}`, text, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
   notes.name(range, `range of pods on ${route.machine.name}`, 'kube-controller-manager (node IPAM)');
   return { at, before, packet, next: 'other-node', machine: route.machine };
+}
+
+function isAddressOf(machine: Machine, address: string): boolean {
+  return address === machine.address || address === gatewayOf(machine) || address.startsWith('127.');
+}
+
+function forwardHostPort(at: Machine, packet: Packet, notes: WalkNotes): Packet {
+  const mapped = mappedDestination(at, packet);
+  if (mapped === undefined || !isAddressOf(at, packet.destination)) return packet;
+  // The pod's reply to 127.0.0.1 or to its own address would never leave it.
+  const isMasked = packet.source.startsWith('127.') || packet.source === mapped.destination;
+  const next = { ...packet, ...mapped, source: isMasked ? gatewayOf(at) : packet.source };
+  const text = `forwards host port ${packet.destinationPort} to ${mapped.destination}:${mapped.destinationPort}`;
+  notes.hop(at.name, at.name, 'host port', text, next, { assignedBy: `CNI on ${at.name}` });
+  return next;
 }
 
 /** IPVS replaces the destination by a real server. Undefined: it has none, and refuses the connection. */

@@ -27,6 +27,7 @@ import { kernelRules } from './kernel-rules.ts';
 import { linkGate } from './link-gate.ts';
 import { DNS_PORT, queryAddress } from './name-servers.ts';
 import { sendQuietly, sendRecorded } from './packet-spans.ts';
+import { mappedDestination } from './port-map.ts';
 import type { RequestLog } from './request-log.ts';
 import { RequestWatch } from './request-watch.ts';
 import { ROUTER_ADDRESS } from './router.ts';
@@ -130,7 +131,7 @@ export class PodNetwork implements Network {
     const to = `${address}:${port}`;
     const isNodes = own.address === sim.machine.address;
     let refused: Attempt<Connection> | undefined;
-    if (address.startsWith('127.') || address === own.address || address === '0.0.0.0') {
+    if (this.#staysInside(address, port, 'tcp') || address === '0.0.0.0') {
       const here = yield* awaken(sim.machine, own.address, port);
       const opened = here.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
       // On a node, kube-proxy may send the port to a Service.
@@ -177,6 +178,13 @@ export class PodNetwork implements Network {
     return opened;
   }
 
+  /** Whether the address is the sender's own. On a node, a host port still leads to a pod. */
+  #staysInside(destination: Bytes, destinationPort: number, protocol: Protocol): boolean {
+    const { sim, address } = this.#options;
+    if (!destination.startsWith('127.') && destination !== address) return false;
+    return address !== sim.machine.address || mappedDestination(sim.machine, { destination, destinationPort, protocol }) === undefined;
+  }
+
   onResolved(asked: Bytes, address: Bytes): void {
     if (this.#resolved.address === address) this.#resolved = { ...this.#resolved, asked };
   }
@@ -216,8 +224,7 @@ export class PodNetwork implements Network {
     const { sim, client, pod, onClientPacket } = this.#options;
     const own = this.#own.udp;
     const to = `${address}:${port}`;
-    if (address.startsWith('127.') || address === own.address)
-      return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+    if (this.#staysInside(address, port, 'udp')) return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
     const isClients = client?.() !== undefined;
     const title = `Datagram to ${this.#describe(address, port)} from pod ${pod}`;
     const { walk, delivery } = routePacket(

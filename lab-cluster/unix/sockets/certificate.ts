@@ -15,6 +15,8 @@ export interface Certificate {
   readonly names: readonly string[];
   /** The issuers of the further certificates that the server sends with it. */
   readonly chainIssuers?: readonly string[];
+  /** The whole chain in PEM, if the server has read it from a file. The API server verifies it. */
+  readonly chain?: string;
   /** All clients know its issuer, as those of public sites. */
   readonly isPublic?: boolean;
   /** Only a server that asks for a client's certificate has this. `standIns`: texts that count as its authority. */

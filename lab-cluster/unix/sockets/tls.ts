@@ -22,7 +22,7 @@ export interface Accepted {
 }
 
 /** Finds the certificate for the server name that a client asks for. The name is empty if the client has only an address. */
-export type CertificateOf = (serverName: string) => Task<Certificate | undefined>;
+export type CertificateOf = (serverName: string, connection: Connection) => Task<Certificate | undefined>;
 
 const RECORD = { client: '\x16\x03\x01', server: '\x16\x03\x03' } as const;
 /** The type and length of a record. */
@@ -37,7 +37,7 @@ export function* acceptTls(connection: Connection, use: TlsUse, certificateOf?: 
   const name = received.slice(TLS_HELLO.client.length, end);
   if (name === '') yield* connection.write(TLS_HELLO.server);
   else {
-    const certificate = yield* certificateOf?.(name.slice(MARK.length)) ?? none();
+    const certificate = yield* certificateOf?.(name.slice(MARK.length), connection) ?? none();
     yield* connection.write(recordOf(TLS_HELLO.server, `${MARK}${toBytes(JSON.stringify(certificate ?? null))}`));
   }
   return { received: received.slice(end), isRefused: false };

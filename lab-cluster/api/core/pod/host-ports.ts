@@ -6,19 +6,20 @@ export interface HostPort {
   readonly ip: string;
   readonly protocol: string;
   readonly port: number;
+  readonly containerPort: number;
 }
 
 const noPorts: readonly HostPort[] = [];
 
-export function hostPortsOf(pod: Pod): readonly HostPort[] {
+export function hostPortsOf(pod: Pick<Pod, 'spec'>): readonly HostPort[] {
   let ports: HostPort[] | undefined;
   const { containers, initContainers } = pod.spec;
   const running = initContainers === undefined ? containers : [...containers, ...initContainers.filter(isSidecar)];
   for (const container of running) {
-    for (const { hostPort, hostIP, protocol } of container.ports ?? []) {
+    for (const { hostPort, hostIP, protocol, containerPort } of container.ports ?? []) {
       if (hostPort === undefined || hostPort === 0) continue;
       ports ??= [];
-      ports.push({ ip: hostIP ?? '0.0.0.0', protocol: protocol ?? 'TCP', port: hostPort });
+      ports.push({ ip: hostIP ?? '0.0.0.0', protocol: protocol ?? 'TCP', port: hostPort, containerPort });
     }
   }
   return ports ?? noPorts;

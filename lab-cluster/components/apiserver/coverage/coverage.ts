@@ -19,7 +19,7 @@ export interface CoverageRow {
   readonly test?: string;
 }
 
-const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of servers on your computer are verified';
+const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of servers on your computer and of agnhost are verified';
 
 /** Every row, area by area, in the order of the registries. */
 export function coverage(): readonly CoverageRow[] {

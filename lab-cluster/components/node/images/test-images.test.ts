@@ -1,6 +1,8 @@
 // Tests the images of Kubernetes' own end-to-end tests in one cluster.
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
+import { createRequest, issueCertificate } from '../../../base/x509/issue.ts';
+import { createPrivateKey } from '../../../base/x509/private-key.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 
@@ -11,9 +13,9 @@ const BUSYBOX = 'busybox:1.37.0-1';
 const client = new ClusterClient(bootedCluster({ workers: 1, addons: true }));
 let count = 0;
 
-function create(name: string, image: string, container: object): void {
+function create(name: string, image: string, container: object, spec: object = {}): void {
   const containers = [{ name: 'c', image: `registry.k8s.io/e2e-test-images/${image}`, ...container }];
-  client.post(`${BASE}/pods`, { metadata: { name, labels: { name } }, spec: { restartPolicy: 'Never', containers } });
+  client.post(`${BASE}/pods`, { metadata: { name, labels: { name } }, spec: { restartPolicy: 'Never', containers, ...spec } });
   client.run(15);
 }
 
@@ -23,9 +25,9 @@ function serve(name: string, port: number, image: string, container: object = {}
 }
 
 /** The phase and the log of a new pod. */
-function outcome(image: string, container: object): string {
+function outcome(image: string, container: object, spec: object = {}): string {
   const name = `pod-${++count}`;
-  create(name, image, container);
+  create(name, image, container, spec);
   return `${client.get<Pod>(`${BASE}/pods/${name}`).status.phase}: ${client.text(`${BASE}/pods/${name}/log`).trim()}`;
 }
 
@@ -78,4 +80,57 @@ test('the guestbook writes to its primary, and reads from a replica', () => {
 test('nautilus names its picture', () => {
   serve('picture', 80, 'nautilus:1.7');
   expect(outcome(AGNHOST, sh('curl -s picture/data.json'))).toBe('Succeeded: { "image": "nautilus.jpg" }');
+});
+
+test('a node forwards host ports by address and protocol, while their pods exist', () => {
+  const expose = (name: string, port: object): void =>
+    create(name, AGNHOST, { args: ['netexec'], ports: [{ hostPort: 90, containerPort: 8080, ...port }] });
+  expose('inner', { hostIP: '127.0.0.1' });
+  const node = client.get<Pod>(`${BASE}/pods/inner`).status.hostIP;
+  expose('outer', { hostIP: node });
+  expose('udp', { protocol: 'UDP', containerPort: 8081 });
+  const ask = sh(`echo $(curl -s 127.0.0.1:90/hostname),$(curl -s ${node}:90/hostname),$(echo hostname | nc -u -w1 ${node} 90)`);
+  expect(outcome(AGNHOST, ask, { hostNetwork: true })).toBe('Succeeded: inner,outer,udp');
+  expect(outcome(AGNHOST, ask)).toBe('Succeeded: ,outer,udp');
+  client.delete(`${BASE}/pods/outer`);
+  client.run(5);
+  expose('next', { hostIP: node });
+  expect(outcome(AGNHOST, ask)).toBe('Succeeded: ,next,udp');
+});
+
+test('the API server verifies the certificate of a webhook in a pod against its caBundle', () => {
+  const key = createPrivateKey('ECDSA', 'hook');
+  const request = createRequest(key, {
+    commonName: 'hook',
+    subject: {},
+    dnsNames: ['hook.default.svc'],
+    ipAddresses: [],
+    uris: [],
+    emailAddresses: [],
+  }).pem;
+  const { pem } = issueCertificate({
+    request,
+    issuerKey: key,
+    issuerCertificate: '',
+    isCA: true,
+    usages: [],
+    notBeforeMs: 0,
+    notAfterMs: Date.UTC(2099, 0),
+  });
+  serve('hook', 443, AGNHOST, sh(`echo '${pem}' >c; echo '${key}' >k; exec agnhost webhook --tls-cert-file=c --tls-private-key-file=k`));
+  const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
+  const name = 'deny.example.com';
+  const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
+  const clientConfig = { service: { namespace: 'default', name: 'hook', path: '/always-deny' } };
+  const createSecret = (): void => {
+    client.run(2);
+    client.post(`${BASE}/secrets`, { metadata: { name: 'a' } });
+  };
+  client.post(path, {
+    metadata: { name },
+    webhooks: [{ name, rules, clientConfig, sideEffects: 'None', admissionReviewVersions: ['v1'] }],
+  });
+  expect(createSecret).toThrow('tls: failed to verify certificate: x509: certificate signed by unknown authority');
+  client.patch(`${path}/${name}`, { webhooks: [{ name, clientConfig: { caBundle: btoa(pem) } }] });
+  expect(createSecret).toThrow('this webhook denies all requests');
 });

@@ -1,5 +1,6 @@
 // Translates what a pod's containers share into the configuration of its sandbox: host name, DNS and network.
 // Models generatePodSandboxConfig of pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
+import { hostPortsOf } from '../../../api/core/pod/host-ports.ts';
 import { qosClassOf } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { SandboxConfig } from '../runtime/cri.ts';
@@ -29,6 +30,7 @@ export function sandboxConfig(
   // Models GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go.
   const own = (hostname === '' ? name : hostname).slice(0, MAX_HOSTNAME).replace(/[-.]+$/, '');
   const memoryLimitBytes = memoryLimitOf(spec);
+  const hostPorts = hostPortsOf({ spec });
   return {
     podUid: uid,
     podName: name,
@@ -39,6 +41,7 @@ export function sandboxConfig(
     resolvConf: resolvConf(spec, namespace, settings),
     qosClass: status.qosClass ?? qosClassOf(spec),
     ...(memoryLimitBytes === undefined ? {} : { memoryLimitBytes }),
+    ...(hostPorts.length === 0 ? {} : { hostPorts }),
     ...(handler === '' ? {} : { handler }),
     ...(spec.hostPID === true ? { hostPid: true } : {}),
     ...(spec.hostIPC === true ? { hostIpc: true } : {}),

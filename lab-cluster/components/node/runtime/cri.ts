@@ -1,5 +1,6 @@
 // The container runtime interface: the requests of a kubelet to containerd, the replies and the events. Plain data.
 // Models staging/src/k8s.io/cri-api/pkg/apis/runtime/v1/api.proto.
+import type { HostPort } from '../../../api/core/pod/host-ports.ts';
 import type { QosClass } from '../../../api/core/pod/types.ts';
 import type { StandardStreams } from '../../../api/core/pod/kubelet-session.ts';
 import type { RegistryLogin } from '../images/built/image-registry.ts';
@@ -12,6 +13,7 @@ export interface SandboxConfig {
   /** The number of earlier sandboxes of this pod. */
   readonly attempt: number;
   readonly hostNetwork: boolean;
+  readonly hostPorts?: readonly HostPort[];
   /** The limit of the whole pod, if each of its containers has one. */
   readonly memoryLimitBytes?: number;
   /** The containers see each other's processes. */

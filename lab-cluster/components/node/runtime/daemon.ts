@@ -1,4 +1,5 @@
 // The state of the running containerd process: event listeners and timers. It is lost when the process is killed.
+import type { HostPort } from '../../../api/core/pod/host-ports.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Exchange, Sim, Timer } from '../../../base/sim/sim.ts';
 import type { Network } from '../../../unix/network.ts';
@@ -15,6 +16,7 @@ export interface Cni {
   tryAdd(
     machine: Machine,
     podKey: string,
+    hostPorts?: readonly HostPort[],
   ): { readonly ok: true; readonly address: string } | { readonly ok: false; readonly message: string };
   remove(machine: Machine, podKey: string): void;
 }

@@ -38,7 +38,7 @@ export function runSandbox(
         ? { ok: false as const, message: problem }
         : config.hostNetwork
           ? { ok: true as const, address: sim.machine.address }
-          : daemon.cni.tryAdd(sim.machine, `${config.namespace}/${config.podName}/${config.podUid}`);
+          : daemon.cni.tryAdd(sim.machine, `${config.namespace}/${config.podName}/${config.podUid}`, config.hostPorts);
     if (!network.ok) {
       const message = `failed to setup network for sandbox "${id}": ${network.message}`;
       sim.trace.end(span, { decided: message, code: 1 });

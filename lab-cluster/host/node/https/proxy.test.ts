@@ -45,6 +45,10 @@ const messageOf = async (target: string): Promise<readonly [number, string]> => 
   return [code, (JSON.parse(text) as { message: string }).message];
 };
 
+test('passes a request with the method OPTIONS on to a pod', async () => {
+  expect(await lab.request('OPTIONS', `${HERE}/pods/echo:8080/proxy/hostname`)).toMatchObject({ code: 200, text: 'echo' });
+});
+
 describe('services/proxy', () => {
   const binary = findAnyKubectl();
   const raw = (target: string): Promise<Ran> =>

@@ -29,7 +29,7 @@ export function* runHttpsServer(process: Process, flags: typeof TLS_FLAGS, progr
   return yield* runHttpServer(process, {
     ...secured,
     *certificateOf() {
-      return certificate;
+      return certificate && { ...certificate, chain };
     },
   });
 }

@@ -57,7 +57,10 @@ export const ingressController = defineServer({
     return yield* runHttpServer(process, {
       ports: [PLAIN_PORT, TLS_PORT, WEBHOOK_PORT, STATUS_PORT],
       tlsPorts: [TLS_PORT, WEBHOOK_PORT],
-      certificateOf: (host) => controller.certificateOf(process, host),
+      *certificateOf(host, { local }) {
+        // Simplified: the port of the webhook shows no certificate.
+        return local.endsWith(`:${WEBHOOK_PORT}`) ? undefined : yield* controller.certificateOf(process, host);
+      },
       reasons: nginxReasons,
       handle: (request, worker) => controller.answer(request, worker),
     });
