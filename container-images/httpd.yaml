@@ -1,6 +1,5 @@
 # The Apache web server.
 image: httpd
-aliases: [registry.k8s.io/e2e-test-images/httpd]
 tags:
   newest: ["2.4.68"]
   lines: ["2.2.34"]

@@ -21,7 +21,7 @@ import { PidNamespace } from './pid-namespace.ts';
 import { createPipe } from './pipe.ts';
 import { createProc } from './proc.ts';
 import { NEVER, type ProcessHost, RunningProcess } from './running-process.ts';
-import { createSys } from './sysfs.ts';
+import { createControlGroup, createSys } from './sysfs.ts';
 import type { ShownProcess } from './proc-process.ts';
 
 export interface SystemOptions {
@@ -328,6 +328,7 @@ export class ContainerSystem implements System, ProcessHost {
     return [
       { path: '/proc', volume: createProc(this), source: 'proc', type: 'proc' },
       { path: '/sys', volume: createSys(this), isReadOnly: true, source: 'sysfs', type: 'sysfs' },
+      { path: '/sys/fs/cgroup', volume: createControlGroup(this), isReadOnly: true, source: 'cgroup', type: 'cgroup2' },
       { path: '/dev/shm', volume: this.#options.sharedMemory ?? createSharedMemory(), source: 'shm' },
     ];
   }

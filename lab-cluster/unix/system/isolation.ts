@@ -31,6 +31,8 @@ export interface Isolation {
   readonly pingers: 'everyone' | 'root' | 'none';
   /** `cpu.weight` of the control group. */
   readonly cpuWeight: number;
+  /** From -1000 to 1000. Without memory, the kernel first kills processes with a high value. */
+  readonly oomScoreAdjust?: number | undefined;
 }
 
 /** A container without settings, for tests. */

@@ -49,7 +49,7 @@ export function processFolder(process: ShownProcess, viewer: Viewer): ComputedNo
     exe: { type: 'link', target: () => process.programPath },
     fd: descriptorFolder(process.descriptors),
     mounts: { type: 'file', read: () => mountTable(mounts) },
-    oom_score_adj: { type: 'file', read: () => '0\n' },
+    oom_score_adj: { type: 'file', read: () => `${viewer.isolation.oomScoreAdjust ?? 0}\n` },
     root: process.system === system ? { type: 'link', target: () => '/' } : foreignFolder(process.files, ''),
     stat: { type: 'file', read: () => statLine(process) },
     statm: { type: 'file', read: () => `${Math.ceil(process.memoryBytes / PAGE)} ${Math.ceil(process.memoryBytes / PAGE)} 0 0 0 0 0\n` },

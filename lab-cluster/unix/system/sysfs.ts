@@ -17,14 +17,21 @@ export interface SysSource {
   readonly isolation: Isolation;
 }
 
+const SYS_ROOT = computedFolder({ fs: computedFolder({ cgroup: computedFolder({}) }) });
+
 export function createSys(source: SysSource): ComputedVolume {
+  return new ComputedVolume(source, () => SYS_ROOT);
+}
+
+/** A file system of its own, by whose type programs tell the version of control groups. */
+export function createControlGroup(source: SysSource): ComputedVolume {
   return new ComputedVolume(source, () => createRoot(source));
 }
 
 function createRoot(source: SysSource): ComputedFolder {
   const { cpu } = source;
   const file = (read: () => Bytes | number): ComputedNode => ({ type: 'file', read: () => `${read()}\n` });
-  const cgroup = computedFolder({
+  return computedFolder({
     'cgroup.controllers': file(() => 'cpuset cpu io memory hugetlb pids rdma misc'),
     'cpu.max': file(() => `${source.hasCpuLimit ? Math.round(cpu.limit * PERIOD_US) : 'max'} ${PERIOD_US}`),
     'cpu.stat': file(() => `usage_usec ${Math.round(cpu.usedUs)}\nuser_usec ${Math.round(cpu.usedUs)}\nsystem_usec 0`),
@@ -34,5 +41,4 @@ function createRoot(source: SysSource): ComputedFolder {
     'pids.current': file(() => source.processes.length),
     'pids.max': file(() => 'max'),
   });
-  return computedFolder({ fs: computedFolder({ cgroup }) });
 }

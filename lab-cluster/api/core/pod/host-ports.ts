@@ -1,5 +1,5 @@
 // The ports that a pod takes on its node. The scheduler and the kubelet both check them.
-import type { Container } from './spec/container.ts';
+import { lastingContainers } from './lasting-containers.ts';
 import type { Pod } from './types.ts';
 
 export interface HostPort {
@@ -13,9 +13,7 @@ const noPorts: readonly HostPort[] = [];
 
 export function hostPortsOf(pod: Pick<Pod, 'spec'>): readonly HostPort[] {
   let ports: HostPort[] | undefined;
-  const { containers, initContainers } = pod.spec;
-  const running = initContainers === undefined ? containers : [...containers, ...initContainers.filter(isSidecar)];
-  for (const container of running) {
+  for (const container of lastingContainers(pod)) {
     for (const { hostPort, hostIP, protocol, containerPort } of container.ports ?? []) {
       if (hostPort === undefined || hostPort === 0) continue;
       ports ??= [];
@@ -23,10 +21,6 @@ export function hostPortsOf(pod: Pick<Pod, 'spec'>): readonly HostPort[] {
     }
   }
   return ports ?? noPorts;
-}
-
-function isSidecar({ restartPolicy }: Container): boolean {
-  return restartPolicy === 'Always';
 }
 
 export function collide(one: HostPort, other: HostPort): boolean {

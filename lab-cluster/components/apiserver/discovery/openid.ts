@@ -20,7 +20,7 @@ export function openIdDocument(path: string, issuer: Issuer): OpenIdDocument | u
   const body = {
     issuer: issuer.issuer,
     // Pods must reach this address. Simplified: by default upstream names the server's own IP address.
-    jwks_uri: `https://kubernetes.default.svc.cluster.local/openid/v1/jwks`,
+    jwks_uri: 'https://kubernetes.default.svc.cluster.local/openid/v1/jwks',
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],
     id_token_signing_alg_values_supported: [TOKEN_ALGORITHM],

@@ -53,7 +53,7 @@ test.each([
     { ...sh('ip route del default'), securityContext: { privileged: true } },
     "Failed: ip: kubelab does not simulate changes to a pod's network",
   ],
-  ['httpd:2.4.38-4', sh('ls /usr/local/apache2/htdocs'), 'Succeeded: index.html'],
+  ['httpd:2.4.38-4', sh('[[ -d /tmp ]] && ls /usr/local/apache2/htdocs'), 'Succeeded: index.html'],
   ['nonroot:1.4', sh('id -u'), 'Succeeded: 1234'],
   ['nonewprivs:1.3', { securityContext: { runAsUser: 7 } }, 'Succeeded: Effective uid: 0'],
   ['nonewprivs:1.3', { securityContext: { runAsUser: 7, allowPrivilegeEscalation: false } }, 'Succeeded: Effective uid: 7'],

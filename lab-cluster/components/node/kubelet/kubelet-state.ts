@@ -74,7 +74,7 @@ export interface PodWorker {
   /** All containers have ended and none will restart. */
   ended: boolean;
   /** New resources that the node cannot give the pod yet. `pod` has the present ones. */
-  resize: { readonly wanted: Pod; readonly pending: PendingResize } | undefined;
+  resize: { readonly wanted: Pod; readonly pending: PendingResize; readonly sinceUs: number } | undefined;
   /** The containers do not have their new resources yet. */
   resizing: boolean;
   /** Why the node cannot run the pod any longer, and how long the pod may take to end. */

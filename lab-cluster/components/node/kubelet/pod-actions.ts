@@ -1,5 +1,6 @@
 // Computes which containers of a pod to start and to kill, from its spec and what runs now. Pure functions: pod-run.ts acts on the result.
 // Models pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions.
+import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
@@ -27,6 +28,8 @@ export interface KillAction {
   readonly message: string;
   /** Set if the pod's image changed. The new container starts at once, regardless of the restart policy. */
   readonly replacement?: Container;
+  /** The grace period of the probe that failed, which replaces the pod's. */
+  readonly graceSeconds?: number | undefined;
 }
 
 export interface ActionInputs {
@@ -53,7 +56,8 @@ export function computePodActions(inputs: ActionInputs): PodActions {
   if (init.done) {
     const due = pod.spec.containers.filter((container) => isDue(inputs, container));
     for (const container of due) start.push({ container, init: false });
-    for (const { replacement } of kill) if (replacement !== undefined) start.push({ container: replacement, init: false });
+    for (const { replacement } of kill)
+      if (replacement !== undefined) start.push({ container: replacement, init: !pod.spec.containers.includes(replacement) });
     const running = pod.spec.containers.some((container) => newestContainer(runtime, container.name)?.state === 'running');
     if (due.length === 0 && !running) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
   }
@@ -61,14 +65,16 @@ export function computePodActions(inputs: ActionInputs): PodActions {
 }
 
 /** Running containers that failed a probe, or whose image differs from the pod's spec. */
-function killsOf({ pod, runtime, unhealthy, restartsToResize }: ActionInputs): readonly KillAction[] {
+function killsOf({ pod, runtime, unhealthy, restartsToResize, isStarted }: ActionInputs): readonly KillAction[] {
   const kills: KillAction[] = [];
   for (const container of runtime.containers) {
     if (container.state !== 'running') continue;
     const message = unhealthy.get(container.id);
-    const wanted = pod.spec.containers.find((each) => each.name === container.name);
-    if (message !== undefined) kills.push({ container, message });
-    else if (wanted !== undefined && wanted.image !== container.userSpecifiedImage) {
+    const wanted = lastingContainers(pod).find((each) => each.name === container.name);
+    if (message !== undefined) {
+      const probe = isStarted(container) ? wanted?.livenessProbe : wanted?.startupProbe;
+      kills.push({ container, message, graceSeconds: probe?.terminationGracePeriodSeconds });
+    } else if (wanted !== undefined && wanted.image !== container.userSpecifiedImage) {
       kills.push({ container, message: `Container ${container.name} definition changed, will be restarted`, replacement: wanted });
     } else if (wanted !== undefined && restartsToResize(wanted, container)) {
       kills.push({ container, message: `Container ${container.name} resize requires restart`, replacement: wanted });

@@ -106,3 +106,36 @@ test('a hostPath shows the hosts file of the node', () => {
   client.runUntil(() => statusOf('app').phase === 'Succeeded');
   expect(firstOf('app')?.state?.terminated?.message).toBe(`${statusOf('app').hostIP}\tnode-1\n`);
 });
+
+test.each(['livenessProbe', 'startupProbe'])('the grace period of a failed %s replaces that of the pod', (probe) => {
+  const failing = { exec: { command: ['false'] }, failureThreshold: 1, terminationGracePeriodSeconds: 3 };
+  create('app', { [probe]: failing }, { terminationGracePeriodSeconds: 500 });
+  client.run(25);
+  expect(firstOf('app')?.restartCount).toBeGreaterThan(0);
+});
+
+test.each([
+  [{}, 1000],
+  [{ requests: { memory: '1Mi' } }, 999],
+  [{ limits: { cpu: '10m', memory: '20Mi' } }, -997],
+])('a container with the resources %j has the OOM score %i', (resources, score) => {
+  create('app', { resources, command: ['cat', '/proc/1/oom_score_adj'] }, { restartPolicy: 'Never' });
+  client.run(10);
+  expect(client.text(`${base}/pods/app/log`)).toBe(`${score}\n`);
+});
+
+test('a sidecar gets new resources while it runs, and restarts for a new image', () => {
+  const script = 'cd $(mount -t cgroup2 | cut -d" " -f3); while sleep 1; do echo $(cat memory.max cpu.weight); done';
+  const resources = { requests: { cpu: '2m' }, limits: { memory: '20M' } };
+  const sidecar = { ...SLEEPER, name: 'side', restartPolicy: 'Always', command: ['sh', '-c', script], resources };
+  create('app', SLEEPER, { initContainers: [sidecar], terminationGracePeriodSeconds: 1 });
+  client.run(10);
+  client.patch(`${base}/pods/app/resize`, {
+    spec: { initContainers: [{ name: 'side', resources: { requests: { cpu: '100m' }, limits: { memory: '30M' } } }] },
+  });
+  client.run(5);
+  expect(client.text(`${base}/pods/app/log`, { container: 'side' })).toMatch(/^20000000 1\n.*30000000 4\n$/s);
+  client.patch(`${base}/pods/app`, { spec: { initContainers: [{ name: 'side', image: 'busybox:1.36' }] } });
+  client.run(15);
+  expect([statusOf('app').initContainerStatuses?.[0]?.restartCount, firstOf('app')?.restartCount]).toEqual([1, 0]);
+});

@@ -4,14 +4,16 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { CriSandbox } from '../runtime/cri.ts';
 import type { WaitingReason } from './container-status.ts';
-import { containerConfig, rootProblem } from './container-config.ts';
+import { containerConfig, containerResources, rootProblem } from './container-config.ts';
 import { makeEnvironment } from './environment.ts';
 import { processTarget } from './ephemeral-containers.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import type { StartAction } from './pod-actions.ts';
+import { oomScoreAdjust } from './oom-score.ts';
 import { newestContainer, previousContainer } from './pod-cache.ts';
 import { withoutEntry } from './rare-map.ts';
+import { capacityOf } from './settings.ts';
 import { subPathProblem } from './sub-paths.ts';
 import { pullCredentials } from './pull-secrets.ts';
 
@@ -62,7 +64,9 @@ export function* startContainer(
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(worker, action) : previous.attempt + 1;
-  const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target);
+  const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target, {
+    oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
+  });
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
   if (!created.ok) {
     recordEvent('Warning', 'Failed', `Error: ${created.description}`);
@@ -101,8 +105,8 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const last = wasKilled ? previousContainer(runtime, container.name, newest.attempt) : newest;
   if (last?.state !== 'exited') return undefined;
   const nowUs = kubelet.sim.clock.nowUs;
-  // A new image resets the back-off.
-  const key = `${worker.uid}/${container.name}/${container.image ?? ''}`;
+  // A new image or a resize resets the back-off.
+  const key = `${worker.uid}/${container.name}/${container.image ?? ''}/${JSON.stringify(containerResources(container))}`;
   if (!kubelet.crashBackOff.isWaitingSince(key, last.finishedAtUs, nowUs)) {
     kubelet.crashBackOff.next(key, last.finishedAtUs, nowUs);
     return undefined;

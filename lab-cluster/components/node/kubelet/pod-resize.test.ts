@@ -61,3 +61,13 @@ test('a resize is infeasible beyond the capacity of the node, and deferred until
   expect(pendingOf(client, 'web')).toBeUndefined();
   expect(containerOf(client, 'web')).toMatchObject({ restartCount: 0, allocatedResources: { cpu: '3' } });
 });
+
+test('when a pod shrinks, the resize that has waited longest gets the room', () => {
+  const client = new ClusterClient(bootedCluster());
+  for (const name of ['late', 'early']) client.post(PODS, podOn1(name, '500m'));
+  client.post(PODS, podOn1('large', '3'));
+  client.run(15);
+  for (const name of ['early', 'late']) resize(client, name, { requests: { cpu: '1500m' } });
+  resize(client, 'large', { requests: { cpu: '2' } });
+  expect(['early', 'late'].map((name) => containerOf(client, name)?.allocatedResources?.['cpu'])).toEqual(['1500m', '500m']);
+});

@@ -1,5 +1,6 @@
 // Changes the resources of running containers. A pod keeps its present resources until its node can give it the new ones.
 // Models pkg/kubelet/allocation/allocation_manager.go, and computePodResizeAction of pkg/kubelet/kuberuntime.
+import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -16,6 +17,7 @@ import type { PendingResize } from './refusals.ts';
 /** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
 export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod): Pod {
   const present = worker.pod;
+  const sinceUs = worker.resize?.sinceUs ?? kubelet.sim.clock.nowUs;
   worker.resize = undefined;
   if (wanted.spec === present.spec || !worker.admitted || hasSameResources(wanted, present)) return wanted;
   const pending = pendingOf(kubelet, worker, wanted);
@@ -23,27 +25,31 @@ export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod): Pod 
     worker.resizing = true;
     return wanted;
   }
-  worker.resize = { wanted, pending };
-  const containers = wanted.spec.containers.map((container, index) => withResourcesOf(container, present.spec.containers[index]));
-  return { ...wanted, spec: { ...wanted.spec, containers } };
+  worker.resize = { wanted, pending, sinceUs };
+  return withResources(wanted, lastingContainers(present));
 }
 
 /** A new kubelet learns from the pod's status which resources its containers have. */
 export function resumeResize(kubelet: Kubelet, worker: PodWorker): void {
   const { pod } = worker;
   if (pod.status.conditions?.some(({ type }) => type.startsWith('PodResize')) !== true) return;
-  const containers = pod.spec.containers.map((container) => {
-    const actual = pod.status.containerStatuses?.find(({ name }) => name === container.name)?.resources;
-    return withResourcesOf(container, { ...container, resources: (actual ?? container.resources ?? {}) as ResourceRequirements });
-  });
-  worker.pod = { ...pod, spec: { ...pod.spec, containers } };
+  const statuses = [...(pod.status.containerStatuses ?? []), ...(pod.status.initContainerStatuses ?? [])];
+  worker.pod = withResources(
+    pod,
+    statuses.flatMap(({ name, resources }) => (resources === undefined ? [] : [{ name, resources: resources as ResourceRequirements }])),
+  );
   worker.pod = allocate(kubelet, worker, pod);
 }
 
-/** When a pod has ended, others may get what they have waited for. */
+/**
+ * When a pod has ended or shrunk, others may get what they have waited for: first by priority, then Guaranteed pods, then by the time
+ * that they have waited.
+ */
 export function retryResizes(kubelet: Kubelet, ctx: Context): void {
-  for (const worker of kubelet.workers.values()) {
-    if (worker.resize?.pending.reason !== 'Deferred') continue;
+  const deferred = [...kubelet.workers.values()].filter(({ resize }) => resize?.pending.reason === 'Deferred');
+  const rank = ({ pod }: PodWorker): number => 2 * (pod.spec.priority ?? 0) + Number(pod.status.qosClass === 'Guaranteed');
+  for (const worker of deferred.sort((a, b) => rank(b) - rank(a) || (a.resize?.sinceUs ?? 0) - (b.resize?.sinceUs ?? 0))) {
+    if (worker.resize === undefined) continue;
     worker.pod = allocate(kubelet, worker, worker.resize.wanted);
     if (worker.resize === undefined) kubelet.sync(worker, ctx);
   }
@@ -68,13 +74,22 @@ function pendingOf(kubelet: Kubelet, worker: PodWorker, wanted: Pod): PendingRes
   return short && { reason: 'Deferred', message: short.message };
 }
 
-function hasSameResources({ spec: next }: Pod, { spec: previous }: Pod): boolean {
-  return next.containers.every(({ resources }, index) => deepEqual(resources, previous.containers[index]?.resources));
+function hasSameResources(next: Pod, previous: Pod): boolean {
+  const before = lastingContainers(previous);
+  return lastingContainers(next).every(({ resources }, index) => deepEqual(resources, before[index]?.resources));
 }
 
-function withResourcesOf(container: Container, previous: Container | undefined): Container {
-  const { resources: _, ...rest } = container;
-  return previous?.resources === undefined ? rest : { ...rest, resources: previous.resources };
+function withResources(pod: Pod, sources: readonly Pick<Container, 'name' | 'resources'>[]): Pod {
+  const change = (container: Container): Container => {
+    const { resources: _, ...rest } = container;
+    const { resources } = sources.find(({ name }) => name === container.name) ?? container;
+    return resources === undefined ? rest : { ...rest, resources };
+  };
+  const { containers, initContainers } = pod.spec;
+  return {
+    ...pod,
+    spec: { ...pod.spec, containers: containers.map(change), ...(initContainers && { initContainers: initContainers.map(change) }) },
+  };
 }
 
 /** What a running container must get. `restarts`: it can get it only when it starts again. */
@@ -95,7 +110,7 @@ export function resizeOf(container: Container, running: CriContainer): { readonl
 export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
   let isComplete = true;
   for (const running of kubelet.cache.get(worker.uid).containers) {
-    const container = worker.pod.spec.containers.find(({ name }) => name === running.name);
+    const container = lastingContainers(worker.pod).find(({ name }) => name === running.name);
     const change = container && running.state === 'running' ? resizeOf(container, running) : undefined;
     if (change === undefined || container === undefined) continue;
     if (change.restarts) {
@@ -111,6 +126,7 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
   worker.resizing = false;
   kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeCompleted(worker.pod));
   kubelet.lifecycle.mark(worker.uid, ctx);
+  retryResizes(kubelet, ctx);
 }
 
 function resizeCompleted({ spec }: Pod): string {

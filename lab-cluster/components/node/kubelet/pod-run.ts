@@ -186,8 +186,8 @@ function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, 
 
 /** Kills containers. Those with a new image restart in this pass, the others in the pass after their end. */
 function* killContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<void> {
-  const graceMs = (worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
-  for (const { container, message } of actions.kill) {
+  for (const { container, message, graceSeconds } of actions.kill) {
+    const graceMs = (graceSeconds ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
     kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', message, { fieldPath: fieldPathOf(worker.pod, container.name) });
     const timeoutMs = yield* runPreStop(kubelet, worker, container, graceMs, ctx);
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: container.id, timeoutMs });

@@ -31,7 +31,7 @@ import {
   UNKNOWN_PROGRAM,
 } from './image-files.ts';
 import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
-import type { CriSandbox } from './cri.ts';
+import type { ContainerResources, CriSandbox } from './cri.ts';
 import { machineOf } from './handlers.ts';
 import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
 import { kernelSettingsOf } from './isolation/kernel-settings.ts';
@@ -156,7 +156,12 @@ export class ContainerUnix extends ContainerSystem {
 
   override get isolation(): ContainerIsolation {
     const { id, sandbox, config, sim } = this.options;
-    return (this.#isolation ??= containerIsolation(runtimeOf(sim.machine), sandbox, config, id));
+    return (this.#isolation ??= containerIsolation(runtimeOf(sim.machine), sandbox, { ...config, cpuShares: this.cpu.weight }, id));
+  }
+
+  override setLimits(limits: ContainerResources): void {
+    super.setLimits(limits);
+    this.#isolation = undefined;
   }
 
   override get kernelSettings(): KernelSettings {

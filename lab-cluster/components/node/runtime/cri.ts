@@ -75,6 +75,7 @@ export interface ContainerConfig extends ContainerResources {
   readonly isRootReadOnly?: boolean;
   /** Capabilities of Linux besides or instead of the usual ones. */
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
+  readonly oomScoreAdjust?: number;
   /** Its processes cannot gain rights: `allowPrivilegeEscalation: false`. */
   readonly hasNoNewPrivileges?: boolean;
   readonly security?: ContainerSecurity;

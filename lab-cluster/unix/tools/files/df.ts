@@ -8,7 +8,7 @@ import { gnuDf } from '../gnu/df.ts';
 import { humanSize } from '../shared/sizes.ts';
 
 /** File systems without space of their own, which df leaves out. */
-const WITHOUT_SPACE = ['proc', 'sysfs'];
+const WITHOUT_SPACE = ['proc', 'sysfs', 'cgroup2'];
 
 export const df = defineTool({
   names: ['df'],

@@ -9,7 +9,7 @@ import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { gnuSize } from '../shared/sizes.ts';
 
 /** File systems without space of their own, which df leaves out. */
-const WITHOUT_SPACE = ['proc', 'sysfs'];
+const WITHOUT_SPACE = ['proc', 'sysfs', 'cgroup2'];
 /** A file system has an inode for each of these bytes, as mke2fs makes it. */
 const BYTES_PER_INODE = 16_384;
 

@@ -18,7 +18,7 @@ export interface ContainerIsolation extends Isolation {
   readonly capabilities: readonly string[];
 }
 
-export type IsolatedContainer = Pick<ContainerConfig, 'security' | 'capabilities' | 'targetId' | 'cpuShares'>;
+export type IsolatedContainer = Pick<ContainerConfig, 'security' | 'capabilities' | 'targetId' | 'cpuShares' | 'oomScoreAdjust'>;
 
 export function containerIsolation(
   product: RuntimeProduct,
@@ -67,6 +67,7 @@ export function containerIsolation(
     hasSeccompFilter: !isPrivileged && seccomp !== undefined,
     securityLabel: securityLabel(product, sandbox, container.security ?? {}),
     cpuWeight: product.cpuWeight(container.cpuShares),
+    oomScoreAdjust: container.oomScoreAdjust,
     ...(sandbox.hasOwnUsers === true ? { firstUserId: firstUserId(sandbox.podUid) } : {}),
   };
 }
