@@ -31,9 +31,22 @@ export function parseRange(text: string): AddressRange | undefined {
   return { first: value - (value % size), size };
 }
 
+const MAX_KNOWN_RANGES = 4096;
+/** Each packet is compared with the ranges of many rules. */
+const knownRanges = new Map<string, AddressRange | undefined>();
+
+function knownRange(text: string): AddressRange | undefined {
+  const known = knownRanges.get(text);
+  if (known !== undefined) return known;
+  if (knownRanges.size >= MAX_KNOWN_RANGES) knownRanges.clear();
+  const range = parseRange(text);
+  knownRanges.set(text, range);
+  return range;
+}
+
 /** Whether `address` is in the range `cidr`. False when one of the two cannot be parsed. */
 export function isInRange(address: string, cidr: string): boolean {
-  const value = parseAddress(address);
-  const range = parseRange(cidr);
+  const value = address.includes('/') ? undefined : knownRange(address)?.first;
+  const range = knownRange(cidr);
   return value !== undefined && range !== undefined && value >= range.first && value < range.first + range.size;
 }

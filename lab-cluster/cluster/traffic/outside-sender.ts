@@ -13,7 +13,7 @@ import type { ClusterParts } from '../cluster-types.ts';
 import { openDelivered } from '../inputs/visits.ts';
 import { clusterNetwork } from '../wiring/cluster-network.ts';
 import type { Machines } from '../wiring/machines.ts';
-import { rehearsalWay, type Way } from './rehearsal-way.ts';
+import { evidentFailure, rehearsalWay, type Way } from './rehearsal-way.ts';
 import { planTraffic, type TrafficPlan } from './traffic-plan.ts';
 import type { TrafficOrder } from './traffic-types.ts';
 
@@ -82,6 +82,8 @@ function* sendOne(sim: Sim, parts: ClusterParts, { isRehearsal }: StartOrder, pl
   const network = { ...clusterNetwork(parts), skipsPolicies: from.kind === 'node' };
   const { walk, delivery } = routePacket(network, { title: '', from, to: to.address, port: to.port, protocol: 'tcp' }, sim.rng);
   watch.sent(yield* sendQuietly(sim, walk), network);
+  const failure = isRehearsal && delivery ? evidentFailure(delivery, sim.clock.nowUs) : undefined;
+  if (failure !== undefined) return watch.end(failure);
   const opened = delivery && (yield* openDelivered(delivery, to, watch));
   if (opened?.ok !== true) return;
   watch.observe(opened.value);

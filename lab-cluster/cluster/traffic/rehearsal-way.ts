@@ -1,9 +1,11 @@
 // Decides where a request of a rehearsal enters the cluster. Its client is no pod, so no drain, quota or policy affects it.
 import type { Endpoints } from '../../api/core/endpoints/kind.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
-import type { Sim } from '../../base/sim/sim.ts';
+import type { Micros, Sim } from '../../base/sim/sim.ts';
 import { lagUs } from '../../base/sim/timing.ts';
 import type { PacketSender } from '../../components/network/walk-types.ts';
+import type { Delivery } from '../../components/network/walk.ts';
+import { containersAt, doingAt } from '../../components/node/runtime/container-table.ts';
 import type { ClusterParts } from '../cluster-types.ts';
 import type { Visit } from '../inputs/visits.ts';
 import type { TrafficPlan } from './traffic-plan.ts';
@@ -29,4 +31,18 @@ export function rehearsalWay(sim: Sim, { kernel, machines, store }: ClusterParts
     open.filter(({ name = '' }) => name === wanted).flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
   );
   return { from, to: pick(servers) };
+}
+
+/**
+ * The failure of a request (empty: none) if the state of the container decides it. A program that starts refuses it. An unknown program
+ * would answer anything until SIGTERM, so it needs no processes.
+ */
+export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): string | undefined {
+  const server = containersAt(machine, packet.destination).find(
+    ({ state, program }) => state === 'running' && program.ports.includes(packet.destinationPort),
+  );
+  if (server === undefined || server.isProcess) return undefined;
+  if (doingAt(server, nowUs)?.doing !== 'serving') return 'refused';
+  if (server.definition.isUnlisted !== true) return undefined;
+  return server.stopRequested === true ? 'refused' : '';
 }

@@ -51,16 +51,18 @@ export function* runPreStop(kubelet: Kubelet, { pod }: PodWorker, container: Cri
   if (spec === undefined || handler === undefined) return graceMs;
   const { clock } = kubelet.sim;
   const startUs = clock.nowUs;
-  const done = new Promised<string | undefined>();
+  const done = new Promised<undefined>();
   const timer = clock.after(graceMs * 1000, ctx.background, () => done.settle(undefined));
   kubelet.sim.spawn(
     (function* (): Task<void> {
-      done.settle(yield* runHook(kubelet, container, spec, handler, ctx));
+      const error = yield* runHook(kubelet, container, spec, handler, ctx);
+      // A command that outlasts the grace period fails when its container ends, and is reported then.
+      const fieldPath = fieldPathOf(pod, container.name);
+      if (error !== undefined) kubelet.recorder.event(ctx, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', { fieldPath });
+      done.settle(undefined);
     })(),
   );
-  const error = yield* done.wait();
+  yield* done.wait();
   timer.cancel();
-  const fieldPath = fieldPathOf(pod, container.name);
-  if (error !== undefined) kubelet.recorder.event(ctx, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', { fieldPath });
   return Math.max(MIN_GRACE_MS, graceMs - (clock.nowUs - startUs) / 1000);
 }

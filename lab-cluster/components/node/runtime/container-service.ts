@@ -201,8 +201,8 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
     return;
   }
   // Its end is computed. Its processes, if a client has woken them, save their data.
-  if (timeoutMs > 0) systemsOf(sim.machine).get(containerId)?.signalEntry('TERM');
   const { onTerm } = container.program;
+  if (timeoutMs > 0 && onTerm !== undefined) systemsOf(sim.machine).get(containerId)?.signalEntry('TERM');
   const obeys = onTerm !== undefined && onTerm.afterMs <= timeoutMs;
   const afterUs = obeys ? aboutUs(sim, onTerm.afterMs) : Math.round(timeoutMs * 1000);
   const exitCode = obeys ? onTerm.exitCode : SIGKILL_EXIT_CODE;

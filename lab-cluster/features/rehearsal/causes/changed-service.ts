@@ -11,7 +11,8 @@ export const changedService = defineCause({
     const { service, fate } = symptom;
     const first = run.store.versionsOf(run.keyOf(service))[0]?.value;
     const name = fate === 'no-pods' ? 'selector' : 'ports';
-    if (fate === 'ending' || deepEqual(valueAt(first, ['spec', name]), service.spec[name])) return undefined;
+    const hasPort = symptom.pod?.spec.containers.some(({ ports }) => ports?.some(({ containerPort }) => containerPort === symptom.port));
+    if ((name === 'ports' && hasPort !== false) || deepEqual(valueAt(first, ['spec', name]), service.spec[name])) return undefined;
     const advice =
       name === 'ports'
         ? 'Keep the port, and use a name as targetPort in both versions'

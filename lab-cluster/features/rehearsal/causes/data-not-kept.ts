@@ -10,16 +10,20 @@ export const dataNotKept = defineCause({
   explain(symptom, run) {
     const workload = symptom.object && workloadOf(symptom.object);
     if (symptom.type !== 'data-lost' || workload === undefined) return undefined;
-    const { folder, placed } = symptom.data;
+    const { folder, placed, isGuessed } = symptom.data;
     const mistake = mistakesOf(run, symptom.object).find(({ name }) => name === 'data-outside-volume');
     if (mistake !== undefined) return fromMistake(mistake);
     const mount = mountAt(folder, mountsOf(placed, workload));
-    const advice = `Mount a PersistentVolumeClaim at ${folder}`;
+    const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? folder}`;
     if (mount?.volume === undefined) return { field: placed.path, because: `no volume of the pod holds its data folder ${folder}`, advice };
     const place =
       (mount.volume.emptyDir ?? mount.volume.ephemeral)
         ? 'is deleted with the pod'
         : 'stays on its node when the next pod runs on another one';
-    return { field: mount.volumePath, because: `${folder} is on the volume ${mount.volume.name}, which ${place}`, advice };
+    return {
+      field: mount.volumePath,
+      because: `${folder} is on the volume ${mount.volume.name}, which ${place}${isGuessed ? '. Only its name suggests that it holds data' : ''}`,
+      advice,
+    };
   },
 });

@@ -10,6 +10,7 @@ import { diskBlocksUpdate } from './disk-blocks-update.ts';
 import { failingPrestop } from './failing-prestop.ts';
 import { fullQuota } from './full-quota.ts';
 import { impatientProbe } from './impatient-probe.ts';
+import { keepsRestarting } from './keeps-restarting.ts';
 import { looseBudget } from './loose-budget.ts';
 import { noBudget } from './no-budget.ts';
 import { noPrestop } from './no-prestop.ts';
@@ -40,14 +41,14 @@ export const causes: readonly Cause[] = [
   overlappingBudgets,
   strictBudget,
   outsideObject,
-  outsideSimulation,
   impatientProbe,
+  outsideSimulation,
   diskBlocksUpdate,
   fullQuota,
   deadEndpoints,
-  deadMachine,
   changedService,
   singleCopy,
+  deadMachine,
   allPodsReplaced,
   singleReplica,
   noBudget,
@@ -56,10 +57,11 @@ export const causes: readonly Cause[] = [
   previousVersion,
   noPrestop,
   shortGracePeriod,
-  failingPrestop,
   unknownPrestop,
+  failingPrestop,
   shortPrestop,
   readyTooEarly,
   broken,
+  keepsRestarting,
   unexplained,
 ];

@@ -7,8 +7,8 @@ export const singleCopy = defineCause({
   name: 'single-copy',
   verdict: 'unavoidable',
   explain(symptom, run) {
-    if (!isLoss(symptom, 'no-pods') || run.disturbance === 'none' || wantedPods(symptom) !== 1 || !holdsOwnData(run, symptom.workload))
-      return undefined;
+    if (!isLoss(symptom) || (symptom.fate !== 'no-pods' && !run.deadNodes.has(symptom.pod?.spec.nodeName ?? ''))) return undefined;
+    if (run.disturbance === 'none' || wantedPods(symptom) !== 1 || !holdsOwnData(run, symptom.workload)) return undefined;
     return {
       because: 'one pod holds the data, and only a program that replicates it could avoid the pause',
       isOpenEnded: run.disturbance === 'power-loss',

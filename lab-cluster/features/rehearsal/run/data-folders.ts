@@ -2,7 +2,7 @@
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { settingsOf } from '../../../clients/application/container-settings.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
-import { isPersistent, type Mount, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { usualDataFolder } from '../../../clients/application/hazards/storage/database-folder.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import { resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
@@ -25,18 +25,16 @@ export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder
   return workload.containers.flatMap((placed) => {
     if (placed.role !== 'main') return [];
     const mounts = mountsOf(placed, workload).filter((mount) => mount.mount.readOnly !== true && (isPersistent(mount) || seemsData(mount)));
-    return (knownFolders(run, workload, placed) ?? mounts.map(({ at }) => at)).map((folder) => ({ placed, folder }));
+    const known = knownFolders(run, workload, placed);
+    return (known ?? mounts.map(({ at }) => at)).map((folder) => ({ placed, folder, isGuessed: known === undefined }));
   });
 }
 
 /** A second pod would have other data, or could not mount the disk. */
 export function holdsOwnData(run: Run, workload: Workload): boolean {
-  return (
-    hasDisk(run, workload) ||
-    dataFoldersOf(run, workload).some(
-      ({ placed, folder }) => !mountsOf(placed, workload).some((mount) => mount.at === folder && isPersistent(mount)),
-    )
-  );
+  const isOwn = ({ placed, folder, isGuessed }: DataFolder): boolean =>
+    !isGuessed && mountAt(folder, mountsOf(placed, workload).filter(isPersistent)) === undefined;
+  return hasDisk(run, workload) || dataFoldersOf(run, workload).some(isOwn);
 }
 
 /** It mounts a claim that only one node can use. */

@@ -13,12 +13,7 @@ const LATE_PARTS_SECONDS = 90;
 const LOOK_SECONDS = 5;
 
 export function inspect(run: Run): void {
-  // The scenario `drain` judges budgets.
-  const broken = (): readonly KubeObject[] =>
-    run.objects.filter(
-      (object) =>
-        object.kind !== 'PodDisruptionBudget' && !followsFromFailure(run, object) && run.cluster.why(run.keyOf(object))?.isProblem,
-    );
+  const broken = (): readonly KubeObject[] => run.objects.filter((object) => isBroken(run, object));
   const isStarting = (pod: Pod): boolean => !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
   let found = broken();
   for (
@@ -35,6 +30,15 @@ export function inspect(run: Run): void {
   for (const { object } of run.workloads.filter((workload) => wantedPods(workload) === 0))
     run.report({ type: 'untried', object, because: 'no simulated node fits its pods' });
   noteAssumptions(run);
+}
+
+/** The scenarios `drain` and `restart` judge budgets and data. */
+function isBroken(run: Run, object: KubeObject): boolean {
+  if (object.kind === 'PodDisruptionBudget' || followsFromFailure(run, object)) return false;
+  const why = run.cluster.why(run.keyOf(object));
+  if (why?.isProblem !== true) return false;
+  const mistakes = run.workloads.flatMap((workload) => run.application.mistakesOf(workload.object));
+  return !mistakes.some(({ name, because }) => name === 'data-outside-volume' && why.text.includes(because));
 }
 
 /** A Service before a failed workload, or a claim that waits for it, would only repeat its finding. */

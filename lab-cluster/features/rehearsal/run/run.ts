@@ -5,6 +5,7 @@ import { controllerOf, type KubeObject } from '../../../api/shared/object/object
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Application } from '../../../clients/application/application.ts';
+import { grouped } from '../../../clients/application/surroundings.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
 import { createCluster } from '../../../cluster/create-cluster.ts';
@@ -46,6 +47,7 @@ export class Run {
   readonly report: (symptom: Symptom) => void;
   /** Called after each virtual second. */
   onSecond: (() => void) | undefined;
+  #pods: { readonly revision: number; readonly byOwner: ReadonlyMap<string, readonly Pod[]> } | undefined;
   readonly #owners = new Map<string | undefined, string>();
 
   constructor(setup: Setup, variation: Variation, report: (symptom: Symptom) => void) {
@@ -96,8 +98,10 @@ export class Run {
   }
 
   podsOf({ object }: Pick<Workload, 'object'>): readonly Pod[] {
-    const key = this.keyOf(object);
-    return this.store.listAt<Pod>('pods').filter((pod) => this.ownerOf(pod) === key);
+    const { revision } = this.store;
+    if (this.#pods?.revision !== revision)
+      this.#pods = { revision, byOwner: grouped(this.store.listAt<Pod>('pods'), (pod) => [this.ownerOf(pod)]) };
+    return this.#pods.byOwner.get(this.keyOf(object)) ?? [];
   }
 
   /** The URL of a pod, a node or a workload. */

@@ -43,4 +43,6 @@ export interface Loss {
 export interface DataFolder {
   readonly placed: PlacedContainer;
   readonly folder: string;
+  /** The program is not known to keep data there. */
+  readonly isGuessed: boolean;
 }

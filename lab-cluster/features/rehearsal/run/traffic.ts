@@ -2,7 +2,6 @@
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { kindKeyOf } from '../../../clients/application/surroundings.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import { trafficAction } from '../../../cluster/traffic/traffic-action.ts';
@@ -14,7 +13,7 @@ import type { Disturbance } from './symptom.ts';
 /** A request has its result after so many seconds. */
 const ANSWER_SECONDS = 3;
 /** A dead machine loses requests for most of a minute, and an ending pod only for a moment. */
-const RATES = { 'power-loss': 2, other: 10 } as const;
+const RATES = { 'power-loss': 1, other: 5 } as const;
 
 /** Reports each request that fails during `act`, or before all rules have followed it. */
 export async function underTraffic(run: Run, disturbance: Disturbance, act: () => void | Promise<void>): Promise<void> {
@@ -27,7 +26,7 @@ export async function underTraffic(run: Run, disturbance: Disturbance, act: () =
   const reader = new LossReader(run);
   const perSecond = RATES[disturbance === 'power-loss' ? disturbance : 'other'];
   for (const object of targets) {
-    const order = { action: 'start', target: run.keyOf(object), perSecond, isRehearsal: true, ...pathFor(run, object) } as const;
+    const order = { action: 'start', target: run.keyOf(object), perSecond, isRehearsal: true } as const;
     cluster.act(trafficAction(order), ({ isRejected, lines }) => {
       if (isRejected) run.report({ type: 'untried', object, because: `it got no requests: ${lines.join(' ')}` });
     });
@@ -69,15 +68,6 @@ function targetsOf(run: Run): readonly KubeObject[] {
   if (objects.some(({ kind }) => kind === 'NetworkPolicy'))
     run.assumptions.add('The NetworkPolicies allow the clients of each Service inside the cluster.');
   return [...new Set(services), ...objects.filter((object) => ['Ingress', 'HTTPRoute'].includes(kindKeyOf(object)))];
-}
-
-/** At `/`, the stand-in of an unknown program tries all Services that it names. That takes time, and its answer does not depend on them. */
-function pathFor(run: Run, target: KubeObject): { readonly path?: string } {
-  const servers = isService(target) ? run.workloads.filter((workload) => selects(target, workload)) : [];
-  const mains = servers.flatMap(({ containers }) => containers.filter(({ role }) => role === 'main'));
-  return mains.length > 0 && mains.every(({ container }) => imageOf(container, run.application.around).definition === undefined)
-    ? { path: '/rehearsal' }
-    : {};
 }
 
 function isService(object: KubeObject): object is Service {

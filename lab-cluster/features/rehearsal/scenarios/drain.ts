@@ -1,7 +1,6 @@
-// Drains one node after the other, as an upgrade of the cluster does. Like kubectl, it waits for evicted pods and not for their replacements.
+// Drains nodes, as an upgrade of the cluster does. Like kubectl, it waits for evicted pods and not for their replacements.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { gather } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
@@ -9,24 +8,34 @@ import { defineScenario } from './scenario.ts';
 /** As in kubectl. */
 const RETRY_SECONDS = 5;
 
+interface OwnedPod {
+  readonly pod: Pod;
+  readonly object: KubeObject;
+}
+
 export const drain = defineScenario({
   name: 'drain',
-  summary: 'the nodes are drained, one after the other',
+  summary: 'the nodes are drained, in turn or all at once',
   async play(run) {
-    await gather(run, 'node');
-    const nodes = run.nodes.filter((node) => podsOn(run, node).length > 0);
-    if (nodes.length === 0) return 'skipped';
+    const pods = evictablePods(run).map(({ pod }) => pod);
+    if (pods.length === 0) return 'skipped';
+    run.assumptions.add('In one run all nodes are drained at once, as when a new pool of nodes replaces them.');
     return underTraffic(run, 'eviction', async () => {
-      for (const node of nodes) await run.withoutNodes([node], () => evictAll(run, node));
+      // Simplified: the same nodes stand for the new pool.
+      if (run.variation.hasWorstPlacement) await evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));
+      else
+        for (const node of new Set(pods.map(({ spec }) => spec.nodeName)))
+          await run.withoutNodes([node], () => evict(run, ({ spec }) => spec.nodeName === node));
       run.settle();
     });
   },
 });
 
-async function evictAll(run: Run, node: string): Promise<void> {
+async function evict(run: Run, isChosen: (pod: Pod) => boolean): Promise<void> {
+  const chosen = (): readonly OwnedPod[] => evictablePods(run).filter(({ pod }) => isChosen(pod));
   let second = 0;
   for (const _ of run.whileProgressing()) {
-    const left = podsOn(run, node);
+    const left = chosen();
     if (left.length === 0) return;
     if (second++ % RETRY_SECONDS !== 0) continue;
     for (const { pod, object } of left) {
@@ -36,14 +45,13 @@ async function evictAll(run: Run, node: string): Promise<void> {
       if (code < 300 && object.kind === 'Pod') run.fail(object);
     }
   }
-  for (const { pod, object } of podsOn(run, node)) {
+  for (const { pod, object } of chosen()) {
     run.report({ type: 'not-evicted', object, pod });
     run.failed.add(run.keyOf(object));
   }
 }
 
 /** Only the application's pods: the add-ons and stand-ins of the cluster are not rehearsed. */
-function podsOn(run: Run, node: string): readonly { readonly pod: Pod; readonly object: KubeObject }[] {
-  const evictable = run.workloads.filter(({ object }) => object.kind !== 'DaemonSet');
-  return evictable.flatMap(({ object }) => run.podsOf({ object }).flatMap((pod) => (pod.spec.nodeName === node ? [{ pod, object }] : [])));
+function evictablePods(run: Run): readonly OwnedPod[] {
+  return run.workloads.flatMap(({ object }) => (object.kind === 'DaemonSet' ? [] : run.podsOf({ object }).map((pod) => ({ pod, object }))));
 }
