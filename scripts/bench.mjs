@@ -22,6 +22,7 @@ import { measureHttps } from './bench/https.mjs';
 import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measurePresets } from './bench/presets.mjs';
+import { measureRehearsal } from './bench/rehearsal.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
 import { measureSizes } from './bench/sizes.mjs';
 import { measureTime } from './bench/time.mjs';
@@ -48,6 +49,7 @@ Measures this version of kubelab, and prints a table.
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
+                  rehearsal   kubelab test with all scenarios, for a sample or for --application FILE
                   charts      rendering a Helm chart beside a real helm, and at ten times the size
                   drawing     the layout of the Application picture: 30 to 3,000 cards
                   hidden      the cluster's work while its view is hidden, beside that while it is shown
@@ -76,6 +78,7 @@ if (process.argv.includes('--help') || process.argv.includes('-h')) {
 const quick = process.argv.includes('--quick');
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1].split(',') : [];
 const before = process.argv.includes('--before') ? process.argv[process.argv.indexOf('--before') + 1] : undefined;
+const application = process.argv.includes('--application') ? process.argv[process.argv.indexOf('--application') + 1] : undefined;
 const other = before === undefined ? undefined : path.resolve(before, '../../..');
 const say = (line) => console.error(line);
 
@@ -93,6 +96,7 @@ const parts = {
   etcd: () => measureEtcd({ quick, say }),
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),
+  rehearsal: () => measureRehearsal({ quick, application }),
   charts: () => measureCharts({ quick, say }),
   drawing: () => measureDrawing({ quick, say }),
   hidden: () => measureHiddenView({ quick, say, other }),

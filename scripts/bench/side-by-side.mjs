@@ -4,7 +4,7 @@ import path from 'node:path';
 import { mustRun, run } from '../lib/exec.mjs';
 import { median } from './median.mjs';
 
-const printUsage =
+export const printUsage =
   "data:text/javascript,process.on('exit', () => console.log('usage', JSON.stringify({ ...process.resourceUsage(), ms: performance.now() })))";
 
 /** `argLists` has the arguments of Node for each version. Returns the output of each. */

@@ -13,7 +13,7 @@ import type { ClusterParts } from '../cluster-types.ts';
 import { openDelivered } from '../inputs/visits.ts';
 import { clusterNetwork } from '../wiring/cluster-network.ts';
 import type { Machines } from '../wiring/machines.ts';
-import { evidentFailure, rehearsalWay, type Way } from './rehearsal-way.ts';
+import { createCalmCheck, evidentFailure, rehearsalWay, type Way } from './rehearsal-way.ts';
 import { planTraffic, type TrafficPlan } from './traffic-plan.ts';
 import type { TrafficOrder } from './traffic-types.ts';
 
@@ -55,6 +55,7 @@ export function stopOutside(machines: Machines, target: string): void {
 function* keepSending(sim: Sim, parts: ClusterParts, sender: OutsideSender): Task<void> {
   const { store, machines } = parts;
   const { order } = sender;
+  const isCalm = order.isRehearsal && order.target.startsWith('services/') ? createCalmCheck(sim, parts) : undefined;
   let uid: string | undefined;
   let plannedUs = Number.NEGATIVE_INFINITY;
   for (let turn = 0; outsideSenders(machines).byTarget.get(order.target) === sender; turn++) {
@@ -66,7 +67,8 @@ function* keepSending(sim: Sim, parts: ClusterParts, sender: OutsideSender): Tas
       if (typeof plan !== 'string' && (plan.outside !== undefined || order.isRehearsal)) sender.plan = plan;
       plannedUs = sim.clock.nowUs;
     }
-    if (sender.plan !== undefined) sim.spawn(sendOne(sim, parts, order, sender.plan, turn % sender.plan.urls.length));
+    if (sender.plan !== undefined && (isCalm?.(sender.plan) !== true || turn % order.perSecond === 0))
+      sim.spawn(sendOne(sim, parts, order, sender.plan, turn % sender.plan.urls.length));
     yield* sleep(sim, 1000 / order.perSecond, true);
   }
 }

@@ -34,8 +34,8 @@ export function rehearsalWay(sim: Sim, { kernel, machines, store }: ClusterParts
 }
 
 /**
- * The failure of a request (empty: none) if the state of the container decides it. A program that starts refuses it. An unknown program
- * would answer anything until SIGTERM, so it needs no processes.
+ * The failure of a request (empty: none) if the state of the container decides it. A program that starts or stops refuses it.
+ * An unknown program would answer anything, so it needs no processes.
  */
 export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): string | undefined {
   const server = containersAt(machine, packet.destination).find(
@@ -43,6 +43,22 @@ export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): st
   );
   if (server === undefined || server.isProcess) return undefined;
   if (doingAt(server, nowUs)?.doing !== 'serving') return 'refused';
-  if (server.definition.isUnlisted !== true) return undefined;
-  return server.stopRequested === true ? 'refused' : '';
+  if (server.stopRequested === true && server.program.onTerm !== undefined) return 'refused';
+  return server.definition.isUnlisted === true ? '' : undefined;
+}
+
+/** Short losses happen only for so long after rules and load balancers have followed a change. */
+const BUSY_US = 3_000_000;
+
+/** Returns a test of whether the pods of a Service have not changed for a while. One request a second is enough then. */
+export function createCalmCheck(sim: Sim, { store }: ClusterParts): (plan: TrafficPlan) => boolean {
+  let version: string | undefined;
+  let changedUs = Number.NEGATIVE_INFINITY;
+  return ({ entry }) => {
+    const newest = store.objectAt(`endpoints/${keyOf(entry)}`)?.metadata.resourceVersion;
+    if (version !== undefined && newest !== version) changedUs = sim.clock.nowUs;
+    version = newest;
+    const balancerUs = entry.spec.externalTrafficPolicy === 'Local' ? lagUs(sim, 'balancerLagMs') : 0;
+    return sim.clock.nowUs - changedUs > lagUs(sim, 'rulesLagMs') + balancerUs + BUSY_US;
+  };
 }

@@ -1,4 +1,5 @@
 // Describes one container image as plain data: its tags, its size and how its program behaves.
+import type { Timing } from '../../../base/sim/timing.ts';
 import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 import type { WebhookRules } from '../../operators/webhook-rules.ts';
 import type { ImageRecipe } from './built/built-image.ts';
@@ -68,6 +69,8 @@ export interface ImageDefinition {
   readonly configuredBy: readonly string[];
   /** Time from the start until the ports are open. */
   readonly startMs: number;
+  /** The times of the image's unknown programs, if the cluster sets them. */
+  readonly timing?: Timing;
   /** Memory that the program needs. A lower memory limit kills it. */
   readonly memoryBytes: number;
   /** The CPU time that the program needs for an HTTP request. */

@@ -36,10 +36,22 @@ export function unlistedImage(repository: string): ImageDefinition {
   };
 }
 
-/** An image file knows its own times. */
+/** Stands for a program that the image has, and that its file does not describe. */
+export function unknownProgramIn({ repository, timing }: ImageDefinition): ImageDefinition {
+  return withTiming(unlistedImage(repository), timing);
+}
+
+/** Other caches have definitions as their keys, so clusters with the same timing share them. */
+const timed = new WeakMap<Timing, WeakMap<ImageDefinition, ImageDefinition>>();
+
+/** An image file keeps the times of its own program. */
 export function withTiming(image: ImageDefinition, timing: Timing | undefined): ImageDefinition {
-  if (timing === undefined || image.isUnlisted !== true) return image;
-  return { ...image, startMs: timing.startMs, stop: { afterMs: timing.stopMs, code: 0 } };
+  if (timing === undefined) return image;
+  if (image.isUnlisted === true) return { ...image, timing, startMs: timing.startMs, stop: { afterMs: timing.stopMs, code: 0 } };
+  const known = timed.get(timing) ?? new WeakMap<ImageDefinition, ImageDefinition>();
+  const copy = known.get(image) ?? { ...image, timing };
+  timed.set(timing, known.set(image, copy));
+  return copy;
 }
 
 /** Bytes, computed from the name: 15 to 240 MB for most images, 5 to 40 MB for those with a small base system. */

@@ -5,7 +5,7 @@ import { filesOf } from '../../../unix/files/volume-files.ts';
 import { baseCommands } from '../images/base-commands.ts';
 import { isConfigured, isWithin } from '../images/configured-by.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
-import { unlistedImage } from '../images/unlisted-image.ts';
+import { unknownProgramIn } from '../images/unlisted-image.ts';
 import type { ContainerConfig } from './cri.ts';
 import { DEFAULT_PATH, imageFiles, SERVER_ENTRY } from './image-files.ts';
 import { imageProgram } from './image-program.ts';
@@ -27,7 +27,7 @@ export function entryPointOf(image: ImageDefinition, config: ContainerConfig, { 
   if (image.executables.includes(first) || image.executables.includes(nameOf(first)))
     return ownProgram(image, config, { options, argv: words, sharesPort });
   if (image.contents === 'any' && (isForeignScript(words) || isUnknown(image, config, words)))
-    return { program: imageProgram(unlistedImage(image.repository), forOperator(image, config, words), options), argv: words };
+    return { program: imageProgram(unknownProgramIn(image), forOperator(image, config, words), options), argv: words };
   return { argv: words };
 }
 

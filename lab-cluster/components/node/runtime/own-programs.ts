@@ -8,7 +8,7 @@ import { loadControlPlane } from '../../control-plane/load-control-plane.ts';
 import type { StartResult } from '../images/conditions/condition-types.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { FileState, ImageDefinition } from '../images/image-definition.ts';
-import { unlistedImage } from '../images/unlisted-image.ts';
+import { unknownProgramIn } from '../images/unlisted-image.ts';
 import { CONTROL_PLANE, tagOf } from './component-process.ts';
 import { fillText } from './container-output.ts';
 import type { ContainerConfig } from './cri.ts';
@@ -51,7 +51,7 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
       if (result.met?.effect === 'loopback') keepOnLoopback(process.system);
       return yield* isServer ? startServer(process, host, program) : run(process, host, program);
     };
-  const unlisted = programFrom(({ image }) => unlistedImage(image.repository));
+  const unlisted = programFrom(({ image }) => unknownProgramIn(image));
   return new Map([
     [COMPUTED_PROGRAM, (process) => runComputed(process, hostOf(process.system))],
     [OWN_PROGRAM, programFrom(({ image }) => image)],

@@ -12,7 +12,8 @@ export const broken = defineCause({
       const mistake = shownMistake(run, object);
       if (mistake !== undefined) return fromMistake(mistake);
       const why = run.cluster.why(run.keyOf(object));
-      if (why?.isProblem !== true) continue;
+      // In the middle of a scenario, `why` would blame any pod that is starting.
+      if (why?.isProblem !== true || (symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance !== 'none')) continue;
       const probe = /(liveness|readiness|startup) probe/i.exec(why.text)?.[1]?.toLowerCase();
       const statuses = run
         .podsOf({ object })

@@ -3,12 +3,16 @@ import { isUnschedulable } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
 import { eventsOf, shownMistake } from './evidence.ts';
 
+/** A real cluster may have shared storage and other controllers. */
+const LIMITS = /access mode \w+ is not supported|provisioner|no (?:\w+ )?controller/;
+
 export const outsideSimulation = defineCause({
   name: 'outside-simulation',
   verdict: 'not-judged',
   explain(symptom, run) {
     if (symptom.type !== 'stuck' || (run.disturbance !== 'none' && run.setup.previous === undefined)) return undefined;
     const why = run.cluster.why(run.keyOf(symptom.object));
+    if (why !== undefined && LIMITS.test(why.because)) return { because: `the simulated cluster does not serve it: ${why.because}` };
     const waiting = eventsOf(run, run.podsOf(symptom).filter(isUnschedulable), 'FailedScheduling');
     const lack = waiting.find((text) => /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match Pod's node affinity/.test(text));
     if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };

@@ -12,6 +12,7 @@ import { fullQuota } from './full-quota.ts';
 import { impatientProbe } from './impatient-probe.ts';
 import { keepsRestarting } from './keeps-restarting.ts';
 import { looseBudget } from './loose-budget.ts';
+import { lostDns } from './lost-dns.ts';
 import { noBudget } from './no-budget.ts';
 import { noPrestop } from './no-prestop.ts';
 import { notSpread } from './not-spread.ts';
@@ -54,6 +55,7 @@ export const causes: readonly Cause[] = [
   noBudget,
   looseBudget,
   notSpread,
+  lostDns,
   previousVersion,
   noPrestop,
   shortGracePeriod,

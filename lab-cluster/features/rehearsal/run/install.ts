@@ -84,7 +84,7 @@ function record(run: Run, { ok, after, before, status, lines }: Outcome, manifes
   if (ok && stored !== undefined) run.applied.add(run.keyOf(stored));
   if (ok) return;
   const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
-  const named = status?.details?.causes?.[0]?.field ?? /unknown field "([^"]+)"/.exec(message)?.[1];
+  const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
   const field = parsePath(named ?? '');
   run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message });
 }

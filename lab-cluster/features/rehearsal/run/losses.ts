@@ -11,6 +11,9 @@ import { SYNC_MS } from '../variations.ts';
 import type { Run } from './run.ts';
 import type { Loss } from './symptom.ts';
 
+/** A pod can end so long before the Endpoints say so. */
+const WRITE_US = 500_000;
+
 export class LossReader {
   readonly #run: Run;
   /** The pods that have had each address. */
@@ -75,16 +78,28 @@ export class LossReader {
     if (run.failed.has(owner) || run.failed.has(`services/${key}`)) return undefined;
     const object = run.store.objectAt(owner) ?? this.#objects.get(owner) ?? service;
     const failure = last.result?.failure ?? 'timed out';
+    const neighbour = failure === 'status 502' ? neighbourPort(pod, Number(port)) : undefined;
     const fateOf = (): Loss['fate'] => {
       const isSilent = last.outcome === 'unroutable' || ['timed out', 'no answer', 'DNS timed out', 'status 504'].includes(failure);
       if (wasEmpty) return 'no-pods';
       if (run.deadNodes.size > 0 && (isSilent || run.deadNodes.has(pod?.spec.nodeName ?? ''))) return 'dead-machine';
       if (pod === undefined) return hasLostPod ? 'ending' : 'other';
       if ((this.#deletedUs.get(pod.metadata.uid) ?? Infinity) <= (last.result?.endUs ?? atUs)) return 'ending';
-      return failure === 'refused' ? 'closed' : 'other';
+      return failure === 'refused' || neighbour !== undefined ? 'closed' : 'other';
     };
     const endUs = first.result?.endUs ?? atUs;
-    return { type: 'loss', object, workload: workloadOf(object), service, atUs, endUs, fate: fateOf(), pod, port: Number(port), failure };
+    return {
+      type: 'loss',
+      object,
+      workload: workloadOf(object),
+      service,
+      atUs,
+      endUs,
+      fate: fateOf(),
+      pod,
+      port: neighbour ?? Number(port),
+      failure,
+    };
   }
 
   /** A proxy that the rehearsal has supplied may die with its machine. At other times, its failure leaves the routes without a result. */
@@ -101,7 +116,6 @@ export class LossReader {
   ): { readonly owners: ReadonlySet<string>; readonly wasEmpty: boolean; readonly hasLostPod: boolean } {
     const { rulesLagMs, balancerLagMs } = this.#run.variation.timing;
     const sinceUs = atUs - (rulesLagMs + SYNC_MS + (service.spec.externalTrafficPolicy === 'Local' ? balancerLagMs : 0)) * 1000;
-    // A pod can end before the Endpoints say so.
     const versions = this.#run.store.versionsOf(`endpoints/${keyOf(service)}`).filter(({ timeUs }) => timeUs <= atUs + WRITE_US);
     const ready = versions.map(({ value }) => ((value as Endpoints | undefined)?.subsets ?? []).flatMap(({ addresses = [] }) => addresses));
     const recent = ready.slice(
@@ -119,7 +133,11 @@ export class LossReader {
   }
 }
 
-const WRITE_US = 500_000;
+/** The log has no calls inside a pod. So a proxy that answers 502 without a failed call has not reached the container beside it. */
+function neighbourPort(pod: Pod | undefined, port: number): number | undefined {
+  const declared = (pod?.spec.containers ?? []).map(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
+  return declared.length > 1 ? declared.find((ports) => ports.length > 0 && !ports.includes(port))?.[0] : undefined;
+}
 
 /** The rehearsal does not know which paths exist, so a status from 400 to 499 is an answer. */
 function hasFailed({ result }: LoggedRequest): boolean {

@@ -35,7 +35,8 @@ export async function play(setup: Setup, scenario: Scenario, variation: Variatio
   run.settle();
   // Without a readiness probe, a pod is ready before its program has started.
   run.waitForPrograms();
-  inspect(run);
+  // Without all objects, a whole link would look broken.
+  if (!observations.all.some(({ cause }) => cause === 'rejected')) inspect(run);
   await underTraffic(run, 'none', () => undefined);
   const [problem] = observations.all;
   // The files of the previous version get no findings.

@@ -66,7 +66,12 @@ function ingressController(run: Run, objects: Objects): readonly unknown[] {
   const names = textsAt(ingresses, ['spec', 'ingressClassName']).filter((name) => name !== 'nginx');
   const spec = { controller: 'k8s.io/ingress-nginx' };
   const classes = names.map((name) => ({ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', metadata: { name }, spec }));
-  return [...readObjects(loadDownloads().ingressController()).objects, ...classes];
+  const [annotated = 'nginx'] = textsAt(ingresses, ['metadata', 'annotations', 'kubernetes.io/ingress.class']);
+  const flag = JSON.stringify(`--ingress-class=${annotated}`);
+  const text = loadDownloads()
+    .ingressController()
+    .replace(/^( +- )--controller-class.*\n/m, (line, dash: string) => `${line}${dash}${flag}\n`);
+  return [...readObjects(text).objects, ...classes];
 }
 
 function gatewayController(run: Run, objects: Objects): readonly unknown[] {

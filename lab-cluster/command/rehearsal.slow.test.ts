@@ -1,0 +1,58 @@
+// Tests what `kubelab test` reads, prints and writes, and its exit codes.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { weakApplication } from '../testing/rehearsals/weak-applications.ts';
+import { parseArguments } from './arguments.ts';
+import { runCommand } from './run-command.ts';
+
+const top = mkdtempSync(path.join(tmpdir(), 'kubelab-test-'));
+afterAll(() => rmSync(top, { recursive: true }));
+const { twin } = weakApplication('no-budget');
+
+function fileWith(text: string): string {
+  const file = path.join(mkdtempSync(path.join(top, 'app-')), 'a&b.yaml');
+  writeFileSync(file, text);
+  return file;
+}
+
+async function kubelabTest(...words: readonly string[]): Promise<{ readonly code: number; readonly text: string }> {
+  const lines: string[] = [];
+  const print = (line: string): void => void lines.push(line);
+  const code = await runCommand(parseArguments(['test', ...words]), { out: print, err: print });
+  return { code, text: lines.join('\n') };
+}
+
+test('names the template of a chart in JSON, proves its repair, and prints no inputs', async () => {
+  const { code, text } = await kubelabTest('walkthroughs/samples/charts/greeter', '--only', 'scale', '--format', 'json');
+  const finding = {
+    cause: 'no-prestop',
+    file: expect.stringMatching(/templates.workload\.yaml$/),
+    repair: { text: 'Set lifecycle.preStop.sleep.seconds to 5' },
+  };
+  expect([code, JSON.parse(text)]).toMatchObject([1, { outcome: 'failed', findings: [finding] }]);
+  expect(text).not.toContain('"inputs"');
+});
+
+test('does not pass an application that needs a Secret from elsewhere', async () => {
+  const file = fileWith(twin.replace(/^( +)image: .*/m, '$&\n$1envFrom: [{ secretRef: { name: vault } }]'));
+  const { code, text } = await kubelabTest(file, '--only', 'rollout', '--junit', `${file}.xml`);
+  expect(code).toBe(2);
+  expect(text).toMatch(/a&b\.yaml:15: Deployment api is not judged \(start\) \[outside-object\][^]*\nAssumed:/);
+  expect(readFileSync(`${file}.xml`, 'utf8')).toMatch(/errors="1"[^]*a&#38;b\.yaml" name="rollout">\s+<error /);
+});
+
+test.each([
+  [twin, ['--only', 'rolout'], 'no scenario has the name "rolout"'],
+  [twin, ['--only', 'upgrade'], 'needs the previous version'],
+  [twin, ['--ignore', 'not-tried'], 'no cause has the name'],
+  [twin, ['--format', 'xml'], '--format takes text or json'],
+  [twin, ['--seed', '1.5'], '--seed takes a whole number'],
+  [twin, ['--from', 'missing.yaml'], 'does not exist'],
+  [twin.replace('replicas: 2', 'replicas: 5000'), [], 'takes at most 300'],
+  ['', [], 'no objects'],
+  ['a: [', [], 'error parsing'],
+])('refuses a wrong request (%#)', async (manifests, flags, message) => {
+  expect(await kubelabTest(fileWith(manifests), ...flags)).toEqual({ code: 1, text: expect.stringContaining(message) });
+});

@@ -1,0 +1,80 @@
+// Tests rehearsals of whole applications. `npm run rehearsals` tries all weak applications in all scenarios.
+import { expect, test } from 'vitest';
+import { createRng } from '../../base/sim/rng.ts';
+import { editedFields } from '../../clients/manifests/warnings/field-edits.ts';
+import { changed } from '../../clients/sources/places.ts';
+import { createCluster } from '../../cluster/create-cluster.ts';
+import { replay } from '../../cluster/time/replay.ts';
+import { inputIn } from '../../cluster/time/session-format.ts';
+import { reportOf, weakApplication, weaknessNames } from '../../testing/rehearsals/weak-applications.ts';
+import type { Finding, Progress } from './rehearsal-types.ts';
+import { rehearse } from './rehearse.ts';
+
+const rng = createRng(1, 'rehearsals');
+const sample = ['drain', 'upgrade'].flatMap((scenario) => {
+  const names = weaknessNames().filter((name) => weakApplication(name).scenario === scenario);
+  return names[rng.below(names.length)] ?? [];
+});
+const plain = weakApplication('no-prestop');
+
+test.each(sample)('finds the cause and the line of %s, and passes its twin', async (name) => {
+  const { weak, twin, from, scenario, cause, line } = weakApplication(name);
+  const request = { from, only: [scenario] };
+  expect((await reportOf(weak, request)).findings).toMatchObject([{ cause, place: { line } }]);
+  expect((await reportOf(twin, request)).outcome).toBe('passed');
+});
+
+test('a finding replays to its failed request, and its repair makes the file pass', async () => {
+  const { findings } = await reportOf(plain.weak, { only: ['rollout'] });
+  expect(findings).toMatchObject([{ cause: 'no-prestop', place: { line: plain.line } }]);
+  const [{ instant, repair }] = JSON.parse(JSON.stringify(findings)) as [Finding];
+  const cluster = replay(createCluster, instant.options, instant.inputs.map(inputIn), { timeUs: instant.timeUs });
+  const failed = [...cluster.parts.packets.requests.after(0)].filter(({ result }) => result?.failure);
+  expect(failed).toMatchObject([{ service: 'default/web', result: { endUs: instant.timeUs } }]);
+  const [change] = repair?.changes ?? [];
+  const edit = editedFields(plain.weak.slice(0, change?.place?.document?.end), change?.edits ?? []);
+  expect(edit && (await reportOf(changed(plain.weak, edit), { only: ['rollout'] })).outcome).toBe('passed');
+});
+
+test('requests to a dead machine have a duration, and are no failure', async () => {
+  const { outcome, unavoidable } = await reportOf(weakApplication('no-budget').twin, { only: ['zone-loss'] });
+  expect([outcome, unavoidable]).toMatchObject(['passed', [{ cause: 'dead-machine' }]]);
+  expect(unavoidable[0]?.seconds).toBeGreaterThan(30);
+  expect(unavoidable[0]?.seconds).toBeLessThan(60);
+});
+
+test('offers no repair that the second run refutes', async () => {
+  const quota = '---\n{ apiVersion: v1, kind: ResourceQuota, metadata: { name: one }, spec: { hard: { pods: 1 } } }';
+  const { findings } = await reportOf(weakApplication('single-replica').weak + quota, { only: ['restart'] });
+  expect(findings).toMatchObject([{ cause: 'single-replica', repair: undefined }]);
+});
+
+test('a server that takes seconds to stop refuses requests meanwhile', async () => {
+  const text = plain.weak.replace('nginx:1.27', 'cassandra:4').replaceAll('80', '9042');
+  const report = await reportOf(text, { only: ['restart'], ignored: ['no-prestop:web', 'data-not-kept'] });
+  expect(report.ignored.map(({ cause }) => cause)).toContain('no-prestop');
+  expect(report.findings).toEqual([]);
+});
+
+test('blames the container behind a proxy in the same pod', async () => {
+  const more = `
+          volumeMounts: [{ name: proxy, mountPath: /etc/nginx/conf.d }]
+        - { name: app, image: acme/app, ports: [{ containerPort: 3000 }] }
+      volumes: [{ name: proxy, configMap: { name: proxy } }]
+---
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: proxy }, data: { a.conf: 'server { location / { proxy_pass http://127.0.0.1:3000; } }' } }`;
+  const report = await reportOf(plain.twin.replace(/lifecycle.*/, `$&${more}`), {
+    only: ['rollout'],
+    ignored: ['no-prestop', 'ready-too-early'],
+  });
+  expect(report.outcome).toBe('passed');
+  expect(report.ignored.map(({ cause, field }) => `${cause} ${field.at(-1)}`)).toEqual(['no-prestop 1', 'ready-too-early 1']);
+});
+
+test('reports its progress, and can be cancelled between runs', async () => {
+  const seen: Progress[] = [];
+  const result = await rehearse({ sources: [{ path: 'app.yaml', text: plain.weak }] }, (progress) =>
+    seen.push(progress) > 1 ? 'cancel' : 'continue',
+  );
+  expect([result, seen.at(-1)]).toEqual([{ type: 'cancelled' }, { done: 1, total: 21, text: 'start, seed 2' }]);
+});
