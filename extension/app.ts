@@ -61,6 +61,8 @@ export interface App {
   readonly columns: EditorColumns;
   readonly debug: DebugSupport;
   readonly course: CourseLoader;
+  /** Loads them at the first call. Both commands take the arguments of the explorer's menu. */
+  rehearsals(): Record<'rehearse' | 'rehearseUpgrade', (clicked: unknown, selected: unknown) => Promise<void>>;
   /** Fires after the editor has applied or deleted manifests. */
   readonly sentManifests: Emitter<SentManifests>;
   /** Appends lines to the output channel. Commands log themselves as the equivalent kubectl command. */

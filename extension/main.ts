@@ -32,6 +32,7 @@ import { CourseLoader } from './lessons/course-loader.ts';
 import { createLog } from './log.ts';
 import { confirm, showError, showInformation } from './notifications.ts';
 import { Forwards } from './pods/forwards.ts';
+import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
 import { readSetting } from './settings.ts';
 import { SourceLoader } from './sources/source-loader.ts';
 import { Terminals } from './terminal/terminals.ts';
@@ -97,6 +98,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     columns,
     debug: new DebugSupport(() => app, lab),
     course: new CourseLoader(file('extension/course.cjs'), () => app),
+    rehearsals: createRehearsalLoader(() => app),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),

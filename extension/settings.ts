@@ -71,6 +71,12 @@ export const settings = {
     items: { type: 'string' },
     description: 'The names of warnings about applications that the editor does not show, such as selector-matches-nothing.',
   },
+  'kubelab.ignoredFindings': {
+    type: 'array',
+    default: [] as readonly string[],
+    items: { type: 'string' },
+    description: 'The causes that a rehearsal accepts, such as single-replica, or single-replica:cache for one object.',
+  },
   'kubelab.kubectl.serve': {
     type: 'boolean',
     default: false,

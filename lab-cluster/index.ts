@@ -44,6 +44,8 @@ export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
 export { loadRehearsal } from './features/rehearsal/load-rehearsal.ts';
 export type { RehearsalSource, Report as RehearsalReport } from './features/rehearsal/rehearsal-types.ts';
+export type { FailingInstant, Finding, Progress as RehearsalProgress, ProvenRepair, Remark } from './features/rehearsal/rehearsal-types.ts';
+export type { RehearsalOrder, RehearsedFiles } from './features/rehearsal/callers/rehearse-files.ts';
 export { bootToIdle } from './cluster/boot-to-idle.ts';
 export { ClusterApi } from './cluster/inputs/cluster-api.ts';
 export { bootLimitUs, createBootCheck } from './cluster/observe/boot-check.ts';

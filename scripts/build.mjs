@@ -48,6 +48,7 @@ const bundles = [
   { entry: 'lab-cluster/command/library/entry.ts', file: 'serve/library.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
   {
     entry: 'extension/test/suite/index.ts',

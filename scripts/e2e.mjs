@@ -5,6 +5,7 @@
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
+// --only rehearsal, which no other run includes, rehearses an application and repairs it.
 // --only exam --whole sits every task of the exam. --exam CKAD and --seed N choose another one.
 import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
@@ -55,6 +56,7 @@ try {
   if (only === 'warnings') await runInNewWindow('extension/test/drive/warnings.ts', 'warnings');
   if (only === 'preview') await runInNewWindow('extension/test/drive/preview.ts', 'preview');
   if (only === 'charts') await runInNewWindow('extension/test/drive/charts.ts', 'charts');
+  if (only === 'rehearsal') await runInNewWindow('extension/test/drive/rehearsal.ts', 'rehearsal');
   if (only === 'course') await solveLessons();
   if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
   if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');

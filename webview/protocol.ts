@@ -168,6 +168,8 @@ export type ToView =
   | { readonly type: 'showStep'; readonly span: SpanId }
   /** Shows the cluster as it was at an instant. */
   | { readonly type: 'showPast'; readonly timeUs: number }
+  /** Shows the present in the tab Application. */
+  | { readonly type: 'showApplication' }
   /** The learner has continued the lesson. */
   | { readonly type: 'showLive' }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }

@@ -104,6 +104,8 @@ import { showHistory } from './show-history.ts';
 import { showDeletedHistory } from './show-deleted-history.ts';
 import { saveSession } from './save-session.ts';
 import { openSession } from './open-session.ts';
+import { rehearse } from './rehearse.ts';
+import { rehearseUpgrade } from './rehearse-upgrade.ts';
 import { importObjects } from './import-objects.ts';
 
 export const commands: readonly Command[] = [
@@ -113,6 +115,8 @@ export const commands: readonly Command[] = [
   reset,
   openClusterView,
   previewApplication,
+  rehearse,
+  rehearseUpgrade,
   savePicture,
   showTrace,
   showRequests,

@@ -107,6 +107,8 @@ class LensProvider implements vscode.CodeLensProvider {
   /** The objects whose state is shown, such as `deployments/default/web`. */
   #shown = new Set<string>();
   #phase: Phase;
+  /** From then on, the menus of folders offer Rehearse. */
+  #hasWorkloads = false;
 
   constructor({ lab, store, manifests, picture, addresses, verdicts, sources, defaultNamespace }: Sources) {
     this.#sources = sources;
@@ -171,6 +173,14 @@ class LensProvider implements vscode.CodeLensProvider {
             ),
         );
     });
+    const workload = outlines.find(({ kind, isTemplate }) => !isTemplate && /^(?:Deployment|StatefulSet|DaemonSet)$/.test(kind ?? ''));
+    if (workload !== undefined && !isLarge && !this.#picture.hidesCauses) {
+      if (!this.#hasWorkloads) void vscode.commands.executeCommand('setContext', 'kubelab.hasWorkloads', true);
+      this.#hasWorkloads = true;
+      // It is the last of its row, so that it pushes no state out of a narrow editor.
+      const line = document.positionAt(workload.start).line || Number(hasFileLens);
+      lenses.push(new vscode.CodeLens(new vscode.Range(line, 0, line, 0), rehearseCommand(document.uri)));
+    }
     return hasFileLens ? [fileLens(document, outlines), ...lenses] : lenses;
   }
 
@@ -320,6 +330,11 @@ function slotsOf({ isTemplate, note }: ManifestOutline, present: Present): reado
     ...(present.open ? (['open'] as const) : []),
   ];
   return note === '' ? slots : [...slots, 'note'];
+}
+
+export function rehearseCommand(uri: vscode.Uri): vscode.Command {
+  const tooltip = 'Find out whether a rollout, a drain or a failure can lose requests (kubelab test)';
+  return { title: '$(beaker) Rehearse', command: 'kubelab.rehearse', arguments: [uri], tooltip };
 }
 
 export function whyCommand(ref: ObjectRef | undefined, answer: Why | undefined): vscode.Command {

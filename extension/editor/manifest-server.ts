@@ -26,7 +26,7 @@ import { OpenManifests } from './open-manifests.ts';
 import { ReadingSlices } from './reading-slices.ts';
 import { refusedProblems } from '../../lab-cluster/clients/manifests/refused-problems.ts';
 import { WorkspaceObjects } from './workspace-objects.ts';
-import { WorkspacePreview } from './workspace-preview.ts';
+import { applicationParts, WorkspacePreview } from './workspace-preview.ts';
 import { WorkspaceWarnings } from './workspace-warnings.ts';
 
 /** The other methods are those of charts and overlays, which load on first use. */
@@ -93,6 +93,7 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
       const { state } = warnings;
       return state === undefined ? null : previewOf(anchor).manifests(state);
     },
+    applicationParts: ({ anchor }) => (warnings.state?.files.has(anchor) === true ? applicationParts(anchor, warnings.state) : []),
     endPreview: () => {
       preview = undefined;
       return null;

@@ -71,9 +71,7 @@ export class WorkspacePreview {
     const brokenKustomizations = this.#keepValidKustomizations(files);
     const all = new Kustomizations(files);
     const kustomization = kustomizationOf(anchor, all);
-    const neighbours = kustomization === undefined ? [...warnings.appliedWith(anchor)].sort() : [];
-    // Of two versions of an object, the later one counts.
-    const loose = [...neighbours.filter((file) => file !== anchor), ...neighbours.filter((file) => file === anchor)];
+    const loose = kustomization === undefined ? looseFiles(anchor, warnings) : [];
     const used = kustomization === undefined ? loose : all.partsOf(kustomization).files;
     const folder = commonFolderOf(kustomization === undefined ? used : [`${kustomization}/`, ...used]);
     const nameOf = (file: string): string => readable(file.slice(folder.length).replace(/^\/|^untitled:/, ''));
@@ -113,6 +111,17 @@ export class WorkspacePreview {
     }
     return replaced;
   }
+}
+
+export function applicationParts(anchor: string, { files, warnings }: WorkspaceState): readonly string[] {
+  const kustomization = kustomizationOf(anchor, new Kustomizations(files));
+  return kustomization === undefined ? looseFiles(anchor, warnings) : [kustomization];
+}
+
+/** Of two versions of an object, the later one counts. */
+function looseFiles(anchor: string, warnings: WorkspaceState['warnings']): readonly string[] {
+  const neighbours = [...warnings.appliedWith(anchor)].sort();
+  return [...neighbours.filter((file) => file !== anchor), ...neighbours.filter((file) => file === anchor)];
 }
 
 /** A base with several overlays is drawn without them. */

@@ -6,8 +6,8 @@ import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts'
 import { showInformation, showWarning } from '../notifications.ts';
 import type { LabClient } from './lab-client.ts';
 
-/** Lessons and recordings have a folder of their own, so that they do not replace the user's cluster. */
-export type Shelf = 'cluster' | 'lesson-cluster';
+/** Lessons, recordings and the instants of rehearsals have folders of their own, so that they do not replace the user's cluster. */
+export type Shelf = 'cluster' | 'lesson-cluster' | 'rehearsal-cluster';
 
 /** What ran in the window. It starts again after a reload or a crash. */
 export interface Running {

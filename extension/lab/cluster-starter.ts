@@ -40,7 +40,8 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     once(async () => {
       if (lab.state?.phase === 'failed') await lab.stop();
       const { shelf = 'cluster', lesson } = keeper.running ?? {};
-      if (lesson === undefined) return start(shelf, false);
+      // The report that explains a rehearsal's cluster does not outlast a reload.
+      if (lesson === undefined) return start(shelf === 'rehearsal-cluster' ? 'cluster' : shelf, false);
       await continueLesson(lesson);
       return lab.isRunning || start('cluster', false);
     });

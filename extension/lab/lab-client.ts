@@ -288,6 +288,9 @@ export class LabClient {
       case 'refusedCall':
         this.#refusedCalls.fire(event.port);
         return;
+      case 'rehearsal':
+        // Rehearsals have a worker of their own.
+        return;
       default:
         unreachable(event);
     }

@@ -1,4 +1,4 @@
-// The editor tab with the lesson page, or with the page of mock exams. It passes messages between the page and its owner.
+// The editor tab with the lesson page, or with that of mock exams or rehearsals. It passes messages between the page and its owner.
 import { vscode } from '../vscode.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showPage } from '../views/show-page.ts';
@@ -9,6 +9,8 @@ interface PageKind<Page> {
   readonly name: string;
   /** Its file in dist/webview. */
   readonly script: string;
+  /** Default: that of lessons. */
+  readonly icon?: 'cluster';
   readonly titleOf: (page: Page) => string;
 }
 
@@ -55,7 +57,8 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
     if (this.#panel !== undefined) return void panel.dispose();
     this.#panel = panel;
     const { webview } = panel;
-    const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.#extensionUri, 'media', `lesson-${theme}.svg`);
+    const icon = (theme: string): vscode.Uri =>
+      vscode.Uri.joinPath(this.#extensionUri, 'media', `${this.#kind.icon ?? 'lesson'}-${theme}.svg`);
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
     webview.options = { enableScripts: true, enableForms: true, localResourceRoots: [] };
     webview.onDidReceiveMessage((message: FromPage) => this.#messages.fire(message));

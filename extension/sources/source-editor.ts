@@ -20,7 +20,7 @@ import { SourceActions } from './source-actions.ts';
 import { SourceDiagnostics } from './source-diagnostics.ts';
 import { createSourceHelp } from './source-help.ts';
 import { SourceLenses } from './source-lenses.ts';
-import type { Membership } from './source-protocol.ts';
+import type { Membership, Target } from './source-protocol.ts';
 import type { SourceCommands, Verb } from './source-support.ts';
 import { pathOf, renderedScheme, unsavedTexts } from './uris.ts';
 
@@ -114,6 +114,11 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
   async showRendered(uri: vscode.Uri | undefined): Promise<void> {
     const member = await this.#memberFor(uri);
     if (member !== undefined && (await this.#settle(member)) !== undefined) await this.#rendered.show(member);
+  }
+
+  async targetOf(uri: vscode.Uri): Promise<Target | undefined> {
+    const member = await this.#memberFor(uri);
+    return member && (await this.#settle(member))?.target;
   }
 
   async showPicture(uri: vscode.Uri): Promise<void> {

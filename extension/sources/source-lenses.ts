@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { counted } from '../../lab-cluster/base/text/phrases.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { whyCommand } from '../editor/code-lens.ts';
+import { rehearseCommand, whyCommand } from '../editor/code-lens.ts';
 import { LensRequests } from '../editor/lens-requests.ts';
 import { keyText } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
@@ -110,7 +110,8 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const present = refs.filter((ref) => this.#app.store.get(ref.plural, keyText(ref)) !== undefined);
     const why = this.#why(present);
     const state = this.#releases.isKnown ? [this.#state(plan, refs, present, why.length > 0)] : [];
-    return [actionsOf(plan, document.uri), [...state, ...choicesOf(member, plan, document.uri)], why];
+    const rehearse = this.#app.clusterView.hidesCauses ? [] : [rehearseCommand(document.uri)];
+    return [[...actionsOf(plan, document.uri), ...rehearse], [...state, ...choicesOf(member, plan, document.uri)], why];
   }
 
   #refsOf(plan: Plan): readonly ObjectRef[] {

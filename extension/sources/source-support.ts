@@ -2,6 +2,7 @@
 import type * as vscode from 'vscode';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { RenderedField } from '../views/applied-sources.ts';
+import type { Target } from './source-protocol.ts';
 
 export type Verb = 'apply' | 'diff' | 'delete';
 
@@ -12,6 +13,8 @@ export interface SourceCommands {
   choose(uri: vscode.Uri | undefined, topic: unknown): Promise<void>;
   showRendered(uri: vscode.Uri | undefined): Promise<void>;
   showPicture(uri: vscode.Uri): Promise<void>;
+  /** What Apply would send. Undefined if the user cancels a question. */
+  targetOf(uri: vscode.Uri): Promise<Target | undefined>;
   /** The line that most likely causes the problem of an object in the cluster. */
   causeOf(ref: ObjectRef): Promise<RenderedField | undefined>;
 }

@@ -215,6 +215,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     if (this.#showsPast) this.#post({ type: 'showLive' });
   }
 
+  showApplication(): void {
+    this.#deliver({ type: 'showApplication' });
+  }
+
   showPast(timeUs: number): void {
     this.#deliver({ type: 'showPast', timeUs });
   }

@@ -2,7 +2,7 @@
 // the lesson page.
 import { vscode } from '../vscode.ts';
 import { type ColumnContent, minBesideStackPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
-import { clusterViewType, lessonPageType } from './registry.ts';
+import { clusterViewType, lessonPageType, rehearsalPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
 const threeColumnsPx = 1200;
@@ -50,7 +50,7 @@ export class EditorColumns implements vscode.Disposable {
   async besideFiles(): Promise<vscode.ViewColumn> {
     const own = await this.forFiles();
     const next = fromLeftToRight().find((group) => group.viewColumn === own + 1);
-    if (next?.tabs.some((tab) => isClusterView(tab) || isLessonPage(tab) || isTerminal(tab)) !== true) return vscode.ViewColumn.Beside;
+    if (next?.tabs.some((tab) => isBesideFiles(tab) || isLessonPage(tab) || isTerminal(tab)) !== true) return vscode.ViewColumn.Beside;
     await vscode.commands.executeCommand('workbench.action.newGroupRight');
     return own + 1;
   }
@@ -59,11 +59,18 @@ export class EditorColumns implements vscode.Disposable {
   forClusterView(): vscode.ViewColumn {
     const { activeTabGroup } = vscode.window.tabGroups;
     const columns = fromLeftToRight();
+    const shared = columns.find((group) => group.tabs.some(isRehearsalPage));
+    if (shared !== undefined) return shared.viewColumn;
     if (columns.every((group) => group.tabs.length === 0)) return vscode.ViewColumn.Active;
     // `Beside` refers to the active column. So focus the last column, otherwise the view could open among the files.
     if (columns.at(-1) !== activeTabGroup) void vscode.commands.executeCommand('workbench.action.focusLastEditorGroup');
     void addColumn('cluster view', untilClusterViewIsOpen);
     return vscode.ViewColumn.Beside;
+  }
+
+  /** A rehearsal shares the column of the cluster view, because three columns would be too narrow. */
+  forRehearsal(): vscode.ViewColumn {
+    return fromLeftToRight().find((group) => group.tabs.some(isClusterView))?.viewColumn ?? vscode.ViewColumn.Beside;
   }
 
   /** Returns the column for the lesson page: the first one, which is new if the page would cover a manifest or the cluster view. */
@@ -93,7 +100,7 @@ export class EditorColumns implements vscode.Disposable {
 
   async #fileColumn(isLessonColumn: (group: vscode.TabGroup) => boolean): Promise<vscode.ViewColumn> {
     const { activeTabGroup } = vscode.window.tabGroups;
-    const columns = fromLeftToRight().filter((group) => !group.tabs.some(isClusterView) && !group.tabs.some(isTerminal));
+    const columns = fromLeftToRight().filter((group) => !group.tabs.some(isBesideFiles) && !group.tabs.some(isTerminal));
     const free = columns.filter((group) => !isLessonColumn(group));
     const found = free.find((group) => group === activeTabGroup) ?? free[0];
     if (found !== undefined) return found.viewColumn;
@@ -110,8 +117,8 @@ export class EditorColumns implements vscode.Disposable {
 
   /** Moves a new tab that covers other content to a separate column. A move reopens the tab, so this may run a second time for it. */
   async #separate(tab: vscode.Tab, coversLesson: boolean): Promise<void> {
-    if (isClusterView(tab) || isLessonPage(tab)) return;
-    if (tab.group.tabs.some(isClusterView)) {
+    if (isBesideFiles(tab) || isLessonPage(tab)) return;
+    if (tab.group.tabs.some(isBesideFiles)) {
       await addColumn('files', () => vscode.commands.executeCommand('workbench.action.moveEditorToLeftGroup'));
     } else if (this.#windowPx >= threeColumnsPx && coversLesson && isManifest(tab) && isClusterViewOpen()) {
       await this.#moveToFiles(tab);
@@ -202,6 +209,14 @@ export function isLessonPage({ input }: vscode.Tab): boolean {
 
 export function isTerminal({ input }: vscode.Tab): boolean {
   return input instanceof vscode.TabInputTerminal;
+}
+
+function isRehearsalPage({ input }: vscode.Tab): boolean {
+  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(rehearsalPageType);
+}
+
+function isBesideFiles(tab: vscode.Tab): boolean {
+  return isClusterView(tab) || isRehearsalPage(tab);
 }
 
 function isClusterViewOpen(): boolean {

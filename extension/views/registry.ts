@@ -12,6 +12,8 @@ export const lessonPageType = 'kubelab.lesson';
 /** The panel of mock exams. */
 export const examPageType = 'kubelab.exam';
 
+export const rehearsalPageType = 'kubelab.rehearsal';
+
 /** The session of the Run and Debug view. */
 export const debugConfiguration = {
   type: 'kubelab',

@@ -2,9 +2,9 @@
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
-import { CHART_FLAGS, type SourceArguments, sourceArguments } from './chart-arguments.ts';
+import { CHART_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
-import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from './rehearsal-arguments.ts';
+import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
@@ -234,11 +234,11 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const takesPatterns = ['check', 'draw', 'run', 'test', 'lesson'].includes(command);
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
   const values = withPathsExpanded(command, line.values);
-  const sources = sourceArguments(files, values, line);
+  const sources = sourceArguments(files, values, line, expandPath);
   if (typeof sources === 'string') return sources;
   if (command === 'check') return checkArguments(sources, values);
   if (command === 'draw') return drawArguments(sources, values);
-  if (command === 'test') return rehearsalArguments(sources, values, line);
+  if (command === 'test') return rehearsalArguments(sources, values, line, expandPattern);
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
   if (command === 'lesson') return lessonArguments(files);

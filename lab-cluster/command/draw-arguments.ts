@@ -1,7 +1,7 @@
 // The arguments of `kubelab draw`.
 import type { Level } from '../clients/drawing/layout-types.ts';
 import type { Values } from '../features/cluster-commands/command-line.ts';
-import { CHART_FLAGS, type SourceArguments } from './chart-arguments.ts';
+import { CHART_FLAGS, type SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 
 export interface DrawArguments extends SourceArguments {
   readonly command: 'draw';

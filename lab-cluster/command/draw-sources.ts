@@ -5,7 +5,7 @@ import { KUSTOMIZATION } from '../clients/manifests/warnings/kustomizations.ts';
 import type { ManifestFile } from '../clients/manifests/warnings/written-document.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { kustomizationIn } from '../clients/sources/source-of.ts';
-import type { SourceArguments } from './chart-arguments.ts';
+import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { type Checked, checkSource, type Source } from './check-file.ts';
 import { readSources } from './check-sources.ts';
 import { keyOf } from './check-warnings.ts';

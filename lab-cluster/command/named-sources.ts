@@ -3,15 +3,14 @@ import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Definitions } from '../clients/manifests/definitions.ts';
 import { roleOfFile } from '../clients/manifests/manifest-file.node.ts';
-import { foldersAbove } from '../clients/manifests/warnings/folders.ts';
 import type { SourceFiles } from '../clients/rendering/rendering.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { loadSources } from '../clients/sources/load-sources.ts';
 import { projectFiles } from '../clients/sources/project-files.ts';
-import { basesOf, isComponent, sourceAt, sourceOf } from '../clients/sources/source-of.ts';
+import { sourceAt, sourceOf, wholeSources } from '../clients/sources/source-of.ts';
 import type { RenderedSource, Source } from '../clients/sources/source-types.ts';
 import { checkManifest } from '../index.ts';
-import type { SourceArguments } from './chart-arguments.ts';
+import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';
 
@@ -90,13 +89,7 @@ function sourcesIn(named: string, files: SourceFiles): readonly Source[] {
     return source?.type === 'chart' ? [source] : [];
   }
   const below = [own, ...listed(named).map((file) => sourceAt(keyOf(file), files))].flatMap((source) => source ?? []);
-  const charts = new Set(below.flatMap((source) => (source.type === 'chart' ? [source.path] : [])));
-  const bases = new Set(below.flatMap((source) => (source.type === 'overlay' ? basesOf(source, files) : [])));
-  const isOnlyPart = ({ type, path: folder }: Source): boolean =>
-    type === 'overlay'
-      ? bases.has(folder) || isComponent(folder, files)
-      : /^type: *["']?library/m.test(files.text(`${folder}/Chart.yaml`) ?? '');
-  return below.filter((source) => !foldersAbove(source.path).some((folder) => charts.has(folder)) && !isOnlyPart(source));
+  return wholeSources(below, files);
 }
 
 /** The reading of the folder's plain files reports its errors. */

@@ -4,15 +4,12 @@ import path from 'node:path';
 import { releaseNameOf } from '../clients/sources/source-of.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadRehearsal, type RehearsalSource } from '../index.ts';
-import type { SourceArguments } from './chart-arguments.ts';
+import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { shownPath } from './named-sources.ts';
-import type { RehearsalArguments } from './rehearsal-arguments.ts';
-import { junitOfErrors, junitOfReport } from './rehearsal-junit.ts';
+import { EXIT_CODES, type RehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { type RunInput, readRunInputs } from './run-inputs.ts';
 import { RunScreen } from './run-screen.ts';
-
-const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
 
 /** Returns the exit code. */
 export async function runRehearsal(args: RehearsalArguments, output: Output): Promise<number> {
@@ -26,7 +23,7 @@ export async function runRehearsal(args: RehearsalArguments, output: Output): Pr
   try {
     mkdirSync(path.dirname(args.junit), { recursive: true });
     // Without a new file, CI would show the result of an earlier run.
-    writeFileSync(args.junit, done?.junit ?? junitOfErrors(args.files.join(' '), errors));
+    writeFileSync(args.junit, done?.junit ?? loadRehearsal().junitOfErrors(args.files.join(' '), errors));
     return done?.code ?? 1;
   } catch (error) {
     output.err(`error: the file of --junit cannot be written: ${(error as Error).message}`);
@@ -42,7 +39,7 @@ async function rehearseFiles(
   const inputs = readRunInputs(args, output);
   const from = inputs && (args.from.length === 0 ? [] : readPrevious(args, inputs, output));
   if (inputs === undefined || from === undefined) return undefined;
-  const { rehearse, reportJson, reportLines } = loadRehearsal();
+  const { rehearse, junitOfReport, reportJson, reportLines } = loadRehearsal();
   const { terminal } = output;
   const images = args.images === undefined ? [] : readImageFolder(args.images);
   const request = { ...args, images, sources: sourcesOf(inputs, args), from: args.from.length === 0 ? undefined : from };

@@ -10,7 +10,7 @@ import { releaseNameOf } from '../clients/sources/source-of.ts';
 import type { ChartSource, SourceProblem } from '../clients/sources/source-types.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { type Cluster, ClusterApi, type ImageCatalogue, type KubeObject } from '../index.ts';
-import type { SourceArguments } from './chart-arguments.ts';
+import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { syntaxLines } from './check-file.ts';
 import { type NamedSource, shownPath } from './named-sources.ts';
 import type { ManifestInput, RunInput } from './run-inputs.ts';

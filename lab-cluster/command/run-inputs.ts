@@ -7,10 +7,10 @@ import { isManifest, looksLikeManifest } from '../clients/manifests/is-manifest.
 import { readText, roleOfFile } from '../clients/manifests/manifest-file.node.ts';
 import { folderOf } from '../clients/manifests/warnings/folders.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
-import { basesOf, kustomizationIn } from '../clients/sources/source-of.ts';
+import { kustomizationIn, rivalOverlays } from '../clients/sources/source-of.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import type { SourceArguments } from './chart-arguments.ts';
+import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';
 import { isFolder, isInChart, type NamedSource, renderNamed, shownPath } from './named-sources.ts';
@@ -71,14 +71,10 @@ function manifestsIn(folder: string, sources: readonly NamedSource[], errors: st
     .filter(({ objects, text }) => objects.some((object) => isMap(object) && isManifest(object)) || looksLikeManifest(text));
 }
 
-/** The overlays of one base are versions of one application, so a folder does not say which of them to apply. */
 function alternativeErrors(sources: readonly NamedSource[]): readonly string[] {
-  const overlays = sources.flatMap(({ named, files, rendered: { source } }) =>
-    source.type === 'overlay' ? [{ named, path: source.path, bases: basesOf(source, files) }] : [],
-  );
-  const rivals = overlays.filter((one) =>
-    overlays.some((other) => other !== one && other.named === one.named && other.bases.some((base) => one.bases.includes(base))),
-  );
-  const names = rivals.map(({ path, named }) => shownPath(path, named));
+  const names = [...new Map(sources.map(({ named, files }) => [named, files]))].flatMap(([named, files]) => {
+    const together = sources.flatMap((each) => (each.named === named ? [each.rendered.source] : []));
+    return rivalOverlays(together, files).map(({ path }) => shownPath(path, named));
+  });
   return names.length === 0 ? [] : [`${listed(names)} are overlays of the same base. Name the one to run`];
 }

@@ -22,7 +22,7 @@ export async function shell(args: ShellArguments, output: Output, streams: Shell
     const start = { cluster: { seed, preset, runtime, workers: nodes, images }, files };
     const screen = args.script === undefined ? streams.screen() : undefined;
     if (screen !== undefined) return await runSession(start, screen, nodePlatform);
-    return runScript(readScript(args.script ?? '-'), start, streams);
+    return await runScript(readScript(args.script ?? '-'), start, streams);
   } catch (error) {
     output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
     return 1;
@@ -42,13 +42,14 @@ function readScript(file: string): string {
   return text.replaceAll('\r\n', '\n');
 }
 
-function runScript(script: string, start: ShellStart, streams: ShellStreams): number {
+async function runScript(script: string, start: ShellStart, streams: ShellStreams): Promise<number> {
   const cluster = createCluster({ ...start.cluster, ...historyLimits() });
   if (!bootToIdle(cluster)) throw new Error('the cluster did not start');
   const runner = new ScriptRunner(cluster, {
+    canWait: true,
     onBytes: (stream, bytes) => streams.write(stream, bytes),
     reasonToStop: () => (streams.isClosed() ? 'has lost the reader of its output' : undefined),
   });
   runner.copyIn(start.files);
-  return runner.run(script, SCRIPT_LIMIT_MS).exitCode;
+  return (await runner.runWaiting(script, SCRIPT_LIMIT_MS)).exitCode;
 }

@@ -1,4 +1,5 @@
 // The texts of `kubelab --help`.
+import { TEST_USAGE } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
 import { DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, presets } from '../index.ts';
@@ -172,28 +173,6 @@ A problem of a chart or an overlay is reported at the value, template, patch or 
 
 Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
 with 0. Warnings count only with --strict.`;
-
-const TEST_USAGE = `kubelab test FILE… [--only NAMES] [--from OLD] [--ignore CAUSES] [--format text|json] [--junit FILE] [--seed N]
-  [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
-
-Rehearses what will happen to an application, under steady requests to its Services and routes. A finding says what can
-happen and why, with file and line. A second run proves its repair. All files form one application.
-
-  FILE              a file, - for standard input, a pattern, a folder, a chart or an overlay, as for "kubelab run"
-  --only NAMES      runs these scenarios, with commas between them: start, rollout, drain, node-loss, zone-loss, scale,
-                    restart, upgrade
-  --from OLD        the previous version, for the scenario upgrade. Repeat it for several files
-  --ignore CAUSES   accepts these findings, with commas between them: single-replica, or single-replica:NAME for one object
-  --format FORMAT   text (default) or json
-  --junit FILE      also write the result as JUnit XML, with a case for each scenario
-  --seed N          the first of the three seeds (default: 1)
-  --images DIR      a folder of image files that describe your own images
-  --namespace NAME  the namespace of objects that name none; short: -n NAME (default: default)
-  --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
-  --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values
-  --release NAME    the name of the release (default: that of the chart's folder)
-
-Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if it could not be judged.`;
 
 const DRAW_USAGE = `kubelab draw FILE… [--output FILE] [--level names|pods|labels] [--theme auto|light|dark] [--namespace NAME]
   [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR] [--values FILE] [--set KEY=VALUE] [--release NAME]

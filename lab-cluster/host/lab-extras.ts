@@ -1,4 +1,5 @@
 // What a lab gets from the program that hosts it. A browser, the editor and the command each have some of it.
+import type { SourceFiles } from '../clients/rendering/rendering.ts';
 import type { Cluster, ClusterOptions, SavedState } from '../index.ts';
 import type { ListenLocally, Serve } from './gateway.ts';
 import type { CallLoopback } from './loopback-types.ts';
@@ -35,6 +36,8 @@ export interface LabExtras {
   readonly openSaved?: OpenSaved;
   /** Absent in browsers, and in the command, which reads its files itself. */
   readonly userFiles?: () => Promise<UserFiles>;
+  /** The files that the editor rehearses. `unsaved` gives the text of one that is open. */
+  readonly diskFiles?: (unsaved: (path: string) => string | undefined) => SourceFiles;
   /** Called with each new cluster, also after a rewind, before it continues to run. */
   readonly onCluster?: (cluster: Cluster, options: ClusterOptions) => void;
 }

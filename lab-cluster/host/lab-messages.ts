@@ -6,6 +6,7 @@ import type {
   LessonState,
   Micros,
   PacketWalk,
+  RehearsalProgress,
   PictureDelta,
   ServerMessage,
   Sitting,
@@ -83,6 +84,7 @@ export type LabMessage =
   | { readonly event: 'lesson'; readonly state: LessonState | undefined }
   /** After each change of a mock exam. `desk`: the cluster and the files of one task, for the method `startExam`. */
   | { readonly event: 'exam'; readonly sitting: Sitting; readonly desk?: { readonly task: number; readonly text: string } }
+  | { readonly event: 'rehearsal'; readonly progress: RehearsalProgress }
   /** The kept cluster cannot be saved, or can be saved again. */
   | { readonly event: 'saving'; readonly works: boolean; readonly text: string }
   /** The API server did not call this port of the computer, because the user has not allowed it. */

@@ -32,6 +32,7 @@ export function createTerminalLink(lab: Lab): ComputerLink {
       afterChange();
       return isChanged;
     },
+    waitFor: (work, done) => void lab.letOthersRun().then(work).then(done).then(afterChange),
     serviceAt: (port) => lab.feature(LocalPorts).open?.services.visitAt(port),
     forwardRealPort: (forward, opened) => forwardRealPort(lab, forward, opened),
   };

@@ -177,6 +177,13 @@ export const lazyBundles = [
     ownModules: /^extension\/(sources|kube)\/|^node:/,
   }),
   lazyBundle({
+    what: 'The support for rehearsals',
+    entry: 'extension/rehearsal/rehearsals.ts',
+    file: 'extension/rehearsals.cjs',
+    loaders: [{ source: 'extension/rehearsal/load-rehearsals.ts', load: 'loadRehearsals', exported: 'Rehearsals' }],
+    ownModules: /^(?!extension\/)|^extension\/(rehearsal\/|lessons\/page-panel|sources\/file-names|views\/registry)/,
+  }),
+  lazyBundle({
     what: 'The describer of objects',
     entry: 'lab-cluster/clients/kubectl/describe/describe.ts',
     file: 'extension/describer.cjs',

@@ -131,17 +131,21 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     types: lab('components', 'cluster'),
     packages: [],
   },
-  'lab-cluster/features/computer': feature('features/cluster-commands'),
+  'lab-cluster/features/computer': feature(
+    'features/cluster-commands',
+    'features/rehearsal/load-rehearsal.ts',
+    'features/rehearsal/rehearsal-types.ts',
+  ),
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
-  'lab-cluster/features/rehearsal': feature(),
+  'lab-cluster/features/rehearsal': feature('features/cluster-commands/chart-arguments.ts'),
   'lab-cluster/features/debug': feature(),
 
   'lab-cluster/index.ts': { ours: lab(...belowHost), packages: [] },
 
   // The host also runs in browsers, so only one of its folders knows Node.
   'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
-  'lab-cluster/host/node': { ours: lab('base', 'index.ts', 'host'), packages: ['node:*', 'yaml'] },
+  'lab-cluster/host/node': { ours: lab('base', 'index.ts', 'host', 'clients/sources/disk-files.node.ts'), packages: ['node:*', 'yaml'] },
   'lab-cluster/host/node/grpc': { ours: lab('base', 'index.ts', 'host', 'components/etcd-api'), packages: ['node:*', '@grpc/grpc-js'] },
 
   // The command uses the host directly, without a worker.
@@ -161,6 +165,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',
+      'webview/rehearsal/protocol.ts',
     ],
     packages: ['vscode', '@vscode/debugprotocol', 'node:*', 'yaml'],
   },

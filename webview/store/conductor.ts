@@ -114,6 +114,9 @@ export class Conductor implements UserActions {
       case 'showPast':
         this.#player.stop();
         return this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
+      case 'showApplication':
+        this.returnToLive();
+        return this.chooseTab('application');
       case 'showLive':
         return this.returnToLive();
       case 'faultyLines':

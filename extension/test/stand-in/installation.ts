@@ -26,7 +26,12 @@ export class Installation {
     mkdirSync(this.path('shop'));
     this.#write('shop', files);
     this.#write('extension/walkthroughs', course);
-    const pages = { 'webview/main.js': 'clusterView()', 'webview/lesson.js': 'lessonPage()', 'webview/exam.js': 'examPage()' };
+    const pages = {
+      'webview/main.js': 'clusterView()',
+      'webview/lesson.js': 'lessonPage()',
+      'webview/exam.js': 'examPage()',
+      'webview/rehearsal.js': 'rehearsalPage()',
+    };
     this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });
     this.#write('extension/dist', { 'extension/exam-tasks.json': JSON.stringify(examIndexOf(course)) });
     const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads from 'node:worker_threads';
+import { diskFiles } from '../../../lab-cluster/clients/sources/disk-files.node.ts';
 import { LabHost } from '../../../lab-cluster/host/lab-host.ts';
 import { openSavedFolder } from '../../../lab-cluster/host/node/disk/saved-folder.ts';
 import * as userFiles from '../../../lab-cluster/host/node/disk/session-file.ts';
@@ -86,6 +87,7 @@ export class Thread extends EventEmitter {
       serve: serveDirectory,
       openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
       callLoopback: () => Promise.reject(new Error('Tests call no server.')),
+      diskFiles,
       userFiles: () => Promise.resolve(userFiles),
       listen: async (options) => {
         // Any free port, because other programs may need the usual ones.

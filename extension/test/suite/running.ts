@@ -155,15 +155,15 @@ export const running: readonly SuiteTest[] = [
       let isGone = false;
       const look = lab.onState((state) => {
         isGone ||= state === null;
-        if (isGone) void lensesOf(document).then((lenses) => seen.add(lenses.at(-1) ?? ''));
+        if (isGone) void lensesOf(document).then((lenses) => seen.add(lenses.at(-2) ?? ''));
       });
       await lab.stop();
-      assert.deepEqual(await lensesOf(document), ['Apply', 'Diff', 'Delete']);
+      assert.deepEqual(await lensesOf(document), ['Apply', 'Diff', 'Delete', 'Rehearse']);
       await vscode.commands.executeCommand('kubelab.reset');
       await until(
         'not in the cluster',
         () => lensesOf(document),
-        (lenses) => lenses.at(-1) === 'not in the cluster',
+        (lenses) => lenses.at(-2) === 'not in the cluster',
       );
       look.dispose();
       const allowed = ['Delete', 'the cluster is starting', 'looking', 'not in the cluster'];

@@ -86,6 +86,23 @@ export function basesOf({ path }: OverlaySource, files: SourceFiles): readonly s
   return [...folders.values()].slice(1);
 }
 
+/** Leaves out the bases, components, subcharts and libraries among the sources of a folder. */
+export function wholeSources(below: readonly Source[], files: SourceFiles): readonly Source[] {
+  const charts = new Set(below.flatMap((source) => (source.type === 'chart' ? [source.path] : [])));
+  const bases = new Set(below.flatMap((source) => (source.type === 'overlay' ? basesOf(source, files) : [])));
+  const isOnlyPart = ({ type, path: folder }: Source): boolean =>
+    type === 'overlay'
+      ? bases.has(folder) || isComponent(folder, files)
+      : /^type: *["']?library/m.test(files.text(`${folder}/Chart.yaml`) ?? '');
+  return below.filter((source) => !foldersAbove(source.path).some((folder) => charts.has(folder)) && !isOnlyPart(source));
+}
+
+/** The overlays of one base are versions of one application, so a folder does not say which of them to apply. */
+export function rivalOverlays(sources: readonly Source[], files: SourceFiles): readonly Source[] {
+  const bases = sources.map((source) => (source.type === 'overlay' ? basesOf(source, files) : []));
+  return sources.filter((_, one) => bases.some((others, index) => index !== one && others.some((base) => bases[one]?.includes(base))));
+}
+
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

@@ -24,6 +24,8 @@ export interface ComputerLink extends ClusterLink {
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */
   applyFault(fault: FaultInput | ControlPlaneChange | WorkerChange | RegistryChange): boolean;
+  /** Runs work that needs promises, outside all events. `work` never rejects. Absent if the computer's owner cannot wait. */
+  readonly waitFor?: <Result>(work: () => Promise<Result>, done: (result: Result) => void) => void;
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
 }

@@ -35,6 +35,8 @@ export interface ScriptRunnerOptions {
   readonly reasonToStop?: () => string | undefined;
   /** How the programs reach the cluster. Default: directly, as its administrator. */
   readonly link?: ComputerLink;
+  /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
+  readonly canWait?: true;
 }
 
 const WORKSPACE = '/workspace';
@@ -46,6 +48,8 @@ export class ScriptRunner {
   readonly #cluster: Cluster;
   readonly #kernel: Kernel;
   readonly #computer: Computer;
+  /** The work for which programs wait. */
+  readonly #awaited: (() => Promise<void>)[] = [];
   readonly #afterStep: (() => void) | undefined;
   readonly #onOutput: ((text: string) => void) | undefined;
   readonly #onBytes: ScriptRunnerOptions['onBytes'];
@@ -53,14 +57,15 @@ export class ScriptRunner {
 
   constructor(
     cluster: Cluster,
-    { files = {}, afterStep, onOutput, onBytes, reasonToStop, link = createDirectLink(cluster) }: ScriptRunnerOptions = {},
+    { files = {}, afterStep, onOutput, onBytes, reasonToStop, canWait, link = createDirectLink(cluster) }: ScriptRunnerOptions = {},
   ) {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
     this.#onOutput = onOutput;
     this.#onBytes = onBytes;
     this.#reasonToStop = reasonToStop;
-    this.#computer = new (loadComputer().Computer)(link);
+    const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(() => work().then(done));
+    this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link);
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
     this.#computer.makeFolders(WORKSPACE);
@@ -106,6 +111,23 @@ export class ScriptRunner {
 
   /** Runs a script with bash in the working folder, for at most `limitMs` of virtual time. Files stay for the next script. */
   run(script: string, limitMs = LIMIT_MS): ScriptResult {
+    const step = this.#run(script, limitMs).next();
+    invariant(step.done === true, () => 'a runner with canWait needs runWaiting');
+    return step.value;
+  }
+
+  /** Like `run`. No virtual time passes while a program waits for a promise. */
+  async runWaiting(script: string, limitMs = LIMIT_MS): Promise<ScriptResult> {
+    const steps = this.#run(script, limitMs);
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+      await this.#awaited.shift()?.();
+      this.#kernel.settle();
+    }
+  }
+
+  *#run(script: string, limitMs: number): Generator<void, ScriptResult> {
     const written = { stdout: '', stderr: '', output: '' };
     const to = (stream: 'stdout' | 'stderr'): OpenFile =>
       outputTo((bytes) => {
@@ -134,7 +156,8 @@ export class ScriptRunner {
     let reason: string | undefined;
     while (exitCode === undefined && reason === undefined) {
       reason = written.output.length > MAX_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
-      if (reason === undefined && !this.#step(endUs)) reason = `ran for ${limitMs / 1000} simulated seconds`;
+      if (reason === undefined && this.#awaited.length > 0) yield;
+      else if (reason === undefined && !this.#step(endUs)) reason = `ran for ${limitMs / 1000} simulated seconds`;
     }
     if (exitCode === undefined) {
       const note = `${/(?:^|\n)$/.test(written.output.slice(-1)) ? '' : '\n'}The script was stopped, because it ${reason}.\n`;

@@ -94,6 +94,8 @@ import { deletedObjects } from './deleted-objects.ts';
 import { undoObject } from './undo-object.ts';
 import { saveSessionFile } from './save-session-file.ts';
 import { openSessionFile } from './open-session-file.ts';
+import { openInstant } from './open-instant.ts';
+import { rehearse } from './rehearse.ts';
 import { importObjects } from './import-objects.ts';
 import { saveSessionTo } from './save-session-to.ts';
 
@@ -135,6 +137,8 @@ export const methods = [
   saveSessionFile,
   saveSessionTo,
   openSessionFile,
+  rehearse,
+  openInstant,
   importObjects,
   serve,
   unserve,

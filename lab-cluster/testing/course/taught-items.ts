@@ -50,6 +50,7 @@ export const taughtItems: Readonly<Record<string, string>> = {
   'lessons/46-charts': 'ckad/helm',
   'lessons/47-kustomize': 'cka/helm-kustomize ckad/kustomize',
   'lessons/48-images': 'ckad/images ckad/secrets',
+  'lessons/49-rehearsals': 'cka/rollouts ckad/rollouts',
   'drills/01-shop-does-not-start': 'cka/rollouts ckad/debugging',
   'drills/02-database-restarts': 'cka/logs ckad/logs',
   'drills/03-node-is-not-ready': 'cka/repair-nodes',

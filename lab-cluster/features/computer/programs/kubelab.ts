@@ -10,6 +10,7 @@ import {
 import { beginCommand } from '../../cluster-commands/commands.ts';
 import { printable } from '../../../base/text/printable.ts';
 import type { Page, Question } from '../../cluster-commands/questions.ts';
+import { TEST_USAGE } from '../../cluster-commands/rehearsal-arguments.ts';
 import { CLUSTER_USAGE } from '../../cluster-commands/usage.ts';
 import { withFault } from '../../../cluster/faults/short-form.ts';
 import { answerFaults } from '../../../cluster/faults/requests.ts';
@@ -31,6 +32,7 @@ import type { Process } from '../../../unix/program.ts';
 import { defineTool, type Tool } from '../../../unix/tool.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
+import { runRehearsal } from './rehearsal.ts';
 import { UNDO_FILES, undoFiles } from './undo-files.ts';
 
 const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the simulated cluster.
@@ -43,6 +45,7 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab fault ACTION               breaks a part of the cluster, says what will happen and what did, and repairs it
   kubelab control-plane add|remove   adds or removes a control-plane node, with the preset stacked or external
   kubelab worker add|remove          adds or removes a worker
+  kubelab test FILE…                 rehearses a rollout, a drain and failures, in clusters of its own
   kubelab undo-files                 undoes what the last shell command did to your real files
 
 "kubelab COMMAND --help" has the details.`;
@@ -54,19 +57,22 @@ export function createKubelab(link: ComputerLink): Tool {
     *run(process) {
       const args = process.argv.slice(1).map(toText);
       const [name = 'help', ...rest] = args;
+      // Without an answer, the shell completes the names of files.
+      if (name === '__complete' && rest[0] === 'test' && rest.length > 1) return 0;
       if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
       if (name === UNDO_FILES) return yield* undoFiles(process, rest);
       if (name === 'help' && rest[0] === UNDO_FILES) return yield* undoFiles(process, ['--help']);
       if (name === 'help' || args.includes('--help') || args.includes('-h')) {
         const topic = name === 'help' ? (rest[0] ?? '') : name;
-        yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OVERVIEW}\n`));
+        yield* process.print(toBytes(`${isClusterCommand(topic) ? CLUSTER_USAGE[topic] : topic === 'test' ? TEST_USAGE : OVERVIEW}\n`));
         return 0;
       }
-      if (!isClusterCommand(name))
-        return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
-      const parsed = parseClusterCommand(name, rest);
-      if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
       try {
+        if (name === 'test') return yield* runRehearsal(process, link, rest);
+        if (!isClusterCommand(name))
+          return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
+        const parsed = parseClusterCommand(name, rest);
+        if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
         const command = beginCommand(parsed, contextNamespace(process, parsed));
         let step = command.next();
         while (step.done !== true) step = command.next(yield* answer(link, step.value));
@@ -89,7 +95,7 @@ function contextNamespace(process: Process, args: ClusterCommand): string {
 /** What can follow these words. */
 function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
   const { kernel, machines, store } = cluster.parts;
-  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), UNDO_FILES];
+  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), 'test', UNDO_FILES];
   if (command === UNDO_FILES) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (more.length > 0) return [];

@@ -1,6 +1,7 @@
 // Writes a rehearsal as JUnit XML, with a case for each scenario. One that is not judged is an error, because CI passes skipped cases.
-import { escapeXml } from '../clients/drawing/paint/pen.ts';
-import { loadRehearsal, type RehearsalReport } from '../index.ts';
+import { escapeXml } from '../../clients/drawing/paint/pen.ts';
+import type { Report } from './rehearsal-types.ts';
+import { remarkLines, reportLines } from './report-lines.ts';
 
 interface Case {
   readonly name: string;
@@ -10,8 +11,7 @@ interface Case {
 
 const ELEMENTS = { passed: undefined, failed: 'failure', 'not-judged': 'error', skipped: 'skipped' } as const;
 
-export function junitOfReport(application: string, report: RehearsalReport, showPath: (path: string) => string): string {
-  const { remarkLines, reportLines } = loadRehearsal();
+export function junitOfReport(application: string, report: Report, showPath: (path: string) => string): string {
   const remarks = [...report.findings, ...report.notJudged];
   const cases = report.scenarios.map(({ name, outcome }): Case => {
     const lines = remarks.filter(({ scenarios }) => scenarios.includes(name)).flatMap((remark) => remarkLines(remark, showPath));

@@ -1,6 +1,5 @@
 // The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart.
-import type { CommandLine, Values } from '../features/cluster-commands/command-line.ts';
-import { expandPath } from './user-paths.ts';
+import type { CommandLine, Values } from './command-line.ts';
 
 export interface ChartArguments {
   readonly valueFiles: readonly string[];
@@ -23,7 +22,12 @@ const MAX_RELEASE_LENGTH = 53;
 const LABEL = '[a-z\\d](?:[-a-z\\d]{0,61}[a-z\\d])?';
 
 /** Returns a sentence if an argument is wrong. Throws if a path cannot be expanded. */
-export function sourceArguments(files: readonly string[], values: Values, { given }: CommandLine): SourceArguments | string {
+export function sourceArguments(
+  files: readonly string[],
+  values: Values,
+  { given }: CommandLine,
+  expandPath: (word: string) => string,
+): SourceArguments | string {
   const all = (...flags: readonly string[]): readonly string[] => given.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
   const valueFiles = all('--values', '-f').flatMap((list) => list.split(',').map((file) => expandPath(file)));
   const set = all('--set');

@@ -1,0 +1,18 @@
+// Rehearses the application of a file, a folder, a chart or an overlay. It starts no cluster of the user.
+import { defineCommand, when } from './command.ts';
+import { whenSource } from './source-commands.ts';
+
+export const rehearse = defineCommand({
+  id: 'kubelab.rehearse',
+  title: 'Rehearse',
+  icon: '$(beaker)',
+  menus: [
+    {
+      menu: 'explorer/context',
+      when: `${when.yaml} || ${whenSource.inExplorerNotYaml} || explorerResourceIsFolder && kubelab.hasWorkloads`,
+      group: '7_kubelab@8',
+    },
+    { menu: 'editor/context', when: `${when.yaml} || ${whenSource.open}`, group: '7_kubelab@8' },
+  ],
+  run: (app, uri, selected) => app.rehearsals().rehearse(uri, selected),
+});

@@ -1,0 +1,81 @@
+// Shows the cluster of a finding in place of the user's, which stays saved in its own folder, and leads back to that one.
+import { vscode } from '../vscode.ts';
+import type { Finding } from '../../lab-cluster/index.ts';
+import type { App } from '../app.ts';
+import type { Running } from '../lab/cluster-keeper.ts';
+import { showInformation } from '../notifications.ts';
+
+const LEAVE = 'kubelab.leaveRehearsalCluster';
+
+export class InstantVisit implements vscode.Disposable {
+  readonly #app: App;
+  readonly #item = vscode.window.createStatusBarItem('kubelab.rehearsalCluster', vscode.StatusBarAlignment.Left);
+  readonly #subscriptions: vscode.Disposable;
+  /** What ran before the visit. */
+  #before: Running | undefined;
+  #isBusy = false;
+
+  constructor(app: App, showReport: () => void) {
+    this.#app = app;
+    Object.assign(this.#item, {
+      name: 'Kubelab Rehearsal',
+      text: '$(beaker) Leave the rehearsal’s cluster',
+      tooltip: 'This cluster is not kept. Click to return to your own.',
+      backgroundColor: new vscode.ThemeColor('statusBarItem.warningBackground'),
+      command: LEAVE,
+    });
+    this.#subscriptions = vscode.Disposable.from(
+      this.#item,
+      vscode.commands.registerCommand(LEAVE, () => this.leave().then(showReport)),
+      app.lab.onState((state) => state === null && this.#item.hide()),
+      app.lab.onNewCluster(() => this.#isVisiting && this.#item.show()),
+    );
+  }
+
+  async show({ instant: { scenario, ...timeline }, what, because }: Finding): Promise<void> {
+    if (this.#isBusy) return;
+    const { lab, clusterView } = this.#app;
+    this.#isBusy = true;
+    try {
+      if (!(this.#isVisiting && lab.isRunning) && !(await this.#enter())) return;
+      const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
+      await vscode.window.withProgress(progress, () => lab.call('openInstant', timeline));
+    } finally {
+      this.#isBusy = false;
+    }
+    clusterView.showApplication();
+    const offer = showInformation(`Paused in ${scenario}: ${what}, because ${because}.`, 'Leave This Cluster');
+    void offer.then((choice) => choice && vscode.commands.executeCommand(LEAVE));
+  }
+
+  async leave(): Promise<void> {
+    const { starter, keeper } = this.#app;
+    if (!this.#isVisiting || this.#isBusy) return;
+    await starter.stop();
+    keeper.running = this.#before;
+    if (this.#before !== undefined) await starter.ensure();
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  get #isVisiting(): boolean {
+    return this.#app.keeper.running?.shelf === 'rehearsal-cluster';
+  }
+
+  async #enter(): Promise<boolean> {
+    const { lab, keeper, starter } = this.#app;
+    if (!this.#isVisiting) {
+      const detail = keeper.keepsOwnCluster
+        ? 'Your cluster is saved and stopped. It continues when you leave the rehearsal’s cluster, as after a reload of the window.'
+        : keeper.running?.lesson === undefined
+          ? 'The cluster that runs now is not saved. Its objects will be lost. Your files stay.'
+          : 'The lesson stops. It continues when you leave the rehearsal’s cluster, as after a reload of the window.';
+      const question = { message: 'Switch to the cluster of the rehearsal?', detail, action: 'Switch Cluster' };
+      if (lab.state !== null && !(await this.#app.confirm(question))) return false;
+      this.#before = keeper.running;
+    }
+    return starter.startAfresh('rehearsal-cluster');
+  }
+}

@@ -1,0 +1,136 @@
+// Tests rehearsals as the user meets them in the editor. The real engine runs, but only the scenarios that a test needs.
+import { expect, test } from 'vitest';
+import type * as api from 'vscode';
+import type { FromRehearsalPage, RehearsalPage, ReportPage } from '../../webview/rehearsal/protocol.ts';
+import { configMapText, deploymentText, serviceText, together } from '../test/manifests.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { Thread } from '../test/stand-in/threads.ts';
+import type { User } from '../test/stand-in/user.ts';
+
+const web = deploymentText('web', 2, 'nginx:1.27 # pinned', '          readinessProbe: { tcpSocket: { port: 80 } }\n');
+const service = serviceText('web', 'ClusterIP');
+const files = { 'app/web.yaml': web, 'app/service.yaml': service };
+const PAINT = '/api/v1/namespaces/default/configmaps/paint';
+
+/** Calls `prepare` with each new worker of a rehearsal. */
+function onWorker({ threads }: User, prepare: (thread: Thread) => void): void {
+  threads.push = (thread: Thread) => {
+    if (thread.name === 'The rehearsal') prepare(thread);
+    return Array.prototype.push.call(threads, thread);
+  };
+}
+
+function limitTo(user: User, scenario: string): void {
+  onWorker(user, (thread) => {
+    const post = thread.postMessage.bind(thread);
+    thread.postMessage = (request) => {
+      Object.assign((request.params as { readonly order: object }).order, { only: [scenario] });
+      post(request);
+    };
+  });
+}
+
+const pagesOf = (user: User) => (user.window.panels.find('kubelab.rehearsal')?.received ?? []) as readonly RehearsalPage[];
+const pageOf = (user: User) => pagesOf(user).at(-1) as ReportPage;
+const marksOf = (user: User, name: string) =>
+  user.window.languages.api.getDiagnostics(user.uri(name)).filter(({ source }) => source === 'kubelab rehearsal');
+const underlined = (user: User) => marksOf(user, 'app/web.yaml').map(({ range }) => user.editor.document.getText(range as never));
+
+async function clicks(user: User, message: FromRehearsalPage): Promise<void> {
+  await user.does(message.type, () => user.window.panels.find('kubelab.rehearsal')?.fromPage.fire(message));
+  await user.waits(1);
+}
+
+test('underlines findings, follows edits, and passes after its quick fixes', () =>
+  withUser({ files, hasCluster: false }, async (user) => {
+    limitTo(user, 'drain');
+    await user.opens('app/web.yaml');
+    await user.runs('rehearse');
+    expect(pageOf(user)).toMatchObject({ outcome: 'failed', files: ['app/service.yaml', 'app/web.yaml'], openRepairs: 2 });
+    expect(pagesOf(user)).toContainEqual(expect.objectContaining({ kind: 'running', isProof: true, done: 0 }));
+    expect([user.app.lab.state, user.thread('The rehearsal').hasEnded]).toEqual([null, true]);
+    await clicks(user, { type: 'openPlace', id: 1 });
+    expect([user.editor.viewColumn, user.editor.selection.start.line, underlined(user)]).toEqual([1, 15, ['replicas: 2', 'name: web']]);
+
+    await user.replaces('replicas: 2', 'replicas: 5');
+    expect([pageOf(user).state, pageOf(user).openRepairs, underlined(user)]).toEqual(['stale', 0, []]);
+    await clicks(user, { type: 'repair', id: 0 });
+    await user.replaces('replicas: 5', 'replicas: 2');
+    expect(pageOf(user).state).toBe('current');
+
+    const { document } = user.editor;
+    const diagnostics = marksOf(user, 'app/web.yaml').slice(1);
+    const fixes = await user.window.languages.ask<api.CodeAction[]>('provideCodeActions', document, diagnostics[0]?.range, { diagnostics });
+    expect(fixes?.map(({ title }) => title)).toEqual([expect.stringContaining('preStop'), 'Apply all 2 repairs of the rehearsal']);
+    await user.does('fixes', () => user.window.workspace.applyEdit(fixes?.[0]?.edit as never));
+    expect([pageOf(user).state, underlined(user)]).toEqual(['repaired', ['replicas: 2']]);
+    await clicks(user, { type: 'repairAll' });
+    expect([document.getText().slice(0, web.length), user.read('app/web.yaml')]).toEqual([web, web]);
+    await clicks(user, { type: 'again' });
+    expect(pageOf(user)).toMatchObject({ outcome: 'passed', state: 'current' });
+    await user.writes('app/more.yaml', configMapText('paint'));
+    expect(pageOf(user)).toMatchObject({ state: 'stale', changedFiles: ['app/more.yaml'] });
+  }));
+
+const chart = {
+  'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+  'web/values.yaml': 'count: 2\n',
+  'web/templates/all.yaml': together(web.replace('replicas: 2', 'replicas: {{ .Values.count }}'), service),
+};
+
+test('places the finding of a chart in its template, and visits its instant only with consent', () =>
+  withUser({ files: chart }, async (user) => {
+    limitTo(user, 'rollout');
+    await user.has(configMapText('paint'), 1);
+    await user.runs('rehearse', user.uri('web'));
+    expect(pageOf(user).findings).toMatchObject([{ cause: 'no-prestop', place: 'web/templates/all.yaml:16', repair: { state: 'manual' } }]);
+    await clicks(user, { type: 'showInstant', id: 0 });
+    expect(user.transcript).toContain('Your cluster is saved and stopped.');
+    expect(await user.get(PAINT)).toMatchObject({ kind: 'ConfigMap' });
+
+    await clicks(user.answers('Switch Cluster'), { type: 'showInstant', id: 0 });
+    await user.waits(5);
+    expect(user.app.lab.state?.paused).toBe(true);
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ metadata: { generation: 2 } });
+    await user.clicks('Leave This Cluster');
+    await user.waits(5);
+    expect(await user.get(PAINT)).toMatchObject({ kind: 'ConfigMap' });
+    expect(marksOf(user, 'web/templates/all.yaml')).toHaveLength(1);
+    await user.closesTab('Rehearsal');
+    expect(marksOf(user, 'web/templates/all.yaml')).toEqual([]);
+  }));
+
+test('rehearses the upgrade from a folder, and accepts the causes of the setting', () => {
+  const old = { 'old/all.yaml': together(web, service).replaceAll('app: web', 'app: site') };
+  return withUser(
+    { files: { ...files, ...old }, hasCluster: false, settings: { 'kubelab.ignoredFindings': ['rejected'] } },
+    async (user) => {
+      limitTo(user, 'upgrade');
+      await user.answers('A folder', user.uri('old').fsPath).runs('rehearseUpgrade', user.uri('app'));
+      expect(pageOf(user)).toMatchObject({ title: 'app, upgraded from old', previousFiles: ['old/all.yaml'] });
+      expect(pageOf(user).ignored).toMatchObject([{ because: expect.stringContaining('immutable'), place: 'app/web.yaml:7' }]);
+    },
+  );
+});
+
+test('judges nothing after a syntax error, a cancellation or a crash', () =>
+  withUser({ files: { ...files, 'bad/bad.yaml': `${service}: [` }, hasCluster: false }, async (user) => {
+    await user.runs('rehearse', user.uri('bad'));
+    expect(pageOf(user)).toMatchObject({ kind: 'ended', errors: [expect.stringContaining('bad.yaml')] });
+    onWorker(user, (thread) => thread.hold());
+    await user.begins('rehearse', user.uri('app'));
+    await clicks(user, { type: 'cancel' });
+    expect([pageOf(user), user.thread('The rehearsal').hasEnded]).toEqual([{ kind: 'ended', title: 'app', errors: [] }, true]);
+    await clicks(user, { type: 'again' });
+    await user.does('crashes', () => user.thread('The rehearsal').crash('out of memory'));
+    expect(pageOf(user)).toMatchObject({ kind: 'ended', errors: ['The rehearsal stopped: out of memory'] });
+  }));
+
+test('runs kubelab test in the terminal, with progress and the files of the workspace', () =>
+  withUser({ files }, async (user) => {
+    await user.runs('openKubelabTerminal');
+    await user.types('kubelab test app --only start; echo "code $?"');
+    await user.waits(1);
+    expect(user.transcript).toMatch(/start +passed[^]*code 0/);
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ code: 404 });
+  }));

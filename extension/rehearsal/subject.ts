@@ -1,0 +1,102 @@
+// Decides which files a rehearsal takes, from what the user has clicked or opened.
+import { vscode } from '../vscode.ts';
+import { diskFiles } from '../../lab-cluster/clients/sources/disk-files.node.ts';
+import { sourceAt } from '../../lab-cluster/clients/sources/source-of.ts';
+import type { RehearsalOrder } from '../../lab-cluster/index.ts';
+import type { App } from '../app.ts';
+import { yamlFiles } from '../editor/manifests.ts';
+import { isFolder } from '../editor/workspace-files.ts';
+import { showInformation } from '../notifications.ts';
+import { titleOf, valuesText } from '../sources/file-names.ts';
+import { projectOf } from '../sources/uris.ts';
+import { keyOfUri, shownName } from './file-keys.ts';
+
+/** What the user chose. Each rehearsal finds its files anew. */
+export interface Choice {
+  readonly uris: readonly vscode.Uri[];
+  readonly previous: readonly vscode.Uri[];
+}
+
+export interface Subject {
+  readonly title: string;
+  readonly order: RehearsalOrder;
+}
+
+/** If the manifest worker has not read the workspace by then, a file is rehearsed without its neighbours. */
+const NEIGHBOURS_MS = 10_000;
+
+/** The explorer passes the clicked file, and then all selected ones. Empty after a message. */
+export function chosenUris(app: App, clicked: unknown, selected: unknown): readonly vscode.Uri[] {
+  const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter((each) => each instanceof vscode.Uri);
+  if (given.length > 0) return given;
+  const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat().map(({ document }) => document);
+  const open = documents.find((each) => vscode.languages.match(yamlFiles, each) > 0 || app.sources.claims(each));
+  if (open === undefined) void showInformation('Open a YAML file of the application that you want to rehearse.');
+  return open === undefined ? [] : [open.uri];
+}
+
+/** On Windows and Linux, one dialog cannot offer both files and folders. */
+export async function askForPrevious(): Promise<readonly vscode.Uri[] | undefined> {
+  const items = [
+    { label: 'Files…', description: 'manifests, or a packed chart', canSelectFolders: false },
+    { label: 'A folder…', description: 'with manifests, a chart or an overlay', canSelectFolders: true },
+  ];
+  const picked = await vscode.window.showQuickPick(items, { title: 'Where is the older version?' });
+  if (picked === undefined) return undefined;
+  const { canSelectFolders } = picked;
+  return vscode.window.showOpenDialog({
+    title: 'The older version',
+    canSelectFolders,
+    canSelectFiles: !canSelectFolders,
+    canSelectMany: !canSelectFolders,
+  });
+}
+
+/** Undefined if the user cancels a question about values or overlays. */
+export async function subjectOf(app: App, { uris, previous }: Choice): Promise<Subject | undefined> {
+  const [first] = uris;
+  if (first === undefined) return undefined;
+  const from = await pathsOf(app, previous, uris);
+  const upgrade = previous.length === 0 ? '' : `, upgraded from ${namesOf(from)}`;
+  const sources = uris.length === 1 ? await app.sources.editorFor(first) : undefined;
+  if (sources === undefined) {
+    const paths = await pathsOf(app, uris, previous);
+    return { title: namesOf(paths) + upgrade, order: { paths, from, namespace: app.namespace, ...projectOf(keyOfUri(first)) } };
+  }
+  const target = await sources.targetOf(first);
+  if (target === undefined) return undefined;
+  const { source, namespace, project, release, set = [] } = target;
+  const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set } : undefined;
+  const title = `${titleOf(target)}${chart ? ` with ${valuesText(source)}` : ''}${upgrade}`;
+  return { title, order: { paths: [source.path], from, chart, namespace, project } };
+}
+
+function namesOf(paths: readonly string[]): string {
+  return paths.length > 2 ? `${shownName(paths.at(-1) ?? '')} and ${paths.length - 1} more files` : paths.map(shownName).join(' and ');
+}
+
+/** A single manifest file comes with the files that its preview draws, because its Service is often in another one. */
+async function pathsOf(app: App, uris: readonly vscode.Uri[], otherVersion: readonly vscode.Uri[]): Promise<readonly string[]> {
+  const [only, second] = uris;
+  const isAlone =
+    only === undefined || second !== undefined || (await isFolder(only)) || sourceAt(keyOfUri(only), diskFiles()) !== undefined;
+  const all = isAlone ? uris : await withNeighbours(app, only);
+  // The worker reads only the disk and open documents.
+  for (const uri of all) if (uri.scheme !== 'file' && !(await isFolder(uri))) await vscode.workspace.openTextDocument(uri);
+  const [own, others] = [uris.map(keyOfUri), otherVersion.map(keyOfUri)];
+  return all.map(keyOfUri).filter((key) => own.includes(key) || !others.some((other) => `${key}/`.startsWith(`${other}/`)));
+}
+
+async function withNeighbours({ warnings, reader }: App, uri: vscode.Uri): Promise<readonly vscode.Uri[]> {
+  await new Promise<void>((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      following.dispose();
+      resolve();
+    };
+    const timer = setTimeout(end, NEIGHBOURS_MS);
+    const following = warnings.keepCurrent(end);
+  });
+  const parts = await reader.call('applicationParts', { anchor: uri.toString() });
+  return parts.length === 0 ? [uri] : parts.map((part) => vscode.Uri.parse(part));
+}

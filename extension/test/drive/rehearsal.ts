@@ -1,0 +1,52 @@
+// A step with a rehearsal: its findings, a failing instant in the picture, and the repairs with which the application passes.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { deploymentText } from '../manifests.ts';
+import { type Step, takeScreenshots } from './step.ts';
+import { clickLens, clickText, editorTab, openFile, quickFix, statusItem, webview } from './workbench-actions.ts';
+
+const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: till\nspec:\n  selector:\n    app: till\n  ports: [{ port: 80 }]\n';
+const timeout = 240_000;
+
+export const rehearsal: readonly Step[] = [
+  {
+    name: 'Rehearse finds lost requests, shows their instant in the picture, and passes after its repairs',
+    async act(context) {
+      const { page, folder, screenshots } = context;
+      await page.setViewportSize({ width: 1280, height: 720 });
+      mkdirSync(path.join(folder, 'till'));
+      writeFileSync(path.join(folder, 'till', 'till.yaml'), `${deploymentText('till', 2)}---\n${service}`);
+      await openFile(page, 'till/till.yaml');
+      await clickLens(page, 'Rehearse', (ms) => editorTab(page, 'Rehears').waitFor({ timeout: ms }));
+      const report = await webview(page, '.rehearsal');
+      const heading = (name: RegExp): Promise<void> => report.getByRole('heading', { level: 1, name }).waitFor({ timeout });
+      await heading(/Proving|findings/);
+      await page.screenshot({ path: `${screenshots}/rehearsal-running-dark.png` });
+      await heading(/\d findings/);
+      await takeScreenshots(context, 'rehearsal-findings');
+      await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the failing instant' }).click();
+      await page.getByRole('button', { name: 'Leave This Cluster' }).waitFor({ timeout });
+      await webview(page, '.kl-picture [data-object="deployments/default/till"]');
+      await takeScreenshots({ ...context, isOnlyDark: true }, 'rehearsal-instant');
+      await statusItem(page, 'Leave the rehearsal').click();
+      await statusItem(page, 'Leave the rehearsal').waitFor({ state: 'hidden' });
+      await report
+        .locator('article')
+        .filter({ hasText: 'no-prestop' })
+        .getByRole('button', { name: /till\.yaml:\d/ })
+        .click();
+      await quickFix(page, 'preStop', (ms) => report.getByText('1 repair applied').waitFor({ timeout: ms }));
+      await page.screenshot({ path: `${screenshots}/rehearsal-repaired-dark.png` });
+      await report.getByRole('button', { name: /Apply all/ }).click();
+      await heading(/\d repairs applied/);
+      await report.getByRole('button', { name: 'Rehearse again' }).click();
+      await heading(/Passed/);
+      await takeScreenshots(context, 'rehearsal-passed');
+      await clickText(page, 'containers');
+      await page.keyboard.press('End');
+      await page.keyboard.type(' #');
+      await heading(/Out of date/);
+      await page.screenshot({ path: `${screenshots}/rehearsal-stale-dark.png` });
+    },
+  },
+];

@@ -1,0 +1,72 @@
+// The arguments, help and exit codes of `kubelab test`, for the real command and for the simulated shell.
+import type { CommandLine, Values } from './command-line.ts';
+import { CHART_FLAGS, type SourceArguments } from './chart-arguments.ts';
+
+export interface RehearsalArguments extends SourceArguments {
+  readonly command: 'test';
+  /** Empty: all scenarios. */
+  readonly only: readonly string[];
+  /** The files of the previous version. */
+  readonly from: readonly string[];
+  readonly ignored: readonly string[];
+  readonly format: 'text' | 'json';
+  readonly junit: string | undefined;
+  readonly seed: number;
+  readonly images: string | undefined;
+}
+
+export const TEST_USAGE = `kubelab test FILE… [--only NAMES] [--from OLD] [--ignore CAUSES] [--format text|json] [--junit FILE] [--seed N]
+  [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
+
+Rehearses what will happen to an application, under steady requests to its Services and routes. A finding says what can
+happen and why, with file and line. A second run proves its repair. All files form one application.
+
+  FILE              a file, - for standard input, a pattern, a folder, a chart or an overlay, as for "kubelab run"
+  --only NAMES      runs these scenarios, with commas between them: start, rollout, drain, node-loss, zone-loss, scale,
+                    restart, upgrade
+  --from OLD        the previous version, for the scenario upgrade. Repeat it for several files
+  --ignore CAUSES   accepts these findings, with commas between them: single-replica, or single-replica:NAME for one object
+  --format FORMAT   text (default) or json
+  --junit FILE      also write the result as JUnit XML, with a case for each scenario
+  --seed N          the first of the three seeds (default: 1)
+  --images DIR      a folder of image files that describe your own images
+  --namespace NAME  the namespace of objects that name none; short: -n NAME (default: default)
+  --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
+  --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values
+  --release NAME    the name of the release (default: that of the chart's folder)
+
+Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if it could not be judged.`;
+
+export const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
+
+export const REHEARSAL_FLAGS = new Set(['--only', '--from', '--ignore', '--format', '--junit', '--seed', '--images', ...CHART_FLAGS]);
+
+/** Returns a sentence if an argument is wrong. The rehearsal itself checks the names of scenarios and causes. */
+export function rehearsalArguments(
+  sources: SourceArguments,
+  values: Values,
+  { given }: CommandLine,
+  expandPattern: (word: string) => readonly string[],
+): RehearsalArguments | string {
+  if (sources.files.length === 0) return 'name at least one file or folder';
+  const format = values.get('--format') ?? 'text';
+  if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
+  const seed = values.get('--seed') ?? '1';
+  if (!/^\d{1,9}$/.test(seed)) return `--seed takes a whole number with at most nine digits, not "${seed}"`;
+  const all = (wanted: string): readonly string[] => given.flatMap(([flag, value]) => (flag === wanted ? [value] : []));
+  const names = (flag: string): readonly string[] => all(flag).flatMap((list) => list.split(',').map((name) => name.trim()));
+  const from = all('--from').flatMap((word) => expandPattern(word));
+  if (from.includes('-') && sources.files.includes('-')) return 'only one version can come from standard input';
+  const [junit, images] = [values.get('--junit'), values.get('--images')];
+  return {
+    ...sources,
+    command: 'test',
+    only: names('--only'),
+    ignored: names('--ignore'),
+    from,
+    format,
+    seed: Number(seed),
+    junit,
+    images,
+  };
+}

@@ -1,0 +1,106 @@
+// `kubelab test` in the simulated shell. It reads the computer's files, and leaves the running cluster alone.
+import type { Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import { printable } from '../../../base/text/printable.ts';
+import { readText, sourceFilesOf, writeText } from '../../../clients/kubectl/cli/files.ts';
+import { resolved } from '../../../clients/manifests/file-role.ts';
+import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import { readImageText } from '../../../components/node/images/image-file.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { Process } from '../../../unix/program.ts';
+import { readAll } from '../../../unix/read-all.ts';
+import { sourceArguments } from '../../cluster-commands/chart-arguments.ts';
+import { readCommandLine } from '../../cluster-commands/command-line.ts';
+import { EXIT_CODES, REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../../cluster-commands/rehearsal-arguments.ts';
+import { loadRehearsal } from '../../rehearsal/load-rehearsal.ts';
+import type { Progress, RehearsalRequest, RehearsalResult } from '../../rehearsal/rehearsal-types.ts';
+import type { ComputerLink } from '../computer-link.ts';
+
+type WaitFor = NonNullable<ComputerLink['waitFor']>;
+
+const STYLES = { plain: 0, good: 32, bad: 31, risky: 33, strong: 1, faint: 2 } as const;
+const CLEAR_LINE = '\r\x1b[K';
+
+/** Returns the exit code. Throws an error with a sentence for the user. */
+export function* runRehearsal(process: Process, { waitFor }: ComputerLink, words: readonly string[]): Task<number> {
+  const folder = `${toText(process.folder).replace(/\/$/, '')}/`;
+  const absolute = (path: string): string =>
+    path === '-' ? path : resolved(path.startsWith('/') ? path : folder + path).replace(/\/+$/, '');
+  const shown = (text: string): string => (folder === '/' ? text : text.replaceAll(folder, ''));
+  const args = argumentsOf(words, absolute);
+  if (waitFor === undefined)
+    throw new Error('"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
+  const { readApplication, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
+  const own = sourceFilesOf(process);
+  const stdin = process.descriptors.get(0);
+  const input = stdin && [...args.files, ...args.from].includes('-') ? toText(yield* readAll(process, stdin)) : undefined;
+  const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };
+  const { sources, from, errors } = readApplication({ ...args, paths: args.files.map(absolute) }, files);
+  const request = { ...args, sources, from, images: args.images === undefined ? [] : imagesIn(process, args.images) };
+  const result = errors.length > 0 ? ({ type: 'refused', errors } as const) : yield* runByRun(process, waitFor, request);
+  const name = args.files.join(' ');
+  if (result.type !== 'report') {
+    const lines = result.type === 'refused' ? result.errors.map(shown) : [];
+    for (const line of lines) yield* process.complain(toBytes(`${printable(line)}\n`));
+    if (args.junit !== undefined) writeText(process, args.junit, junitOfErrors(name, lines));
+    return 1;
+  }
+  const { report } = result;
+  const lines = reportLines(report, shown).map(({ text, tone }) =>
+    isTerminal(process, 1) ? `\x1b[${STYLES[tone]}m${printable(text)}\x1b[0m` : printable(text),
+  );
+  yield* process.print(toBytes(`${args.format === 'json' ? reportJson(report, shown) : lines.join('\n')}\n`));
+  if (args.junit !== undefined) writeText(process, args.junit, junitOfReport(name, report, shown));
+  return EXIT_CODES[report.outcome];
+}
+
+function argumentsOf(words: readonly string[], absolute: (path: string) => string): RehearsalArguments {
+  const valid = <T>(read: T | string): T => {
+    if (typeof read === 'string') throw new Error(`${read}\nSee 'kubelab test --help' for usage.`);
+    return read;
+  };
+  const line = valid(readCommandLine(words, REHEARSAL_FLAGS));
+  const sources = valid(sourceArguments(line.words, line.values, line, absolute));
+  return valid(rehearsalArguments(sources, line.values, line, (word) => [absolute(word)]));
+}
+
+function imagesIn(process: Process, folder: string): readonly ImageDefinition[] {
+  const names = (sourceFilesOf(process).names(folder) ?? []).filter((name) => /\.ya?ml$/.test(name));
+  if (names.length === 0) throw new Error(`--images ${folder}: no file there ends in .yaml or .yml`);
+  return names.sort().map((name) => {
+    const read = readImageText(readText(process, `${folder}/${name}`));
+    if (!read.ok) throw new Error(read.problems.map((problem) => `${folder}/${name}: ${problem}`).join('\n'));
+    return read.image;
+  });
+}
+
+/** Each run begins only when the process asks for it, so Ctrl+C ends the rehearsal. */
+function* runByRun(process: Process, waitFor: WaitFor, request: RehearsalRequest): Task<RehearsalResult> {
+  type Stop = Progress | RehearsalResult | Error;
+  let stopAt: (stop: Stop) => void;
+  const beforeRun = (progress: Progress): Promise<'continue'> =>
+    new Promise((resolve) => {
+      goOn = () => resolve('continue');
+      stopAt(progress);
+    });
+  const end = (stop: Stop): void => stopAt(stop);
+  let goOn = (): void => void loadRehearsal().rehearse(request, beforeRun).then(end, end);
+  for (;;) {
+    const next = new Promised<Stop>();
+    const work = (): Promise<Stop> =>
+      new Promise((resolve) => {
+        stopAt = resolve;
+        goOn();
+      });
+    waitFor(work, (reached) => next.settle(reached));
+    const stop = yield* next.wait();
+    if (isTerminal(process, 2))
+      yield* process.complain(CLEAR_LINE + ('done' in stop ? `run ${stop.done + 1} of ${stop.total}: ${stop.text}` : ''));
+    if (stop instanceof Error) throw stop;
+    if ('type' in stop) return stop;
+  }
+}
+
+function isTerminal({ descriptors }: Process, descriptor: number): boolean {
+  return descriptors.get(descriptor)?.isTerminal === true;
+}

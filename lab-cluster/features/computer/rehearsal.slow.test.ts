@@ -1,0 +1,40 @@
+// Tests `kubelab test` in the simulated shell, with the files of its lesson.
+import { expect, test } from 'vitest';
+import { courseLesson } from '../../testing/course/course.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+import { ScriptRunner } from './script-runner.ts';
+
+const { files, tasks } = courseLesson('lessons/49-rehearsals');
+
+test('finds the weakness that the lesson teaches, and passes after its solutions', async () => {
+  const cluster = bootedCluster();
+  const runner = new ScriptRunner(cluster, { files, canWait: true });
+  const failed = await runner.runWaiting('kubelab test . --only rollout --junit out/result.xml');
+  expect(failed).toMatchObject({ exitCode: 1, stderr: '', stdout: expect.stringMatching(/^web\.yaml:16: .*\[no-prestop\]/) });
+  expect([runner.readFile('out/result.xml'), cluster.inputs]).toEqual([expect.stringContaining('failures="1"'), []]);
+  for (const { solution } of tasks) await runner.runWaiting(solution);
+  const passed = await runner.runWaiting('kubelab test - --only drain,node-loss --format json < web.yaml');
+  expect([passed.exitCode, JSON.parse(passed.stdout)]).toMatchObject([0, { findings: [], unavoidable: [{ cause: 'dead-machine' }] }]);
+});
+
+test('names what is wrong in its arguments', async () => {
+  const runner = new ScriptRunner(bootedCluster(), { files, canWait: true });
+  const errors = {
+    '': 'name at least one file',
+    'none.yaml': 'the path "none.yaml" does not exist',
+    'web.yaml --only rain': 'no scenario has the name "rain"',
+    'web.yaml --set a=b': 'are for one chart',
+    'web.yaml --images .': './web.yaml: ',
+  };
+  for (const [words, error] of Object.entries(errors))
+    expect(await runner.runWaiting(`kubelab test ${words}`)).toMatchObject({
+      exitCode: 1,
+      stdout: '',
+      stderr: expect.stringContaining(error),
+    });
+});
+
+test('fails in a script whose work is limited', () => {
+  const result = new ScriptRunner(bootedCluster(), { files }).run('kubelab test web.yaml');
+  expect(result).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('not in the scripts of lessons') });
+});

@@ -1,0 +1,47 @@
+// Tests which files form the application that the editor or the terminal rehearses.
+import { expect, test } from 'vitest';
+import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
+import { readApplication } from './read-application.ts';
+
+const map = (name: string): string => `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: ${name}\r\n`;
+const chartIn = (folder: string) => ({
+  [`${folder}/Chart.yaml`]: 'apiVersion: v2\nname: c\nversion: 1.0.0\n',
+  [`${folder}/templates/a.yaml`]: map('{{ .Release.Name }}'),
+});
+const files = filesInMemory({
+  ...chartIn('/w/app/shop'),
+  ...chartIn('/w/old'),
+  '/w/app/deep/a.yaml': map('a'),
+  '/w/app/package.json': '{}',
+  '/w/app/base/kustomization.yaml': 'resources: [parts/b.yaml]',
+  '/w/app/base/parts/b.yaml': map('b'),
+  '/w/app/prod/kustomization.yaml': 'resources: [../base]',
+  '/w/test/kustomization.yaml': 'resources: [../app/base]',
+});
+
+test('takes the manifests, charts and overlays of a folder once, and no file of another tool', () => {
+  expect(readApplication({ paths: ['/w/app'], from: [] }, files)).toMatchObject({
+    errors: [],
+    sources: [
+      { path: '/w/app/deep/a.yaml', text: map('a').replaceAll('\r', '') },
+      { rendered: { source: { path: '/w/app/prod' } } },
+      { rendered: { source: { path: '/w/app/shop' } } },
+    ],
+  });
+});
+
+test('gives both versions of a chart the same release', () => {
+  expect(readApplication({ paths: ['/w/app/shop/templates/a.yaml'], from: ['/w/old'] }, files).from).toMatchObject([{ release: 'shop' }]);
+});
+
+test.each([
+  ['/w', 'test and prod are overlays of the same base'],
+  ['/w/none.yaml', 'does not exist'],
+])('refuses %s', (path, error) => {
+  expect(readApplication({ paths: [path], from: [] }, files).errors).toEqual([expect.stringContaining(error)]);
+});
+
+test.each(['/w/app/deep', '/w/app/deep/a.yaml'])('refuses a folder in which %s is a link out of it', (link) => {
+  const linked = { ...files, realPath: (path: string) => path.replace(link, '/private') };
+  expect(readApplication({ paths: ['/w/app'], from: [] }, linked).errors).toContainEqual(expect.stringContaining(`"${link}" is a link`));
+});

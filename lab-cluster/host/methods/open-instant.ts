@@ -1,0 +1,28 @@
+// Replaces the cluster with that of a rehearsal, paused at the instant at which a finding first shows.
+import { type FailingInstant, hostOptionsOf, inputIn } from '../../index.ts';
+import { ComputerCaller } from '../computer-caller.ts';
+import { TimeTravel } from '../time-travel.ts';
+import { amount, check, isMap } from './checks.ts';
+import { defineMethod } from './method.ts';
+
+export const openInstant = defineMethod({
+  name: 'openInstant',
+  params: {
+    options: check<FailingInstant['options']>('a map', isMap),
+    inputs: check<FailingInstant['inputs']>('a list', Array.isArray),
+    timeUs: amount,
+  },
+  async run(lab, { options, inputs, timeUs }) {
+    const time = lab.feature(TimeTravel);
+    await time.travel(async () => {
+      // Its keys follow from its seed, so they are no secret.
+      const arrival = await time.replay({ ...hostOptionsOf(lab.options), ...options, hasSharedKeys: true }, inputs.map(inputIn), {
+        timeUs,
+      });
+      lab.feature(ComputerCaller).limitTo([]);
+      return arrival;
+    }, undefined);
+    lab.pace.set({ paused: true });
+    return lab.state();
+  },
+});

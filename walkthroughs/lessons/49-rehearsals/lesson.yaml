@@ -1,0 +1,164 @@
+title: Rehearse a release
+chapter: Packaging applications
+summary: Find out before a release whether a rollout, a drain or a dead node will lose requests.
+minutes: 12
+picture: application
+start: kubectl apply -f web.yaml
+tasks:
+  - title: Rehearse a rollout
+    open: web.yaml
+    text: |
+      `web` has two ready pods and a readiness probe, and the picture shows no problem. That says little about the day on which its pods are replaced.
+
+      A **rehearsal** tries that day. It installs your files in clusters of its own, sends steady requests, and runs a scenario. Your cluster stays as it is.
+
+      ```sh
+      kubelab test web.yaml --only rollout
+      ```
+    question:
+      ask: A rolling update always keeps ready pods. Can it still lose requests?
+      choices:
+        - text: No, because a Service uses only ready pods
+          why: Each node has its own copy of that list, and the copy follows a moment later.
+        - text: Yes, at a new pod that has not started yet
+          why: That happens without a readiness probe. This container has one.
+        - text: Yes, at an old pod that has already stopped
+          right: true
+          why: The kubelet stops the container while kube-proxy removes its address. Neither waits for the other.
+    explanation: A finding names its line in the file, what can happen, and why. It gives no rate, because that depends on the real cluster.
+
+  - title: Let the pod wait
+    open: web.yaml
+    text: |
+      The kubelet runs a container's `preStop` hook before it sends SIGTERM. Give the container `server` a hook that sleeps for 5 seconds.
+
+      ```yaml
+      lifecycle:
+        preStop:
+          sleep: { seconds: NUMBER }
+      ```
+
+      Save the file, and rehearse again. When the rollout passes, apply the file.
+
+      ```sh
+      kubelab test web.yaml --only rollout
+      ```
+    goals:
+      - title: The container sleeps at least 5 seconds before it stops, within its grace period
+        object: deployment/web
+        where: >-
+          object.spec.template.spec.containers.all(c, c.lifecycle.preStop.sleep.seconds >= 5 &&
+          c.lifecycle.preStop.sleep.seconds < object.spec.template.spec.terminationGracePeriodSeconds)
+    hints:
+      - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds < 5" }
+        say: The sleep must outlast the delay of the slowest node. Use 5 seconds.
+        mistake: |
+          sed -i 's/image: .*/&\n          lifecycle: { preStop: { sleep: { seconds: 1 } } }/' web.yaml
+          kubectl apply -f web.yaml
+      - when: { object: deployment/web, where: "has(object.spec.template.spec.containers[0].lifecycle.postStart)" }
+        say: "`postStart` runs when the container starts. The requests are lost when it stops, so use `preStop`."
+        mistake: |
+          sed -i 's/image: .*/&\n          lifecycle: { postStart: { sleep: { seconds: 5 } } }/' web.yaml
+          kubectl apply -f web.yaml
+      - when: { object: deployment/web, where: "has(object.spec.template.spec.containers[0].lifecycle.preStop.exec)" }
+        say: A command works only if the image has that program. Use `sleep` in place of `exec`, which the kubelet does itself.
+        mistake: |
+          sed -i 's/image: .*/&\n          lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }/' web.yaml
+          kubectl apply -f web.yaml
+      - say: Indent `lifecycle` like `image`. A rehearsal applies nothing, so run `kubectl apply -f web.yaml` afterwards.
+    solution: |
+      sed -i 's/image: .*/&\n          lifecycle: { preStop: { sleep: { seconds: 5 } } }/' web.yaml
+      kubectl apply -f web.yaml
+    explanation: An ending pod now answers until all nodes have dropped its address. The pods that this rollout replaced had no hook yet, so the repair protects the next one.
+    trace: { object: deployment/web }
+
+  - title: Survive a drain
+    open: web.yaml
+    text: |
+      An upgrade of the cluster drains one node after the other. A drain ignores the strategy of the Deployment.
+
+      ```sh
+      kubelab test web.yaml --only drain
+      ```
+
+      Add the object that the finding names to `web.yaml`, after a line `---`, and apply the file. `kubectl create pdb` with `--dry-run=client -o yaml` prints such a manifest.
+    goals:
+      - title: A budget lets a drain evict one pod of web at a time
+        object: poddisruptionbudgets
+        has: { spec: { selector: { matchLabels: { app: web } } } }
+        where: object.status.desiredHealthy >= 1 && object.status.expectedPods - object.status.desiredHealthy == 1
+    hints:
+      - when: { object: poddisruptionbudgets, where: "object.status.expectedPods > 0 && object.status.desiredHealthy >= object.status.expectedPods" }
+        say: This budget allows no eviction, so a drain would never end. Allow one unavailable pod.
+        mistake: kubectl create pdb web --selector app=web --min-available 2
+      - when: { object: poddisruptionbudgets, where: "object.status.observedGeneration > 0 && object.status.expectedPods == 0" }
+        say: "The budget selects no pod. The pods have the label `app: web`."
+        mistake: kubectl create pdb web --selector app=server --max-unavailable 1
+      - say: The flags are `--selector app=web` and `--max-unavailable 1`.
+    solution: |
+      echo --- >> web.yaml
+      kubectl create pdb web --selector app=web --max-unavailable 1 --dry-run=client -o yaml >> web.yaml
+      kubectl apply -f web.yaml
+    explanation: The API server now refuses the second eviction until the first pod has a ready replacement.
+    trace: { object: poddisruptionbudgets }
+
+  - title: Use a proven repair
+    open: web.yaml
+    text: |
+      Click **Rehearse** above the Deployment. It runs all scenarios, and then runs them again with the repairs that it suggests.
+
+      One finding is left: the scheduler prefers different nodes for the two pods, but no rule demands them. Click **Apply repair** in the report, read the new lines, and apply the file.
+    goals:
+      - title: The pods of web must run in different zones
+        object: deployment/web
+        has:
+          spec:
+            template:
+              spec:
+                topologySpreadConstraints:
+                  - { maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
+        where: object.status.observedGeneration == object.metadata.generation && object.status.updatedReplicas >= 2 && object.status.readyReplicas == object.status.replicas
+    hints:
+      - when: { object: deployment/web, has: { spec: { template: { spec: { topologySpreadConstraints: [{ whenUnsatisfiable: ScheduleAnyway }] } } } } }
+        say: "`ScheduleAnyway` is only a preference. `DoNotSchedule` makes it a rule."
+        mistake: |
+          sed -i 's|      containers:|      topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway }]\n&|' web.yaml
+          kubectl apply -f web.yaml
+      - say: The repair changes only the file. Click **Apply all** in its first line to send it to the cluster.
+    solution: |
+      # "Apply repair" writes the same lines.
+      cat > /tmp/spread <<'END'
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: topology.kubernetes.io/zone
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: { matchLabels: { app: web } }
+                matchLabelKeys: [pod-template-hash]
+      END
+      sed -i '/^    spec:/r /tmp/spread' web.yaml
+      kubectl apply -f web.yaml
+    explanation: A budget cannot stop a power failure. With one pod in each of two zones, the other pod still answers.
+    trace: { object: deployment/web }
+
+  - title: Read what "passed" means
+    text: |
+      Save the file, and rehearse the loss of a node. Read the whole report, also the list *Assumed*.
+
+      ```sh
+      kubelab test web.yaml --only node-loss
+      ```
+    question:
+      ask: A node with one of the two pods loses power. What happens to the requests?
+      choices:
+        - text: All are answered, because the other pod runs
+          why: The dead pod stays in the Service until the control plane notices that its node is silent.
+        - text: Some fail for most of a minute
+          right: true
+          why: No manifest prevents that, so the report lists the loss and still passes. Clients must retry.
+        - text: The preStop hook saves them
+          why: A machine without power runs no hook.
+    explanation: '"Passed" holds under the listed assumptions. In CI, `kubelab test` exits with 1 after a finding, and with 2 if it could not judge the application.'
+review:
+  - A rehearsal runs your files in clusters of its own, and says what can happen and why.
+  - A `preStop` sleep protects rollouts, a budget protects drains, and spreading limits what a dead node takes along.
+  - Some losses remain with every manifest, so clients must retry.

@@ -1,0 +1,63 @@
+// Tests what the page of a rehearsal claims, and what its buttons send.
+import { beforeEach, expect, test } from 'vitest';
+import { button, click, draw, openBrowser, texts } from '../testing/browser.ts';
+import type { FromRehearsalPage, ReportPage } from './protocol.ts';
+
+const remark = {
+  id: 4,
+  cause: 'no-prestop',
+  scenarios: ['rollout'],
+  what: '<i>web</i> fails',
+  because: 'it ends',
+  place: 'a.yaml:3',
+  repair: undefined,
+};
+const finding = { ...remark, repair: { text: 'Sleep', isProvenWithOthers: false, state: 'offered', lines: ['+ sleep'] } } as const;
+
+beforeEach(() => void openBrowser());
+
+async function show(page: Partial<ReportPage>): Promise<readonly FromRehearsalPage[]> {
+  // Lit needs the browser when it loads.
+  const { rehearsalPage } = await import('./page.ts');
+  const sent: FromRehearsalPage[] = [];
+  const { outcome = 'passed', state = 'current' } = page;
+  const lists = {
+    changedFiles: [],
+    files: [],
+    previousFiles: [],
+    findings: [],
+    notJudged: [],
+    ignored: [],
+    unavoidable: [],
+    assumptions: [],
+  };
+  const scenarios = [{ name: 'rollout', summary: '', outcome, runs: 3 }];
+  await draw(
+    rehearsalPage({ kind: 'report', title: 'a', outcome, state, scenarios, openRepairs: 0, ...lists, ...page }, (message) =>
+      sent.push(message),
+    ),
+  );
+  return sent;
+}
+
+test.each<[Partial<ReportPage>, string]>([
+  [{}, 'Passed'],
+  [{ state: 'stale' }, 'Out of date'],
+  [{ outcome: 'not-judged', notJudged: [remark] }, 'Not judged'],
+  [
+    { outcome: 'failed', state: 'repaired', findings: [{ ...finding, repair: { ...finding.repair, state: 'applied' } }] },
+    '1 repair applied',
+  ],
+])('is green only for a current result that has passed: %#', async (page, title) => {
+  await show(page);
+  expect([texts('h1'), texts('.verdict.passed').length > 0]).toEqual([[title], title === 'Passed']);
+});
+
+test('shows the names of a finding as text, and offers its repair only while it fits the file', async () => {
+  const sent = await show({ outcome: 'failed', findings: [finding] });
+  for (const name of ['a.yaml:3', 'Apply repair', 'Show the failing instant']) await click(button(name));
+  expect(sent).toEqual(['openPlace', 'repair', 'showInstant'].map((type) => ({ type, id: 4 })));
+  expect(texts('article h2')).toEqual(['<i>web</i> fails']);
+  await show({ outcome: 'failed', state: 'stale', findings: [finding] });
+  expect(texts('article button')).not.toContain('Apply repair');
+});

@@ -1,0 +1,122 @@
+// Draws a rehearsal: its progress, or its verdict with the scenarios, the findings and all that limits the verdict.
+import { html, nothing, type TemplateResult } from 'lit';
+import { counted } from '../lesson/protocol.ts';
+import { icon, type IconName } from '../theme/icons.ts';
+import { findingCard, remarkRow, type Send } from './remarks.ts';
+import type { RehearsalPage, ReportPage } from './protocol.ts';
+
+type Tone = ReportPage['scenarios'][number]['outcome'];
+
+interface Verdict {
+  readonly tone: Tone | 'busy';
+  readonly mark: IconName;
+  readonly title: string;
+  readonly text: string;
+}
+
+const MARKS: Readonly<Record<Tone, IconName>> = { passed: 'check', failed: 'close', 'not-judged': 'warning', skipped: 'minus' };
+
+export function rehearsalPage(page: RehearsalPage, send: Send): TemplateResult {
+  const { tone, mark, title, text } = verdictOf(page);
+  return html`<main class="page rehearsal">
+    <p class="small">Rehearsal of <b>${page.title}</b></p>
+    <div class="verdict ${tone}" role="status">
+      <span class="seal">${icon(mark)}</span><div><h1 tabindex="-1">${title}</h1><p class="muted">${text}</p></div>
+    </div>
+    ${bodyOf(page, send)}
+  </main>`;
+}
+
+function verdictOf(page: RehearsalPage): Verdict {
+  if (page.kind === 'running')
+    return page.isProof
+      ? { tone: 'busy', mark: 'replay', title: 'Proving the repairs', text: 'The scenarios run again, with a repaired copy of your files.' }
+      : { tone: 'busy', mark: 'play', title: 'Rehearsing', text: 'Each run has a cluster of its own. Yours stays as it is.' };
+  if (page.kind === 'ended')
+    return page.errors.length === 0
+      ? { tone: 'skipped', mark: 'minus', title: 'Cancelled', text: 'Nothing was judged.' }
+      : { tone: 'not-judged', mark: 'warning', title: 'Not rehearsed', text: 'Nothing was judged.' };
+  const { state, outcome, findings, changedFiles, ignored } = page;
+  if (state === 'stale')
+    return {
+      tone: 'skipped',
+      mark: 'clock',
+      title: 'Out of date',
+      text: `This result is from before the change of ${changedFiles.slice(0, 3).join(', ')}.`,
+    };
+  if (state === 'repaired') {
+    const applied = findings.filter(({ repair }) => repair?.state === 'applied').length;
+    return {
+      tone: 'busy',
+      mark: 'replay',
+      title: `${counted(applied, 'repair')} applied`,
+      text: 'Rehearse again to judge the changed files.',
+    };
+  }
+  const words = {
+    passed: {
+      title: 'Passed',
+      text: `No finding under the assumptions below${ignored.length > 0 ? `, apart from ${ignored.length} that you ignore` : ''}.`,
+    },
+    failed: { title: counted(findings.length, 'finding'), text: 'A finding says what can happen, not how often.' },
+    'not-judged': { title: 'Not judged', text: 'The rehearsal cannot judge all of this application, so it has not passed.' },
+  };
+  return { tone: outcome, mark: MARKS[outcome], ...words[outcome] };
+}
+
+function bodyOf(page: RehearsalPage, send: Send): TemplateResult {
+  if (page.kind === 'report') return reportBody(page, send);
+  if (page.kind === 'ended')
+    return html`${page.errors.map((error) => html`<p class="note wrong">${error}</p>`)}
+      <div class="actions"><button class="main" @click=${() => send({ type: 'again' })}>Rehearse again</button></div>`;
+  return html`<progress aria-label="Finished runs" max=${Math.max(1, page.total)} value=${page.done}></progress>
+    <p class="split muted"><span>${page.text}</span><span>${page.total === 0 ? '' : `run ${page.done + 1} of ${page.total}`}</span></p>
+    <div class="actions"><button class="second" @click=${() => send({ type: 'cancel' })}>Cancel</button></div>`;
+}
+
+function reportBody(page: ReportPage, send: Send): TemplateResult {
+  const { state, openRepairs, scenarios, previousFiles } = page;
+  const offersAll = openRepairs > 1;
+  return html`<ul class="scenarios ${state}" aria-label="Scenarios">
+      ${scenarios.map(
+        ({ name, summary, outcome }) => html`<li class=${outcome} title=${summary}>
+          ${icon(MARKS[outcome])}<b>${name}</b><span class="small">${state === 'current' ? '' : 'before: '}${outcome.replace('-', ' ')}</span></li>`,
+      )}
+    </ul>
+    <div class="actions">
+      ${offersAll ? html`<button class="main" @click=${() => send({ type: 'repairAll' })}>Apply all ${openRepairs} repairs</button>` : nothing}
+      <button class=${state === 'current' || offersAll ? 'second' : 'main'} @click=${() => send({ type: 'again' })}>Rehearse again</button>
+      <button class="link" @click=${() => send({ type: 'upgrade' })}>Upgrade from…</button>
+    </div>
+    ${page.findings.map((finding) => findingCard(finding, state, send))}
+    ${section(
+      'warning',
+      'Not judged',
+      page.notJudged.map((remark) => remarkRow(remark, send)),
+    )}
+    ${section(
+      'minus',
+      'Ignored by your settings',
+      page.ignored.map((remark) => remarkRow(remark, send)),
+    )}
+    ${section(
+      'clock',
+      'Losses that no manifest prevents',
+      page.unavoidable.map((loss) => remarkRow({ ...loss, advice: `Here that lasted ${loss.duration}, and it is no failure` }, send)),
+    )}
+    ${section('assumed', 'Assumed', page.assumptions)}
+    ${section(
+      'play',
+      'Scenarios',
+      scenarios.map(
+        ({ name, summary, outcome, runs }) =>
+          html`<b>${name}</b>: ${summary} <span class="muted">(${outcome === 'skipped' ? 'it applies to no workload' : counted(runs, 'run')})</span>`,
+      ),
+    )}
+    ${section('file', 'Files', [page.files.join(', '), ...(previousFiles.length > 0 ? [`Older version: ${previousFiles.join(', ')}`] : [])])}`;
+}
+
+function section(mark: IconName, title: string, rows: readonly unknown[]): TemplateResult | typeof nothing {
+  if (rows.length === 0) return nothing;
+  return html`<section><h2>${icon(mark, `is-${mark}`)}${title}</h2><ul>${rows.map((row) => html`<li>${row}</li>`)}</ul></section>`;
+}

@@ -1,0 +1,44 @@
+// The messages between the extension and the page of a rehearsal. No timeline reaches the page, because it contains the user's Secrets.
+import type { RehearsalReport, Remark } from '../../lab-cluster/index.ts';
+
+export type RehearsalPage = { readonly title: string } & (
+  | { readonly kind: 'running'; readonly done: number; readonly total: number; readonly text: string; readonly isProof: boolean }
+  /** Without errors, the user has cancelled. */
+  | { readonly kind: 'ended'; readonly errors: readonly string[] }
+  | ReportPage
+);
+
+export interface ReportPage extends Pick<RehearsalReport, 'outcome' | 'scenarios' | 'assumptions'> {
+  readonly kind: 'report';
+  /** `repaired`: the files differ from the rehearsed ones only by repairs of this report. */
+  readonly state: 'current' | 'repaired' | 'stale';
+  readonly changedFiles: readonly string[];
+  readonly files: readonly string[];
+  readonly previousFiles: readonly string[];
+  readonly findings: readonly ShownRemark[];
+  readonly notJudged: readonly ShownRemark[];
+  readonly ignored: readonly ShownRemark[];
+  readonly unavoidable: readonly (ShownRemark & { readonly duration: string })[];
+  /** How many repairs "Apply all" would write. */
+  readonly openRepairs: number;
+}
+
+export interface ShownRemark extends Pick<Remark, 'cause' | 'scenarios' | 'what' | 'because' | 'advice'> {
+  readonly id: number;
+  /** `web.yaml:12` */
+  readonly place: string | undefined;
+  readonly repair: ShownRepair | undefined;
+}
+
+export interface ShownRepair {
+  readonly text: string;
+  readonly isProvenWithOthers: boolean;
+  /** `manual`: the editor cannot write it. */
+  readonly state: 'offered' | 'applied' | 'manual';
+  /** Each begins with `+`, `-` or a space. */
+  readonly lines: readonly string[];
+}
+
+export type FromRehearsalPage =
+  | { readonly type: 'ready' | 'cancel' | 'again' | 'upgrade' | 'repairAll' }
+  | { readonly type: 'openPlace' | 'repair' | 'showInstant'; readonly id: number };

@@ -1,0 +1,47 @@
+// Draws what a rehearsal says about one object. The texts quote the user's files, so they are never read as Markdown.
+import { html, nothing, type TemplateResult } from 'lit';
+import { icon } from '../theme/icons.ts';
+import type { FromRehearsalPage, ReportPage, ShownRemark, ShownRepair } from './protocol.ts';
+
+export type Send = (message: FromRehearsalPage) => void;
+
+export function findingCard(finding: ShownRemark, state: ReportPage['state'], send: Send): TemplateResult {
+  const { id, what, because, repair, advice } = finding;
+  const isApplied = repair?.state === 'applied';
+  const isOffered = repair?.state === 'offered' && state !== 'stale';
+  return html`<article class=${state === 'stale' ? 'skipped' : isApplied ? 'busy' : 'failed'} tabindex="-1">
+    <h2>${what}</h2>
+    <p>because ${because}.</p>
+    ${facts(finding, send)}
+    ${repair === undefined ? (advice ? html`<p class="repair"><b>Not proven:</b> ${advice}.</p>` : nothing) : repairPart(repair)}
+    <div class="actions">
+      ${isOffered ? html`<button class="second" @click=${() => send({ type: 'repair', id })}>Apply repair</button>` : nothing}
+      ${isApplied ? html`<b>${icon('check')}Applied</b>` : nothing}
+      <button class="link" @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the failing instant</button>
+    </div>
+  </article>`;
+}
+
+export function remarkRow(remark: ShownRemark, send: Send): TemplateResult {
+  const { what, because, advice } = remark;
+  return html`<b>${what}</b>, because ${because}. ${advice ? `${advice}.` : nothing}${facts(remark, send)}`;
+}
+
+function facts({ id, place, scenarios, cause }: ShownRemark, send: Send): TemplateResult {
+  return html`<p class="facts small">
+    ${place === undefined ? nothing : html`<button class="link" @click=${() => send({ type: 'openPlace', id })}>${icon('file')}${place}</button>`}
+    <span>in ${scenarios.join(', ')}</span><code>${cause}</code>
+  </p>`;
+}
+
+function repairPart({ text, lines, state, isProvenWithOthers }: ShownRepair): TemplateResult {
+  const rows = lines.map(
+    (line) => html`<code class=${line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : ''}>${line}</code>`,
+  );
+  return html`<div class="repair">
+    <p><b>${text}.</b></p>
+    ${state === 'applied' || rows.length === 0 ? nothing : html`<div class="change">${rows}</div>`}
+    <p class="small proof">${icon('check', 'met')}Proven by a second run${isProvenWithOthers ? ' with all repairs' : ''}.
+      ${state === 'manual' ? 'Make this change yourself: the editor changes only plain manifests.' : nothing}</p>
+  </div>`;
+}
