@@ -42,6 +42,7 @@ test('a command that needs a cluster tries to start one, and does nothing more i
     { hasCluster: false, settings: { 'kubelab.workers': -1 }, files: { 'web.yaml': deploymentText('web', 1) } },
     async (user) => {
       await user.opens('web.yaml');
+      await user.waits(1);
       const seen = new Map<string, readonly string[]>();
       for (const command of needCluster) {
         await user.quietly(async () => {

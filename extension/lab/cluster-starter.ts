@@ -54,7 +54,8 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     return lab.stop();
   };
   const start = async (shelf: Shelf, afresh: boolean): Promise<boolean> => {
-    const wanted = options();
+    // A rehearsal brings its own options and date. With today's date, its new pods would seem stuck for years.
+    const wanted = shelf === 'rehearsal-cluster' ? { workers: 1 } : options();
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
       if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted).then((isWanted) => isWanted && startAfresh());

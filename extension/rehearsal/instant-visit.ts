@@ -20,13 +20,12 @@ export class InstantVisit implements vscode.Disposable {
     Object.assign(this.#item, {
       name: 'Kubelab Rehearsal',
       text: '$(beaker) Leave the rehearsal’s cluster',
-      tooltip: 'This cluster is not kept. Click to return to your own.',
       backgroundColor: new vscode.ThemeColor('statusBarItem.warningBackground'),
       command: LEAVE,
     });
     this.#subscriptions = vscode.Disposable.from(
       this.#item,
-      vscode.commands.registerCommand(LEAVE, () => this.leave().then(showReport)),
+      vscode.commands.registerCommand(LEAVE, () => this.#leave().then(showReport)),
       app.lab.onState((state) => state === null && this.#item.hide()),
       app.lab.onNewCluster(() => this.#isVisiting && this.#item.show()),
     );
@@ -39,16 +38,18 @@ export class InstantVisit implements vscode.Disposable {
     try {
       if (!(this.#isVisiting && lab.isRunning) && !(await this.#enter())) return;
       const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
-      await vscode.window.withProgress(progress, () => lab.call('openInstant', timeline));
+      const { lost } = await vscode.window.withProgress(progress, () => lab.call('openInstant', timeline));
+      const sentence = `Paused in ${scenario}: ${what}, because ${because}.`;
+      this.#item.tooltip = `${sentence}\nThis cluster is not kept. Click to return to your own.`;
+      clusterView.showApplication();
+      if (lost === undefined) void showInformation(sentence);
+      else clusterView.showPacket(lost);
     } finally {
       this.#isBusy = false;
     }
-    clusterView.showApplication();
-    const offer = showInformation(`Paused in ${scenario}: ${what}, because ${because}.`, 'Leave This Cluster');
-    void offer.then((choice) => choice && vscode.commands.executeCommand(LEAVE));
   }
 
-  async leave(): Promise<void> {
+  async #leave(): Promise<void> {
     const { starter, keeper } = this.#app;
     if (!this.#isVisiting || this.#isBusy) return;
     await starter.stop();

@@ -92,7 +92,9 @@ test('places the finding of a chart in its template, and visits its instant only
     await user.waits(5);
     expect(user.app.lab.state?.paused).toBe(true);
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ metadata: { generation: 2 } });
-    await user.clicks('Leave This Cluster');
+    expect(user.transcript).toContain('cluster view: showPacket Request to Service default/web');
+    expect((await user.call('application', {})).diagram.problems).toEqual([]);
+    await user.runs('leaveRehearsalCluster');
     await user.waits(5);
     expect(await user.get(PAINT)).toMatchObject({ kind: 'ConfigMap' });
     expect(marksOf(user, 'web/templates/all.yaml')).toHaveLength(1);
@@ -126,11 +128,32 @@ test('judges nothing after a syntax error, a cancellation or a crash', () =>
     expect(pageOf(user)).toMatchObject({ kind: 'ended', errors: ['The rehearsal stopped: out of memory'] });
   }));
 
-test('runs kubelab test in the terminal, with progress and the files of the workspace', () =>
+test('runs kubelab test in the terminal, with the files of the workspace, until Ctrl+C', () =>
   withUser({ files }, async (user) => {
     await user.runs('openKubelabTerminal');
     await user.types('kubelab test app --only start; echo "code $?"');
     await user.waits(1);
     expect(user.transcript).toMatch(/start +passed[^]*code 0/);
+    const { pty } = user.terminal;
+    const listening = pty?.onDidWrite((text) => text.includes('run 1 of') && pty.handleInput?.('\x03'));
+    await user.types('kubelab test app');
+    listening?.dispose();
+    await user.types('echo "code $?"');
+    expect(user.transcript).toContain('code 130');
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ code: 404 });
+  }));
+
+test('takes an untitled file alone, and keeps two versions in one folder apart', () =>
+  withUser({ files: { ...files, 'app/web-old.yaml': web }, hasCluster: false }, async (user) => {
+    const orders: unknown[] = [];
+    onWorker(user, (thread) => (thread.postMessage = ({ params }) => void orders.push(params)));
+    await user.answers('Files', user.uri('app/web-old.yaml').fsPath).begins('rehearseUpgrade', user.uri('app/web.yaml'));
+    const content = together(web, service);
+    const untitled = await user.does('opens', () => user.window.workspace.openTextDocument({ language: 'yaml', content }));
+    await user.begins('rehearse', untitled?.uri);
+    const named = (...names: readonly string[]): unknown[] => names.map((name): unknown => expect.stringContaining(name));
+    expect(orders).toMatchObject([
+      { order: { paths: named('service.yaml', 'web.yaml'), from: named('service.yaml', 'web-old.yaml') } },
+      { order: { paths: [String(untitled?.uri)] }, unsaved: { [String(untitled?.uri)]: content } },
+    ]);
   }));

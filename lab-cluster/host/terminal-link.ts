@@ -32,7 +32,7 @@ export function createTerminalLink(lab: Lab): ComputerLink {
       afterChange();
       return isChanged;
     },
-    waitFor: (work, done) => void lab.letOthersRun().then(work).then(done).then(afterChange),
+    waitFor: (work, answer) => void lab.letOthersRun().then(work).then(answer).then(afterChange),
     serviceAt: (port) => lab.feature(LocalPorts).open?.services.visitAt(port),
     forwardRealPort: (forward, opened) => forwardRealPort(lab, forward, opened),
   };

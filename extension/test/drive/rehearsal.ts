@@ -25,8 +25,12 @@ export const rehearsal: readonly Step[] = [
       await heading(/\d findings/);
       await takeScreenshots(context, 'rehearsal-findings');
       await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the failing instant' }).click();
-      await page.getByRole('button', { name: 'Leave This Cluster' }).waitFor({ timeout });
-      await webview(page, '.kl-picture [data-object="deployments/default/till"]');
+      await editorTab(page, 'Cluster').waitFor({ timeout });
+      const picture = await webview(page, '.kl-picture [data-object="deployments/default/till"]');
+      await picture
+        .getByText(/was refused|could not connect/)
+        .first()
+        .waitFor();
       await takeScreenshots({ ...context, isOnlyDark: true }, 'rehearsal-instant');
       await statusItem(page, 'Leave the rehearsal').click();
       await statusItem(page, 'Leave the rehearsal').waitFor({ state: 'hidden' });

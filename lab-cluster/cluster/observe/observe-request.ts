@@ -5,6 +5,7 @@ import { diagramOf } from '../../clients/application/diagram/diagram.ts';
 import type { Application } from '../../clients/application/application.ts';
 import type { Diagram, FollowedRequest } from '../../clients/drawing/diagram-types.ts';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
+import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { assumedTexts } from '../view/verdict-rows.ts';
 import type { Why } from '../view/why/why.ts';
@@ -24,9 +25,22 @@ export interface CompleteWalk extends PacketWalk {
 const diagrams = new WeakMap<Application, Diagram>();
 
 export function completeWalk(cluster: Cluster, walk: PacketWalk): CompleteWalk {
-  const { application, packets, store } = cluster.parts;
-  const request = packets.requests.newest(({ span }) => span === walk.span);
-  if (request === undefined || walk.span === 0) return walk;
+  const request = cluster.parts.packets.requests.newest(({ span }) => span === walk.span);
+  return request === undefined || walk.span === 0 ? walk : withRequest(cluster, walk, request);
+}
+
+/** The request of steady traffic that has failed at this very instant. */
+export function justLostWalk(cluster: Cluster): CompleteWalk | undefined {
+  const lost = cluster.parts.packets.requests.lastLost;
+  if (lost?.request.result?.endUs !== cluster.nowUs) return undefined;
+  const { status } = lost.request.result;
+  const reply = { result: 'failed', text: status === '' ? 'sent no answer' : `answered ${status}` } as const;
+  const walk = { ...lost.walk, title: `Request to Service ${lost.request.service}`, ...(lost.walk.outcome === 'answered' && { reply }) };
+  return withRequest(cluster, walk, lost.request);
+}
+
+function withRequest(cluster: Cluster, walk: PacketWalk, request: LoggedRequest): CompleteWalk {
+  const { application, store } = cluster.parts;
   const model = application.at();
   const diagram = diagrams.get(model) ?? diagramOf(model);
   diagrams.set(model, diagram);

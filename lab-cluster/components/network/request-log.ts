@@ -49,6 +49,8 @@ export interface RequestResult {
 }
 
 export class RequestLog {
+  /** The newest request of an outside client's steady traffic that got no answer, or a status from 500 on. No span has its way. */
+  lastLost: { readonly request: LoggedRequest; readonly walk: PacketWalk } | undefined;
   readonly #ring: LoggedRequest[] = [];
   #count = 0;
 

@@ -30,6 +30,7 @@ export class RequestWatch implements CarriedRequest {
   readonly #clock: Now;
   readonly #call: WatchedCall;
   #request: LoggedRequest | undefined;
+  #steadyWalk: PacketWalk | undefined;
 
   constructor(log: RequestLog, clock: Now, call: WatchedCall) {
     this.#log = log;
@@ -43,7 +44,9 @@ export class RequestWatch implements CarriedRequest {
   }
 
   /** Logs an attempt to connect. It replaces an earlier attempt. */
-  sent({ hops, span, outcome, verdict }: PacketWalk, { machines }: ClusterNetwork): void {
+  sent(walk: PacketWalk, { machines }: ClusterNetwork): void {
+    const { hops, span, outcome, verdict } = walk;
+    if (this.isSteady && this.#call.service !== undefined) this.#steadyWalk = walk;
     const way = hops.filter(({ direction, place }) => direction === 'out' && place !== 'coredns');
     const [address = '', port = 0] = way[0]?.destination.split(':') ?? [];
     const last = way.length > 1 || outcome !== 'answered' ? way.at(-1) : undefined;
@@ -61,7 +64,10 @@ export class RequestWatch implements CarriedRequest {
   }
 
   end(failure: string, status = ''): void {
-    if (this.#request !== undefined) this.#request.result = { endUs: this.#clock.nowUs, status, failure };
+    if (this.#request === undefined) return;
+    this.#request.result = { endUs: this.#clock.nowUs, status, failure };
+    if (this.#steadyWalk !== undefined && failure !== '' && !status.startsWith('4'))
+      this.#log.lastLost = { request: this.#request, walk: this.#steadyWalk };
   }
 
   onRouted(choice: ProxyChoice): void {

@@ -64,7 +64,7 @@ export class ScriptRunner {
     this.#onOutput = onOutput;
     this.#onBytes = onBytes;
     this.#reasonToStop = reasonToStop;
-    const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(() => work().then(done));
+    const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
     this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link);
     this.#kernel = this.#computer.kernel;
     this.#catchUp();

@@ -1,4 +1,5 @@
 // Replaces the cluster with that of a rehearsal, paused at the instant at which a finding first shows.
+import { justLostWalk } from '../../cluster/observe/observe-request.ts';
 import { type FailingInstant, hostOptionsOf, inputIn } from '../../index.ts';
 import { ComputerCaller } from '../computer-caller.ts';
 import { TimeTravel } from '../time-travel.ts';
@@ -23,6 +24,6 @@ export const openInstant = defineMethod({
       return arrival;
     }, undefined);
     lab.pace.set({ paused: true });
-    return lab.state();
+    return { lost: justLostWalk(lab.cluster) };
   },
 });

@@ -88,7 +88,9 @@ tasks:
         has: { spec: { selector: { matchLabels: { app: web } } } }
         where: object.status.desiredHealthy >= 1 && object.status.expectedPods - object.status.desiredHealthy == 1
     hints:
-      - when: { object: poddisruptionbudgets, where: "object.status.expectedPods > 0 && object.status.desiredHealthy >= object.status.expectedPods" }
+      - when:
+          object: poddisruptionbudgets
+          where: "object.status.expectedPods > 0 && object.status.desiredHealthy >= object.status.expectedPods"
         say: This budget allows no eviction, so a drain would never end. Allow one unavailable pod.
         mistake: kubectl create pdb web --selector app=web --min-available 2
       - when: { object: poddisruptionbudgets, where: "object.status.observedGeneration > 0 && object.status.expectedPods == 0" }
@@ -116,10 +118,15 @@ tasks:
             template:
               spec:
                 topologySpreadConstraints:
-                  - { maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
+                  - maxSkew: 1
+                    topologyKey: topology.kubernetes.io/zone
+                    whenUnsatisfiable: DoNotSchedule
+                    labelSelector: { matchLabels: { app: web } }
         where: object.status.observedGeneration == object.metadata.generation && object.status.updatedReplicas >= 2 && object.status.readyReplicas == object.status.replicas
     hints:
-      - when: { object: deployment/web, has: { spec: { template: { spec: { topologySpreadConstraints: [{ whenUnsatisfiable: ScheduleAnyway }] } } } } }
+      - when:
+          object: deployment/web
+          has: { spec: { template: { spec: { topologySpreadConstraints: [{ whenUnsatisfiable: ScheduleAnyway }] } } } }
         say: "`ScheduleAnyway` is only a preference. `DoNotSchedule` makes it a rule."
         mistake: |
           sed -i 's|      containers:|      topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway }]\n&|' web.yaml
