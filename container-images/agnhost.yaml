@@ -10,4 +10,4 @@ entrypoint: [/agnhost]
 command: [pause]
 memory: 6Mi
 contents: busybox
-tools: [/agnhost, /agnhost-2, agnhost, bash, curl, dig, getent, host, nc, ss]
+tools: [/agnhost, /agnhost-2, agnhost, bash, /bin/bash, curl, dig, getent, host, nc, ss]

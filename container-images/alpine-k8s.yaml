@@ -5,4 +5,4 @@ sizeMB: 300
 args: command
 command: [sh]
 contents: busybox
-tools: [kubectl, /usr/bin/kubectl, bash, curl, jq, yq, git, envsubst, apk, helm, kustomize, aws, eksctl, kubeseal, openssl]
+tools: [kubectl, /usr/bin/kubectl, bash, /bin/bash, curl, jq, yq, git, envsubst, apk, helm, kustomize, aws, eksctl, kubeseal, openssl]

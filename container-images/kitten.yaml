@@ -6,7 +6,7 @@ entrypoint: [/agnhost]
 command: [test-webserver]
 memory: 6Mi
 contents: busybox
-tools: [/agnhost, bash, curl]
+tools: [/agnhost, bash, /bin/bash, curl]
 files:
   /data.json: |
     { "image": "kitten.jpg" }

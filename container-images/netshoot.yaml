@@ -8,6 +8,7 @@ tools:
     ab,
     apk,
     bash,
+    /bin/bash,
     conntrack,
     curl,
     dig,

@@ -10,6 +10,7 @@ import { parseUrl, resolveLocation, type Url } from './url.ts';
 
 export interface ProbeResult {
   readonly success: boolean;
+  readonly isWarning?: true;
   readonly output: string;
 }
 
@@ -25,6 +26,7 @@ export interface HttpProbe {
 export type Connect = (port: number) => Task<Attempt<Connection>>;
 
 const MAX_REDIRECTS = 10;
+const MAX_BODY_BYTES = 10_240;
 const VERSION = '1.34';
 
 export function* probeTcp(connect: Connect, address: string, port: number): Task<ProbeResult> {
@@ -42,11 +44,12 @@ export function* probeHttp(connect: Connect, { scheme, host, port, path, headers
     if (url === undefined) return { success: false, output: `Get "${text}": invalid URL` };
     const asked = yield* ask(connect, url, headers, text);
     if ('output' in asked) return asked;
-    const { status, location } = asked;
+    const { status, location, body } = asked;
     if (location !== undefined && status >= 301 && status <= 308 && status !== 304) {
       const next = resolveLocation(url, location);
       // A redirect to another host is not followed, and counts as success with a warning.
-      if (parseUrl(next)?.host !== host.toLowerCase()) return { success: true, output: `Probe terminated redirects, Response body: ` };
+      if (parseUrl(next)?.host !== host.toLowerCase())
+        return { success: true, isWarning: true, output: `Probe terminated redirects, Response body: ${body.slice(0, MAX_BODY_BYTES)}` };
       if (redirects >= MAX_REDIRECTS) return { success: false, output: `Get "${next}": stopped after 10 redirects` };
       text = next;
       continue;
@@ -62,7 +65,7 @@ function* ask(
   url: Url,
   headers: Headers,
   text: Bytes,
-): Task<ProbeResult | { readonly status: number; readonly location: Bytes | undefined }> {
+): Task<ProbeResult | { readonly status: number; readonly location: Bytes | undefined; readonly body: Bytes }> {
   const fail = (why: string): ProbeResult => ({ success: false, output: `Get "${text}": ${why}` });
   const opened = yield* connect(url.port);
   if (!opened.ok) return fail(`dial tcp ${url.host}:${url.port}: connect: connection refused`);
@@ -87,5 +90,5 @@ function* ask(
         ? 'EOF'
         : `net/http: HTTP/1.x transport connection broken: malformed HTTP response ${JSON.stringify(reply.received.slice(0, 40))}`,
     );
-  return { status: reply.response.status, location: headerOf(reply.response.headers, 'location') };
+  return { status: reply.response.status, location: headerOf(reply.response.headers, 'location'), body: reply.response.body };
 }

@@ -5,6 +5,7 @@ import type { Isolation } from './isolation.ts';
 import type { Cpu } from './cpu.ts';
 
 const PERIOD_US = 100_000;
+const MIN_QUOTA_US = 1000;
 
 export interface SysSource {
   /** Seconds since 1970. */
@@ -33,7 +34,7 @@ function createRoot(source: SysSource): ComputedFolder {
   const file = (read: () => Bytes | number): ComputedNode => ({ type: 'file', read: () => `${read()}\n` });
   return computedFolder({
     'cgroup.controllers': file(() => 'cpuset cpu io memory hugetlb pids rdma misc'),
-    'cpu.max': file(() => `${source.hasCpuLimit ? Math.round(cpu.limit * PERIOD_US) : 'max'} ${PERIOD_US}`),
+    'cpu.max': file(() => `${source.hasCpuLimit ? Math.max(MIN_QUOTA_US, Math.round(cpu.limit * PERIOD_US)) : 'max'} ${PERIOD_US}`),
     'cpu.stat': file(() => `usage_usec ${Math.round(cpu.usedUs)}\nuser_usec ${Math.round(cpu.usedUs)}\nsystem_usec 0`),
     'cpu.weight': file(() => source.isolation.cpuWeight),
     'memory.current': file(() => source.memory.usedBytes),

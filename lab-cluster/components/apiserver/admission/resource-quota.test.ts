@@ -31,6 +31,13 @@ describe('ResourceQuota', () => {
     expect(usedOf(lab)).toEqual({ pods: '2', 'requests.cpu': '200m' });
   });
 
+  it('charges a pod that gets a deadline to the quota of terminating pods', () => {
+    const lab = labWith({ pods: '1' }, { scopes: ['Terminating'] });
+    for (const name of ['a', 'b']) lab.tryPod(asking({}), { name });
+    const codes = ['a', 'b'].map((name) => lab.patch(path('pods', name), { spec: { activeDeadlineSeconds: 9 } }, 'merge').code);
+    expect(codes).toEqual([200, 403]);
+  });
+
   it('rejects containers that do not set a limited resource', () => {
     const lab = labWith({ 'limits.cpu': '1', 'requests.memory': '1Gi' });
     const two = {

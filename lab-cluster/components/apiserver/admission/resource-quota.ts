@@ -22,7 +22,16 @@ const ATTEMPTS = 4;
 
 export const resourceQuota: AdmissionPlugin = {
   name: 'ResourceQuota',
-  handles: (request) => evaluatorOf(request.kind)?.charges(request.operation, request.subresource) ?? false,
+  handles: ({ kind, operation, subresource, object, oldObject }) => {
+    const evaluator = evaluatorOf(kind);
+    if (evaluator?.charges(operation, subresource) === true) return true;
+    return (
+      operation === 'UPDATE' &&
+      subresource === undefined &&
+      oldObject !== undefined &&
+      evaluator?.changesScope?.(object, oldObject) === true
+    );
+  },
   reserve: (request, env) => {
     const quotas = env.cache.of(resourceQuotas);
     const evaluator = evaluatorOf(request.kind);

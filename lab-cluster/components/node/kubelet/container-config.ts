@@ -76,6 +76,7 @@ export function containerResources({ resources: { limits, requests } = {} }: Con
   const memoryLimitBytes = milliValue(limits?.['memory']) / 1000;
   return {
     cpuShares: cpuShares(requests?.['cpu'] ?? limits?.['cpu']),
+    ...(requests?.['memory'] === undefined ? {} : { memoryRequestBytes: milliValue(requests['memory']) / 1000 }),
     // A limit of 0 is none.
     ...(cpuLimit === 0 ? {} : { cpuLimit }),
     ...(memoryLimitBytes === 0 ? {} : { memoryLimitBytes }),

@@ -10,6 +10,8 @@ export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 export interface ProbeHooks {
   /** A probe failed once. Upstream records an event for each failure. */
   failed(kind: ProbeKind, output: string, ctx: Context): void;
+  /** A probe counts as a success, although it may not have tested anything. */
+  warned(kind: ProbeKind, output: string, ctx: Context): void;
   /** A probe could not run, so its result does not count. */
   errored(kind: ProbeKind, error: string, ctx: Context): void;
   /** A probe reached its success or failure threshold, and its verdict changed. */
@@ -108,11 +110,19 @@ export class ContainerProbes {
       if (this.#stopped || (this.#onlyReadiness && kind !== 'readiness')) return;
       if ('error' in answer) this.#hooks.errored(kind, answer.error, ctx);
       else this.#take(state, answer, ctx);
-      if (kind === 'startup' && state.verdict === true) return;
+      if (kind === 'startup' && state.verdict === true) return this.#probeReadinessNow();
       // The container will be stopped. A new container gets new probes.
       if (kind !== 'readiness' && state.verdict === false) return;
     }
     if (!this.#stopped) this.#arm(state, (probe.periodSeconds ?? 10) * 1_000_000);
+  }
+
+  /** A container that has started does not wait for the next period of its readiness probe. Its initial delay still counts. */
+  #probeReadinessNow(): void {
+    const state = this.#states.find(({ kind }) => kind === 'readiness');
+    if (state === undefined || this.#stopped) return;
+    state.timer?.cancel();
+    this.#arm(state, this.#firstDelayUs(state.probe));
   }
 
   *#ask(probe: Probe, ctx: Context): Task<ProbeResult | { readonly error: string }> {
@@ -133,11 +143,12 @@ export class ContainerProbes {
     return { success: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s` };
   }
 
-  #take(state: ProbeState, { success, output }: ProbeResult, ctx: Context): void {
+  #take(state: ProbeState, { success, output, isWarning }: ProbeResult, ctx: Context): void {
     const { kind, probe } = state;
     state.equalResults = state.lastResult === success ? state.equalResults + 1 : 1;
     state.lastResult = success;
     if (!success) this.#hooks.failed(kind, output, ctx);
+    if (isWarning === true) this.#hooks.warned(kind, output, ctx);
     const needed = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
     if (state.equalResults < needed || state.verdict === success) return;
     state.verdict = success;

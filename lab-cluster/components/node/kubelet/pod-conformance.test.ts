@@ -139,3 +139,19 @@ test('a sidecar gets new resources while it runs, and restarts for a new image',
   client.run(15);
   expect([statusOf('app').initContainerStatuses?.[0]?.restartCount, firstOf('app')?.restartCount]).toEqual([1, 0]);
 });
+
+test('the readiness probe runs as soon as the startup probe has succeeded', () => {
+  const exec = { command: ['true'] };
+  create('app', { startupProbe: { exec, initialDelaySeconds: 3 }, readinessProbe: { exec, periodSeconds: 60 } });
+  client.run(15);
+  expect(firstOf('app')?.ready).toBe(true);
+});
+
+test('a probe that is redirected to another host succeeds with a warning', () => {
+  const readinessProbe = { httpGet: { port: 8080, path: '/redirect?loc=http://other/' }, initialDelaySeconds: 1 };
+  create('app', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.56', command: ['/agnhost', 'liveness'], readinessProbe });
+  client.run(15);
+  const warning = client.list<KubeEvent>(`${base}/events`).find(({ reason }) => reason === 'ProbeWarning');
+  expect(warning?.message).toContain('Readiness probe warning: Probe terminated redirects, Response body: <a href="http://other/">');
+  expect(firstOf('app')?.ready).toBe(true);
+});

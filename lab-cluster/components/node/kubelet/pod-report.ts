@@ -75,10 +75,11 @@ export function stopProbes(worker: PodWorker): void {
 
 function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContainer, spec: Container, ctx: Context): ContainerProbes {
   const fieldPath = fieldPathOf(worker.pod, spec.name);
-  const complain = (cause: Context, message: string): void =>
-    kubelet.recorder.event(cause, worker.pod, 'Warning', 'Unhealthy', message, { fieldPath });
+  const complain = (cause: Context, message: string, reason = 'Unhealthy'): void =>
+    kubelet.recorder.event(cause, worker.pod, 'Warning', reason, message, { fieldPath });
   return new ContainerProbes(kubelet.sim, kubelet.runtime, container, spec, ctx, {
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
+    warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),
     errored: (kind, error, cause) => complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
     changed: (kind, success, cause) => {
       if (!success && kind !== 'readiness') {

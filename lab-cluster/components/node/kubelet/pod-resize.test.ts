@@ -41,6 +41,8 @@ test('a running container gets new resources without a restart, unless its resiz
   expect(types.filter((type) => type.startsWith('PodResize'))).toEqual([]);
   const events = client.list<KubeEvent>('/api/v1/namespaces/default/events').filter(({ reason }) => reason === 'ResizeCompleted');
   expect(events.map(({ involvedObject }) => involvedObject.name)).toEqual(['plain', 'strict']);
+  resize(client, 'strict', { requests: { memory: '50Mi' } });
+  expect(containerOf(client, 'strict')?.restartCount).toBe(2);
 });
 
 test('a resize is infeasible beyond the capacity of the node, and deferred until other pods have ended', () => {

@@ -1,5 +1,6 @@
 // Changes the resources of running containers. A pod keeps its present resources until its node can give it the new ones.
 // Models pkg/kubelet/allocation/allocation_manager.go, and computePodResizeAction of pkg/kubelet/kuberuntime.
+// Simplified: a memory limit is lowered even below the container's present use. Upstream waits until the use has fallen.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
@@ -96,9 +97,9 @@ function withResources(pod: Pod, sources: readonly Pick<Container, 'name' | 'res
 export function resizeOf(container: Container, running: CriContainer): { readonly restarts: boolean } | undefined {
   if (running.config === undefined) return undefined;
   const next = containerResources(container);
-  const { cpuShares, cpuLimit, memoryLimitBytes } = running.config;
+  const { cpuShares, cpuLimit, memoryLimitBytes, memoryRequestBytes } = running.config;
   const cpuChanges = next.cpuShares !== cpuShares || next.cpuLimit !== cpuLimit;
-  const memoryChanges = next.memoryLimitBytes !== memoryLimitBytes;
+  const memoryChanges = next.memoryLimitBytes !== memoryLimitBytes || next.memoryRequestBytes !== memoryRequestBytes;
   if (!cpuChanges && !memoryChanges) return undefined;
   const mustRestart = (resource: string): boolean =>
     container.resizePolicy?.some(({ resourceName, restartPolicy }) => resourceName === resource && restartPolicy === 'RestartContainer') ===

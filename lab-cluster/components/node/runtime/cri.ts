@@ -48,6 +48,8 @@ export interface ContainerSecurity {
 }
 
 export interface ContainerResources {
+  /** The runtime only remembers it, so that the kubelet notices a change. */
+  readonly memoryRequestBytes?: number;
   readonly memoryLimitBytes?: number;
   /** 0.5 for a limit of 500m. */
   readonly cpuLimit?: number;
@@ -200,6 +202,7 @@ export type ProbeAction =
 
 export interface ProbeResult {
   readonly success: boolean;
+  readonly isWarning?: true;
   /** The result as text, in a real kubelet's words. */
   readonly output: string;
 }

@@ -38,6 +38,7 @@ export const podEvaluator: QuotaEvaluator<Pod> = {
     if (!isCounted(pod, now)) return { [COUNT]: '1' };
     return usageOfSpec(pod.spec);
   },
+  changesScope: (pod, old) => (pod.spec.activeDeadlineSeconds === undefined) !== (old.spec.activeDeadlineSeconds === undefined),
   charges: (operation, subresource) =>
     subresource === undefined ? operation === 'CREATE' : subresource === 'resize' && operation === 'UPDATE',
   objection: mustSpecify,

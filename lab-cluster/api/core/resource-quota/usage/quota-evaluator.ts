@@ -12,6 +12,8 @@ export interface QuotaEvaluator<T extends KubeObject = KubeObject> {
   usage(object: T, now: Now): ResourceList;
   /** Whether the request can increase the use: all creations, and updates of some kinds. */
   charges(operation: string, subresource: string | undefined): boolean;
+  /** Whether an update that `charges` ignores moves the object into another scope. */
+  changesScope?(object: T, old: T): boolean;
   /** The error message if the object lacks values for the limited resources. */
   objection?(object: T, limited: readonly string[]): string | undefined;
   /** Absent if the kind supports no scopes. Quotas with scopes then ignore its objects. */
