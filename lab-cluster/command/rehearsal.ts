@@ -14,11 +14,11 @@ import { RunScreen } from './run-screen.ts';
 /** Returns the exit code. */
 export async function runRehearsal(args: RehearsalArguments, output: Output): Promise<number> {
   const errors: string[] = [];
-  const err = (line: string): void => {
+  const err = (line: string): undefined => {
     errors.push(line);
     output.err(line);
   };
-  const done = await rehearseFiles(args, { ...output, err }).catch((error: Error) => void err(`error: ${error.message}`));
+  const done = await rehearseFiles(args, { ...output, err }).catch((error: Error) => err(`error: ${error.message}`));
   if (args.junit === undefined) return done?.code ?? 1;
   try {
     mkdirSync(path.dirname(args.junit), { recursive: true });

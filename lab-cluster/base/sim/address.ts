@@ -1,5 +1,6 @@
 // Converts IPv4 addresses and ranges to numbers and compares them, for routing and packet rules. It allocates no addresses.
 import { parseIpv4 } from '../text/ip.ts';
+import { remembered } from '../text/remembered.ts';
 
 /** `10.0.0.11` as an unsigned 32-bit number; undefined when it is not an IPv4 address. */
 export function parseAddress(text: string): number | undefined {
@@ -33,16 +34,7 @@ export function parseRange(text: string): AddressRange | undefined {
 
 const MAX_KNOWN_RANGES = 4096;
 /** Each packet is compared with the ranges of many rules. */
-const knownRanges = new Map<string, AddressRange | undefined>();
-
-function knownRange(text: string): AddressRange | undefined {
-  const known = knownRanges.get(text);
-  if (known !== undefined) return known;
-  if (knownRanges.size >= MAX_KNOWN_RANGES) knownRanges.clear();
-  const range = parseRange(text);
-  knownRanges.set(text, range);
-  return range;
-}
+const knownRange = remembered(parseRange, MAX_KNOWN_RANGES);
 
 /** Whether `address` is in the range `cidr`. False when one of the two cannot be parsed. */
 export function isInRange(address: string, cidr: string): boolean {

@@ -17,8 +17,9 @@ export async function proveRepairs(
   const known = new Set(first.seen.map(({ key }) => key));
   const plans = new Map(first.seen.flatMap((seen) => (seen.plan !== undefined && counts(seen) ? [[seen, seen.plan] as const] : [])));
   for (let attempt = 0; attempt < MAX_ROUNDS && plans.size > 0; attempt++) {
-    const played = first.played.flatMap(({ scenario }) => [scenario.name, scenario.alsoProvenBy]);
-    const names = [...plans.keys()].flatMap((finding) => (isOfStart(finding) ? ['start'] : played));
+    // Every run starts the application, so only the findings of `start` need that scenario again.
+    const played = first.played.flatMap(({ scenario: { name, alsoProvenBy } }) => (name === 'start' ? [] : [name, alsoProvenBy]));
+    const names = [...plans.keys()].flatMap((finding) => (isOfStart(finding) ? ['start'] : [...played, ...finding.scenarios]));
     const round = await rounds.play(
       scenarios.filter(({ name }) => names.includes(name)),
       [...plans.values()].flatMap(({ changes }) => changes),
