@@ -1,22 +1,29 @@
-// A container has been ready, and has then ended or been killed. It runs again, so `why` sees no problem.
+// A container is restarted again and again. That explains the losses of its workload better than anything that a scenario does.
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { defineCause } from './cause.ts';
-import { eventsOf } from './evidence.ts';
+import { eventsOf, mistakesOf, fromMistake } from './evidence.ts';
 
 export const keepsRestarting = defineCause({
   name: 'keeps-restarting',
   verdict: 'finding',
   explain(symptom, run) {
     const workload = symptom.type === 'stuck' || symptom.type === 'loss' ? workloadOf(symptom.object) : undefined;
-    const pods = workload === undefined ? [] : run.podsOf(workload);
+    if (workload === undefined) return undefined;
+    const pods = [...run.podsOf(workload), ...(symptom.type === 'loss' && symptom.pod ? [symptom.pod] : [])];
+    const kills = eventsOf(run, pods, 'Killing');
+    const killed = workload.containers.find(({ container }) => kills.some((text) => text.includes(` ${container.name} failed liveness`)));
+    const failure = killed && eventsOf(run, pods, 'Unhealthy').find((text) => text.startsWith('Liveness'));
+    // A probe that waits for a dead machine has another cause.
+    if (killed && failure && !(run.disturbance === 'power-loss' && /timed out|deadline/.test(failure))) {
+      const mistake = mistakesOf(run, workload.object).find(({ path }) => path.includes('livenessProbe'));
+      const because = `the kubelet restarts container ${killed.container.name}: ${failure.trim()}`;
+      return mistake === undefined ? { field: [...killed.path, 'livenessProbe'], because } : fromMistake(mistake);
+    }
+    // While the container is down, `why` knows more.
+    if (symptom.type !== 'stuck' || run.disturbance !== 'none' || run.cluster.why(run.keyOf(workload.object))?.isProblem) return undefined;
     const status = pods.flatMap((pod) => pod.status?.containerStatuses ?? []).find(({ restartCount }) => restartCount > 0);
-    const path = workload?.containers.find(({ container }) => container.name === status?.name)?.path;
-    // A machine that returns restarts its containers, too.
-    if (status === undefined || path === undefined || run.disturbance === 'power-loss') return undefined;
-    const failure = eventsOf(run, pods, 'Unhealthy').findLast((text) => text.startsWith('Liveness'));
-    if (failure !== undefined && eventsOf(run, pods, 'Killing').some((text) => text.includes(`${status.name} failed liveness`)))
-      return { field: [...path, 'livenessProbe'], because: `the kubelet restarts container ${status.name}: ${failure.trim()}` };
-    const { reason, exitCode } = status.lastState?.terminated ?? {};
-    return { field: path, because: `container ${status.name} ends by itself (${reason}, exit code ${exitCode})` };
+    const field = workload.containers.find(({ container }) => container.name === status?.name)?.path;
+    const { reason, exitCode } = status?.lastState?.terminated ?? {};
+    return status && { field, because: `container ${status.name} ends by itself (${reason}, exit code ${exitCode})` };
   },
 });

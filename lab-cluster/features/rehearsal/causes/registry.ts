@@ -45,6 +45,7 @@ export const causes: readonly Cause[] = [
   impatientProbe,
   outsideSimulation,
   diskBlocksUpdate,
+  keepsRestarting,
   fullQuota,
   deadEndpoints,
   changedService,
@@ -64,6 +65,5 @@ export const causes: readonly Cause[] = [
   shortPrestop,
   readyTooEarly,
   broken,
-  keepsRestarting,
   unexplained,
 ];
