@@ -14,7 +14,7 @@ import type { TrafficOrder, TrafficOutcome, TrafficRow } from './traffic-types.t
 const DEFAULT_RATE = 10;
 const MAX_RATE = 50;
 export const MAX_SENDERS = 10;
-export const MAX_REHEARSED_TARGETS = 100;
+const MAX_REHEARSED_TARGETS = 100;
 
 type Answer = (outcome: TrafficOutcome) => void;
 
