@@ -94,6 +94,11 @@ test('places the finding of a chart in its template, and visits its instant only
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ metadata: { generation: 2 } });
     expect(user.transcript).toContain('cluster view: showPacket Request to Service default/web');
     expect((await user.call('application', {})).diagram.problems).toEqual([]);
+    const { timeUs } = user.app.lab.state ?? {};
+    await user.runs('resume');
+    user.thread('The cluster').tickMs = 0.01;
+    await clicks(user, { type: 'showInstant', id: 0 });
+    expect(user.app.lab.state).toMatchObject({ paused: true, timeUs });
     await user.runs('leaveRehearsalCluster');
     await user.waits(5);
     expect(await user.get(PAINT)).toMatchObject({ kind: 'ConfigMap' });

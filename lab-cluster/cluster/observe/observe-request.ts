@@ -36,7 +36,9 @@ export function justLostWalk(cluster: Cluster): CompleteWalk | undefined {
   const { status } = lost.request.result;
   const reply = { result: 'failed', text: status === '' ? 'sent no answer' : `answered ${status}` } as const;
   const walk = { ...lost.walk, title: `Request to Service ${lost.request.service}`, ...(lost.walk.outcome === 'answered' && { reply }) };
-  return withRequest(cluster, walk, lost.request);
+  // An ending pod has given up its address, but its object still names it.
+  const ending = cluster.parts.store.listAt<Pod>('pods').find((pod) => lost.request.endpoint.startsWith(`${pod.status?.podIP}:`));
+  return withRequest(cluster, walk, { ...lost.request, pod: lost.request.pod || (ending === undefined ? '' : keyOf(ending)) });
 }
 
 function withRequest(cluster: Cluster, walk: PacketWalk, request: LoggedRequest): CompleteWalk {

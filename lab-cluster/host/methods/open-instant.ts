@@ -15,6 +15,8 @@ export const openInstant = defineMethod({
   },
   async run(lab, { options, inputs, timeUs }) {
     const time = lab.feature(TimeTravel);
+    // A later pause would first catch up with real time, and miss the instant.
+    lab.pace.set({ paused: true });
     await time.travel(async () => {
       // Its keys follow from its seed, so they are no secret.
       const arrival = await time.replay({ ...hostOptionsOf(lab.options), ...options, hasSharedKeys: true }, inputs.map(inputIn), {
@@ -23,7 +25,8 @@ export const openInstant = defineMethod({
       lab.feature(ComputerCaller).limitTo([]);
       return arrival;
     }, undefined);
-    lab.pace.set({ paused: true });
+    // A new timeline resets the view, so its state must arrive before the answer.
+    lab.afterChange();
     return { lost: justLostWalk(lab.cluster) };
   },
 });
