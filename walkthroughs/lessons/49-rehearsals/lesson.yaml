@@ -5,16 +5,10 @@ minutes: 12
 picture: application
 start: kubectl apply -f web.yaml
 tasks:
-  - title: Rehearse a rollout
+  - title: Predict a rollout
     open: web.yaml
     text: |
       `web` has two ready pods and a readiness probe, and the picture shows no problem. That says little about the day on which its pods are replaced.
-
-      A **rehearsal** tries that day. It installs your files in clusters of its own, sends steady requests, and runs a scenario. Your cluster stays as it is.
-
-      ```sh
-      kubelab test web.yaml --only rollout
-      ```
     question:
       ask: A rolling update always keeps ready pods. Can it still lose requests?
       choices:
@@ -25,12 +19,18 @@ tasks:
         - text: Yes, at an old pod that has already stopped
           right: true
           why: The kubelet stops the container while kube-proxy removes its address. Neither waits for the other.
-    explanation: A finding names its line in the file, what can happen, and why. It gives no rate, because that depends on the real cluster.
+    explanation: This race lasts only a moment, so a test without steady requests misses it. The next task makes it visible.
 
-  - title: Let the pod wait
+  - title: Rehearse and repair it
     open: web.yaml
     text: |
-      The kubelet runs a container's `preStop` hook before it sends SIGTERM. Give the container `server` a hook that sleeps for 5 seconds.
+      A **rehearsal** installs your files in clusters of its own, sends steady requests, and runs a scenario. Your cluster stays as it is.
+
+      ```sh
+      kubelab test web.yaml --only rollout
+      ```
+
+      Scroll up to its finding, which says what can happen and why. The kubelet runs a container's `preStop` hook before it sends SIGTERM. Give the container `server` a hook that sleeps for 5 seconds.
 
       ```yaml
       lifecycle:
@@ -39,10 +39,6 @@ tasks:
       ```
 
       Save the file, and rehearse again. When the rollout passes, apply the file.
-
-      ```sh
-      kubelab test web.yaml --only rollout
-      ```
     goals:
       - title: The container sleeps at least 5 seconds before it stops, within its grace period
         object: deployment/web
@@ -149,11 +145,7 @@ tasks:
 
   - title: Read what "passed" means
     text: |
-      Save the file, and rehearse the loss of a node. Read the whole report, also the list *Assumed*.
-
-      ```sh
-      kubelab test web.yaml --only node-loss
-      ```
+      Click **Rehearse again** in the tab *Rehearsal*. All scenarios pass now. Read the lists below them, too.
     question:
       ask: A node with one of the two pods loses power. What happens to the requests?
       choices:
