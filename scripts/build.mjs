@@ -36,7 +36,8 @@ const bundles = [
     shipped: true,
     options: { ...node, format: 'cjs' },
   },
-  { entry: 'lab-cluster/host/node/worker.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
+  { entry: 'lab-cluster/host/node/worker-launcher.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
+  { entry: 'lab-cluster/host/node/worker.ts', file: 'host/worker.cjs', shipped: true, options: { ...node, format: 'cjs' } },
   { entry: 'lab-cluster/host/web.ts', file: 'host/web.js', shipped: false, options: { ...browser, format: 'iife' } },
   {
     entry: 'lab-cluster/command/kubelab.ts',
@@ -59,7 +60,7 @@ const bundles = [
 ];
 
 /** One character outside Latin-1 doubles the memory of such a text. esbuild escapes them in strings, but not in regular expressions. */
-const LARGE_PROGRAMS = ['serve/program.cjs', 'host/node.cjs'];
+const LARGE_PROGRAMS = ['serve/program.cjs', 'host/worker.cjs'];
 
 /** Upstream's description of each field. It would be a quarter of each bundle, and most runs do not need it. */
 const descriptions = { data: 'lab-cluster/api/generated/descriptions.json', file: 'api/descriptions.json' };

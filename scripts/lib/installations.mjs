@@ -125,7 +125,13 @@ async function checkExtension() {
     if (!/^kubelab\.kubelab$/m.test(output)) throw new Error(`VS Code lists other extensions:\n${output}`);
     const installed = readdirSync(profile.extensions).find((name) => name.startsWith('kubelab.'));
     const extension = path.join(profile.extensions, installed);
-    expectFiles(path.join(extension, 'dist'), ['host/node.cjs', 'unix/programs.cjs', 'computer/computers.cjs', 'api/descriptions.json']);
+    expectFiles(path.join(extension, 'dist'), [
+      'host/node.cjs',
+      'host/worker.cjs',
+      'unix/programs.cjs',
+      'computer/computers.cjs',
+      'api/descriptions.json',
+    ]);
     expectFiles(extension, ['LICENSE.txt', ...NOTICES]);
   } finally {
     removeProfile(profile);

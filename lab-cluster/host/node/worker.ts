@@ -1,4 +1,4 @@
-// Entry point of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
+// The program of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
 import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { diskFiles } from '../../clients/sources/disk-files.node.ts';

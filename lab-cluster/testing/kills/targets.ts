@@ -64,7 +64,7 @@ export function workerTarget(dist: string, members: number): Target {
       // The lock of a killed thread names this process, which still runs. Only a thread of the same process may take it over.
       const lock = path.join(dir, 'holder.pid');
       if (overHttps && existsSync(lock) && Number.parseInt(readFileSync(lock, 'utf8'), 10) === process.pid) rmSync(lock);
-      const { worker, post, end } = (overHttps ? inProcess : inThread)([path.join(dist, 'host/node.cjs'), path.join(dir, 'compiled.v8')]);
+      const { worker, post, end } = (overHttps ? inProcess : inThread)([path.join(dist, 'host/worker.cjs'), path.join(dir, 'compiled.v8')]);
       const calls = new LabCalls(post);
       worker.on('message', (message: LabMessage) => calls.take(message));
       const ended = new Promise<never>((_, reject) => worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))));
