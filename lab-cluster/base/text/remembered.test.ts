@@ -1,3 +1,4 @@
+// Tests what is remembered, and its limits.
 import { expect, it } from 'vitest';
 import { remembered } from './remembered.ts';
 

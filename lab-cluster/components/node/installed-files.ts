@@ -8,7 +8,7 @@ import { type Layout, layoutOf } from './installed-layout.ts';
 import { systemFiles } from './system-files.ts';
 import type { InstalledFile, InstalledFiles } from './installed-types.ts';
 
-export type { InstalledFile, InstalledFiles };
+export type { InstalledFiles };
 
 const PROVIDERS = 'installedProviders';
 

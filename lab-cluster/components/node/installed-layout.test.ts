@@ -1,3 +1,4 @@
+// Tests which machines share a layout of installed files.
 import { expect, test } from 'vitest';
 import { layoutOf } from './installed-layout.ts';
 import type { InstalledFiles } from './installed-types.ts';

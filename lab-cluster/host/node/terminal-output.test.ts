@@ -1,3 +1,4 @@
+// Tests how many lines are written.
 import { expect, it } from 'vitest';
 import { printable } from '../../base/text/printable.ts';
 import { writeLines } from './terminal-output.ts';
