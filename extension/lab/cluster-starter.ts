@@ -54,9 +54,9 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     return lab.stop();
   };
   const start = async (shelf: Shelf, afresh: boolean): Promise<boolean> => {
-    // A rehearsal brings its own options and date. With today's date, its new pods would seem stuck for years.
     // The worker loads while VS Code reads the user's image files.
     lab.expectStart();
+    // A rehearsal brings its own options and date. With today's date, its new pods would seem stuck for years.
     const wanted = shelf === 'rehearsal-cluster' ? { workers: 1 } : options();
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
