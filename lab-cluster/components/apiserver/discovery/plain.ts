@@ -6,7 +6,7 @@ import { type ResourceFacts, resourceFacts } from './resources.ts';
 import { storageVersionHash } from './storage-version.ts';
 
 /** The address of the server for clients outside the cluster. */
-export const SERVER_ADDRESS = 'kube-apiserver:6443';
+const SERVER_ADDRESS = 'kube-apiserver:6443';
 
 /** `path` has no slashes at its ends. Undefined if there is no such document. */
 export function plainDocument(path: string, catalog: Catalog = builtInCatalog): object | undefined {
