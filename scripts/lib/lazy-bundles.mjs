@@ -125,7 +125,7 @@ export const lazyBundles = [
   lazyBundle({
     what: 'The code of rehearsals',
     entry: 'lab-cluster/features/rehearsal/rehearsal.ts',
-    file: 'host/rehearsal.cjs',
+    file: 'rehearsal/rehearsal.cjs',
     loaders: [{ source: 'lab-cluster/features/rehearsal/load-rehearsal.ts', load: 'loadRehearsal', exported: 'rehearsal' }],
     ownModules: /^lab-cluster\/features\/rehearsal\//,
   }),
