@@ -39,7 +39,7 @@ interface NotedLesson {
   readonly drill: SavedDrill | undefined;
 }
 
-const nextWorkerDelayMs = 1_000;
+const nextWorkerDelayMs = { page: 300, lesson: 1_000 };
 
 export class Course implements vscode.Disposable {
   readonly tree: LessonsTree;
@@ -373,8 +373,9 @@ export class Course implements vscode.Disposable {
     const isPageVisible = this.#panel.isVisible && this.#place.at === 'lesson';
     this.#panel.post(this.page);
     const place = this.#place;
-    // Most pages have a button that starts a cluster. The first picture of a running lesson comes first.
-    if (this.#panel.isVisible && !this.#isStarting) this.#services.lab.expectStart(running === undefined ? 0 : nextWorkerDelayMs);
+    // Most pages have a button that starts a cluster. The page itself, and the first picture of a running lesson, come first.
+    if (this.#panel.isVisible && this.#panel.hasLoaded && !this.#isStarting)
+      this.#services.lab.expectStart(nextWorkerDelayMs[running === undefined ? 'page' : 'lesson']);
     // The cluster of a drill has its problems before the drill runs.
     const isDrillStarting = place.at === 'starting' && place.entry.kind === 'drill';
     const examStrip = this.exams.running && { place: 'Exam', title: 'Exam task', hidesCauses: true };

@@ -21,6 +21,7 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
   readonly #visibility = new Emitter<void>();
   readonly #closes = new Emitter<void>();
   #panel: vscode.WebviewPanel | undefined;
+  #hasLoaded = false;
 
   constructor(extensionUri: vscode.Uri, kind: PageKind<Page>) {
     this.#kind = kind;
@@ -34,6 +35,11 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
 
   get isVisible(): boolean {
     return this.#panel?.visible === true;
+  }
+
+  /** Whether the page has sent its first message. */
+  get hasLoaded(): boolean {
+    return this.#hasLoaded;
   }
 
   /** Undefined while the page is closed. */
@@ -61,10 +67,14 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
       vscode.Uri.joinPath(this.#extensionUri, 'media', `${this.#kind.icon ?? 'lesson'}-${theme}.svg`);
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
     webview.options = { enableScripts: true, enableForms: true, localResourceRoots: [] };
-    webview.onDidReceiveMessage((message: FromPage) => this.#messages.fire(message));
+    webview.onDidReceiveMessage((message: FromPage) => {
+      this.#hasLoaded = true;
+      this.#messages.fire(message);
+    });
     panel.onDidChangeViewState(() => this.#visibility.fire());
     panel.onDidDispose(() => {
       this.#panel = undefined;
+      this.#hasLoaded = false;
       this.#visibility.fire();
       this.#closes.fire();
     });

@@ -16,7 +16,7 @@ const viewport = { width: 1920, height: 1080 };
 
 export async function measureWaits({ quick, say, other }) {
   const checkouts = [root, other].filter(Boolean);
-  const rounds = quick ? 1 : 5;
+  const rounds = quick ? 1 : 3;
   await installCodeServer(say);
   for (const cwd of checkouts) await mustRun('npm', ['run', 'package', '--', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/waits.ts')).href);
