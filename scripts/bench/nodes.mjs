@@ -43,12 +43,12 @@ async function measureManyNodes(nodes, say) {
   ];
 }
 
-/** Kubernetes' own limits, with the heap that `--pod-limit 160000` asks for. */
+/** Kubernetes' own limits, with room for garbage: in a heap of 6,250 MiB, collecting it takes half of the time. */
 export async function measureLargest({ quick, say }) {
   const [pods, nodes] = quick ? [3000, 100] : [150_000, 5000];
   say(`${pods} pods on ${nodes} nodes …`);
   const program = await bundleForNode('lab-cluster/testing/bench/largest.ts');
-  const { ready, virtualS, cpuS, peakBytes } = await measureJson(['--max-old-space-size=6250', program, `${pods}`, `${nodes}`]);
+  const { ready, virtualS, cpuS, peakBytes } = await measureJson(['--max-old-space-size=8500', program, `${pods}`, `${nodes}`]);
   const what = `${pods} pods on ${nodes} nodes`;
   return [
     { what, measured: `${ready} Ready after ${virtualS.toFixed(0)} virtual seconds`, aim: 'all', met: ready === pods },
