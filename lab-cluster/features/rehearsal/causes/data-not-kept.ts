@@ -1,5 +1,5 @@
 // A file in a data folder was gone in the next pod.
-import { mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { defineCause } from './cause.ts';
 import { mistakesOf, fromMistake } from './evidence.ts';
@@ -14,6 +14,12 @@ export const dataNotKept = defineCause({
     const mistake = mistakesOf(run, symptom.object).find(({ name }) => name === 'data-outside-volume');
     if (mistake !== undefined) return fromMistake(mistake);
     const mount = mountAt(folder, mountsOf(placed, workload));
+    if (mount !== undefined && isPersistent(mount))
+      return {
+        field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath,
+        because: `the next pod has another claim, or another folder of its claim, at ${folder}`,
+        advice: 'Keep the claim, its subPath and the data folder the same, or copy the data first',
+      };
     const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? folder}`;
     if (mount?.volume === undefined) return { field: placed.path, because: `no volume of the pod holds its data folder ${folder}`, advice };
     const place =

@@ -1,7 +1,7 @@
 // Pods do not start for a reason that lies in the simulated cluster: its nodes, its storage or its programs.
 import { isUnschedulable } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
-import { eventsOf, shownMistake } from './evidence.ts';
+import { shownMistake } from './evidence.ts';
 
 /** A real cluster may have shared storage and other controllers. */
 const LIMITS = /access mode \w+ is not supported|provisioner|no (?:\w+ )?controller/;
@@ -13,8 +13,15 @@ export const outsideSimulation = defineCause({
     if (symptom.type !== 'stuck' || (run.disturbance !== 'none' && run.setup.previous === undefined)) return undefined;
     const why = run.cluster.why(run.keyOf(symptom.object));
     if (why !== undefined && LIMITS.test(why.because)) return { because: `the simulated cluster does not serve it: ${why.because}` };
-    const waiting = eventsOf(run, run.podsOf(symptom).filter(isUnschedulable), 'FailedScheduling');
-    const lack = waiting.find((text) => /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match Pod's node affinity/.test(text));
+    // The condition has the newest reason. A repeated event can keep an earlier one.
+    const waiting = run
+      .podsOf(symptom)
+      .filter(isUnschedulable)
+      .flatMap(({ status }) => status?.conditions ?? [])
+      .map(({ message = '' }) => message);
+    const lack = waiting.find((text) =>
+      /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/.test(text),
+    );
     if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };
     const hasAssumption = why !== undefined && !why.isProblem && why.assumed.length > 0 && run.disturbance === 'none';
     return hasAssumption && shownMistake(run, symptom.object) === undefined ? { because: `it does not run here. ${why.text}` } : undefined;

@@ -1,5 +1,7 @@
 // The only pod of a workload is gone before its replacement is ready.
 import { autoscalersOf } from '../../../clients/application/hazards/reading/replicas.ts';
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
+import { dataFoldersOf } from '../run/data-folders.ts';
 import { wantedPods } from '../run/workloads.ts';
 import { defineCause, isLoss } from './cause.ts';
 
@@ -11,8 +13,16 @@ export const singleReplica = defineCause({
     // A rolling update of a Deployment starts the new pod first.
     if (run.disturbance === 'update' && symptom.object.kind === 'Deployment') return undefined;
     const [scaler] = autoscalersOf(symptom.object, run.application.around);
+    const mayHaveState =
+      dataFoldersOf(run, symptom.workload).length > 0 ||
+      symptom.workload.containers.some(
+        ({ container, role }) => role === 'main' && imageOf(container, run.application.around).definition === undefined,
+      );
+    const doubt = mayHaveState
+      ? '. A second one helps only if copies can share their state, which no run checks: two pods of a database would have different data'
+      : '';
     if (scaler !== undefined)
-      return { object: scaler, field: ['spec', 'minReplicas'], because: 'its autoscaler lets it run with only one pod' };
-    return { field: ['spec', 'replicas'], because: 'it has only one pod' };
+      return { object: scaler, field: ['spec', 'minReplicas'], because: `its autoscaler lets it run with only one pod${doubt}` };
+    return { field: ['spec', 'replicas'], because: `it has only one pod${doubt}` };
   },
 });

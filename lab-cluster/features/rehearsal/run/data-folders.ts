@@ -1,5 +1,6 @@
 // Finds the folders in which the pods of a workload keep data.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
+import { listed } from '../../../base/text/phrases.ts';
 import { settingsOf } from '../../../clients/application/container-settings.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
@@ -9,8 +10,8 @@ import { resolvePath } from '../../../components/node/images/conditions/start-pa
 import type { Run } from './run.ts';
 import type { DataFolder } from './symptom.ts';
 
-const DATA_WORD = /\b(?:data|db|database|uploads?)\b/;
-const SCRATCH_WORD = /cache|te?mp|scratch|log|conf|run|sock/;
+const DATA_WORD = /(?:\b|_)(?:(?:pg|app|db)?data(?:base|dir)?|db|storage|uploads?)(?:\b|_)/;
+const SCRATCH_WORD = /cache|tmp|scratch|(?:\b|_)(?:temp|logs?|conf|configs?|run|sock|sockets?)(?:\b|_)/;
 
 /** The data folder of a known program. For other programs: their claims, and their own volumes whose names say that they hold data. */
 export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder[] {
@@ -28,6 +29,23 @@ export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder
     const known = knownFolders(run, workload, placed);
     return (known ?? mounts.map(({ at }) => at)).map((folder) => ({ placed, folder, isGuessed: known === undefined }));
   });
+}
+
+/** A name can mislead, so the report lists the volumes that were not tried. */
+export function noteScratchVolumes(run: Run, workload: Workload): void {
+  const tried = dataFoldersOf(run, workload).map(({ placed, folder }) => mountAt(folder, mountsOf(placed, workload))?.mount.name);
+  const names = workload.containers
+    .flatMap((placed) => mountsOf(placed, workload))
+    .filter((each) => !each.isProjected && !isPersistent(each) && each.mount.readOnly !== true && !tried.includes(each.mount.name))
+    .map(({ mount }) => mount.name);
+  const { kind, metadata } = workload.object;
+  if (names.length > 0)
+    run.assumptions.add(`${kind} ${metadata.name} has no data to keep in these volumes: ${listed([...new Set(names)], 20)}.`);
+}
+
+export function isOnClaim({ placed, folder }: DataFolder, workload: Workload): boolean {
+  const mount = mountAt(folder, mountsOf(placed, workload));
+  return mount !== undefined && isPersistent(mount);
 }
 
 /** A second pod would have other data, or could not mount the disk. */

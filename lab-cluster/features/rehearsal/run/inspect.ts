@@ -63,6 +63,10 @@ function noteAssumptions(run: Run): void {
       `No image file describes ${listed(unknown, 20)}. Such a program listens on the declared ports, passes its probes once it has started, and answers without other Services.`,
     );
   for (const object of run.objects) {
+    // These depend on what programs and clients really do, which no scenario shows.
+    for (const { outcome, name, because } of application.mistakesOf(object))
+      if (outcome === 'may-fail' && name !== 'data-outside-volume')
+        run.assumptions.add(`${object.kind} ${object.metadata.name} may fail, and that warning alone is no finding: ${because}.`);
     const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
     for (const { about, text } of own) {

@@ -1,7 +1,13 @@
-// Applies the application over its previous version.
+// Applies the application over its previous version. The data on its claims must still be there.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Workload } from '../../../clients/application/workload.ts';
+import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
 import { install } from '../run/install.ts';
+import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
+import type { Run } from '../run/run.ts';
+import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
@@ -12,7 +18,40 @@ export const upgrade = defineScenario({
   // Only old pods end in an upgrade, so it cannot show that repaired pods end well.
   alsoProvenBy: 'rollout',
   async play(run) {
+    const written = run.workloads.flatMap((workload) => {
+      const pod = firstPodOf(run, workload);
+      const folders = dataFoldersOf(run, workload);
+      if (folders.some((data) => !isOnClaim(data, workload)))
+        run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
+      return folders
+        .filter((data) => pod && isOnClaim(data, workload) && writeMarker(run, workload, pod, data))
+        .map((data) => ({ workload, data }));
+    });
     await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
     inspect(run);
+    for (const { workload, data } of written) lookForData(run, workload, data);
   },
 });
+
+function lookForData(run: Run, previous: Workload, old: DataFolder): void {
+  const key = run.keyOf(previous.object);
+  if (run.failed.has(key)) return;
+  const untried = (reason: string): void =>
+    run.report({ type: 'untried', object: previous.object, because: `it had data in ${old.folder}, and ${reason}` });
+  const workload = run.workloads.find(({ object }) => run.keyOf(object) === key);
+  const pod = workload && firstPodOf(run, workload);
+  if (workload === undefined || pod === undefined) return untried('has no pod in this version');
+  const placed = workload.containers.find(({ container }) => container.name === old.placed.container.name);
+  const named = dataFoldersOf(run, workload);
+  // A known program reads only its own folder. Another one may still read the old folder.
+  const folders = placed && named.every(({ isGuessed }) => isGuessed) ? [...named, { ...old, placed }] : named;
+  if (folders.some((data) => hasMarker(run, pod, data, old.folder))) return;
+  const data = folders.find(({ folder }) => folder === old.folder) ?? folders[0];
+  if (data === undefined || !hasShell(run, pod, data)) return untried('no shell in this version can look for it');
+  run.report({ type: 'data-lost', object: workload.object, data });
+}
+
+/** In a StatefulSet, that is the same member before and after. */
+function firstPodOf(run: Run, workload: Workload): Pod | undefined {
+  return run.podsOf(workload).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
+}

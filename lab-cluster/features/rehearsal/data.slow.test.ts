@@ -1,0 +1,61 @@
+// Tests what a rehearsal says about data, and about the things that its runs cannot show.
+import { expect, test } from 'vitest';
+import { reportOf, weakApplication } from '../../testing/rehearsals/weak-applications.ts';
+
+const single = weakApplication('single-replica').weak;
+
+function withVolumes(mounts: string, volumes: string): string {
+  return single.replace(
+    /lifecycle.*/,
+    `$&\n          volumeMounts: [${mounts}]\n      volumes: [${volumes}]\n  strategy: { type: Recreate }`,
+  );
+}
+
+function withClaim(name: string, mount = 'mountPath: /srv'): string {
+  return `${withVolumes(`{ name: home, ${mount} }`, `{ name: home, persistentVolumeClaim: { claimName: ${name} } }`)}---
+{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: ${name} }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`;
+}
+
+test.each([
+  ['another claim', 'failed', withClaim('new'), ['volumes']],
+  ['another subPath', 'failed', withClaim('old', 'mountPath: /srv, subPath: v2'), ['volumeMounts']],
+  ['the same claim at another path', 'passed', withClaim('old', 'mountPath: /opt'), []],
+])('an upgrade to %s has %s', async (_, outcome, text, lists) => {
+  const report = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
+  expect(report.findings.map(({ cause, field }) => [cause, field.at(-2)])).toEqual(lists.map((list) => ['data-not-kept', list]));
+  expect(report.outcome).toBe(outcome);
+});
+
+test('a pod with data gets no second replica, and the report lists the volumes that were not tried', async () => {
+  const names = ['catalog-data', 'vector-storage', 'log-data'];
+  const text = withVolumes(
+    names.map((name) => `{ name: ${name}, mountPath: /${name} }`).join(),
+    names.map((name) => `{ name: ${name}, emptyDir: {} }`).join(),
+  );
+  const { findings, assumptions } = await reportOf(text, { only: ['restart'] });
+  expect(findings).toMatchObject([{ cause: 'single-replica', repair: undefined }, { cause: 'data-not-kept' }, { cause: 'data-not-kept' }]);
+  expect(assumptions).toContain('Deployment api has no data to keep in these volumes: log-data.');
+});
+
+test('says that an unknown program may be a database, and repeats the warning about a port without requests', async () => {
+  const text = single.replace('targetPort: 8080 }', 'targetPort: 8080, name: a }, { port: 81, targetPort: admin, name: b }');
+  const { ignored, assumptions } = await reportOf(text, { only: ['restart'], ignored: ['single-replica'] });
+  expect(ignored[0]?.because).toContain('only if copies can share their state');
+  expect(assumptions.join('\n')).toMatch(/Service api may fail.*targetPort is admin/);
+});
+
+test('a volume on a named node is not judged', async () => {
+  const text = `${withClaim('old').replace('accessModes', 'storageClassName: local, $&')}
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: { name: disk }
+spec:
+  storageClassName: local
+  claimRef: { name: old, namespace: default }
+  accessModes: [ReadWriteOnce]
+  capacity: { storage: 1Gi }
+  local: { path: /mnt }
+  nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [mine] }] }] } }`;
+  expect(await reportOf(text, { only: ['start'] })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause: 'outside-simulation' }] });
+});
