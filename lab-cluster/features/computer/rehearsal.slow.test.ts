@@ -38,3 +38,10 @@ test('fails in a script whose work is limited', () => {
   const result = new ScriptRunner(bootedCluster(), { files }).run('kubelab test web.yaml');
   expect(result).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('not in the scripts of lessons') });
 });
+
+test('is refused while a drill or a mock exam hides the causes', async () => {
+  const cluster = bootedCluster();
+  cluster.faults.hidesCauses = true;
+  const result = await new ScriptRunner(cluster, { files, canWait: true }).runWaiting('kubelab test web.yaml --only start');
+  expect(result).toMatchObject({ exitCode: 1, stdout: '', stderr: expect.stringContaining('would show the causes') });
+});

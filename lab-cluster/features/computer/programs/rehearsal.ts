@@ -22,12 +22,13 @@ const STYLES = { plain: 0, good: 32, bad: 31, risky: 33, strong: 1, faint: 2 } a
 const CLEAR_LINE = '\r\x1b[K';
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
-export function* runRehearsal(process: Process, { waitFor }: ComputerLink, words: readonly string[]): Task<number> {
+export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLink, words: readonly string[]): Task<number> {
   const folder = `${toText(process.folder).replace(/\/$/, '')}/`;
   const absolute = (path: string): string =>
     path === '-' ? path : resolved(path.startsWith('/') ? path : folder + path).replace(/\/+$/, '');
   const shown = (text: string): string => (folder === '/' ? text : text.replaceAll(folder, ''));
   const args = argumentsOf(words, absolute);
+  if (cluster.faults.hidesCauses) throw new Error('drills and mock exams have no rehearsal, because it would show the causes');
   if (waitFor === undefined)
     throw new Error('"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
   const { readApplication, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
