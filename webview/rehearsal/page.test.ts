@@ -58,6 +58,7 @@ test('shows the names of a finding as text, and offers its repair only while it 
   for (const name of ['a.yaml:3', 'Apply repair', 'Show the failing instant']) await click(button(name));
   expect(sent).toEqual(['openPlace', 'repair', 'showInstant'].map((type) => ({ type, id: 4 })));
   expect(texts('article h2')).toEqual(['<i>web</i> fails']);
+  expect(texts(`#${button('Apply repair').getAttribute('aria-describedby')}`)).toEqual(['<i>web</i> fails']);
   await show({ outcome: 'failed', state: 'stale', findings: [finding] });
   expect(texts('article button')).not.toContain('Apply repair');
 });

@@ -9,15 +9,17 @@ export function findingCard(finding: ShownRemark, state: ReportPage['state'], se
   const { id, what, because, repair, advice } = finding;
   const isApplied = repair?.state === 'applied';
   const isOffered = repair?.state === 'offered' && state !== 'stale';
-  return html`<article class=${state === 'stale' ? 'skipped' : isApplied ? 'busy' : 'failed'} tabindex="-1">
-    <h2>${what}</h2>
+  // All cards have the same buttons, so a screen reader needs the heading with each.
+  const heading = `finding-${id}`;
+  return html`<article class=${state === 'stale' ? 'skipped' : isApplied ? 'busy' : 'failed'} tabindex="-1" aria-labelledby=${heading}>
+    <h2 id=${heading}>${what}</h2>
     <p>because ${because}.</p>
     ${facts(finding, send)}
     ${repair === undefined ? (advice ? html`<p class="repair"><b>Not proven:</b> ${advice}.</p>` : nothing) : repairPart(repair)}
     <div class="actions">
-      ${isOffered ? html`<button class="second" @click=${() => send({ type: 'repair', id })}>Apply repair</button>` : nothing}
+      ${isOffered ? html`<button class="second" aria-describedby=${heading} @click=${() => send({ type: 'repair', id })}>Apply repair</button>` : nothing}
       ${isApplied ? html`<b>${icon('check')}Applied</b>` : nothing}
-      <button class="link" @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the failing instant</button>
+      <button class="link" aria-describedby=${heading} @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the failing instant</button>
     </div>
   </article>`;
 }
