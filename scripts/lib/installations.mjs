@@ -85,6 +85,7 @@ async function installAndRun(folder, source, env) {
   mkdirSync(submission);
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
   await mustRun('npx', ['--no', '--', 'kubelab', 'grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
+  await mustRun('npx', ['--no', '--', 'kubelab', 'test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
   await useLibrary(folder, env);
   await useEnvtest(folder, env);

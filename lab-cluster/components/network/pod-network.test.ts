@@ -234,3 +234,16 @@ test('clients and probes do not reach 127.0.0.1 of a pod, and the trace says why
   expect(events).toMatch(/Readiness probe failed: dial tcp 10\.244\.[\d.]+:80: connect: connection refused/);
   expect(events).toContain('dial tcp 127.0.0.1:80: connect: connection refused');
 });
+
+test('a server whose image ignores SIGTERM answers until its grace period ends', () => {
+  const cluster = bootedCluster({ workers: 1 });
+  createPod(cluster, 'web', { image: 'gcr.io/google-samples/kubernetes-bootcamp:v1' });
+  const answerAfter = (seconds: number): string => {
+    cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
+    return JSON.stringify(ask(cluster, 'GET', `${pods}/web:8080/proxy/`));
+  };
+  expect(answerAfter(20)).toContain('Running on: web');
+  ask(cluster, 'DELETE', `${pods}/web`);
+  expect(answerAfter(20)).toContain('Running on: web');
+  expect(answerAfter(15)).toContain('NotFound');
+});
