@@ -2,7 +2,7 @@
 
 export const UPSTREAM_RESULTS = `## Kubernetes' own tests
 
-**423 of the 424 conformance specs of Kubernetes 1.34 pass. kubelab is a simulation, and no certified Kubernetes.**
+**423 of the 424 conformance specs of Kubernetes 1.34 pass. kubelab is a simulation, not a certified Kubernetes.**
 The suite's [test images](../use/images.md#the-images-of-kubernetes-own-tests) are simulated, too. The simulation was corrected against these specs; at first, 269 passed.
 
 | failing spec | reason |

@@ -59,8 +59,10 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   };
 }
 
-/** Models IsControllerEnabled: the first entry that names a controller decides. */
-/** `words`: the value of --controllers. `notes` gets the chosen ones that are not simulated. */
+/**
+ * Models IsControllerEnabled: the first entry that names a controller decides.
+ * `words`: the value of --controllers. `notes` gets the chosen ones that are not simulated.
+ */
 export function chosenControllers(words: readonly string[], notes: string[]): readonly Controller[] {
   const known = controllerNames();
   const entries = words.map((word) => {

@@ -133,7 +133,6 @@ function endWith({ sim, table }: Daemon, id: string, cause: Context, exitCode: n
   table.exits.announce?.(id);
 }
 
-/** It touches only that volume, because others make their content at the first use. */
 function mountOf({ mounts }: ContainerConfig, path: string): ContainerConfig['mounts'][number] | undefined {
   return mounts.filter((each) => isWithin(path, each.path)).toSorted((one, other) => other.path.length - one.path.length)[0];
 }
@@ -147,6 +146,7 @@ function filledFile({ sim }: Daemon, { config }: ContainerRecord, sandbox: CriSa
   return file && toText(file.content);
 }
 
+/** It touches only that volume, because others make their content at the first use. */
 function findMounted(
   { sim: { machine, clock } }: Daemon,
   { config }: ContainerRecord,
