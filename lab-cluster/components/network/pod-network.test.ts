@@ -245,5 +245,7 @@ test('a server whose image ignores SIGTERM answers until its grace period ends',
   expect(answerAfter(20)).toContain('Running on: web');
   ask(cluster, 'DELETE', `${pods}/web`);
   expect(answerAfter(20)).toContain('Running on: web');
+  // The same process has answered both requests.
+  expect(ask(cluster, 'GET', `${pods}/web/log`)).toContain('Total Requests: 2');
   expect(answerAfter(15)).toContain('NotFound');
 });
