@@ -43,7 +43,20 @@ test('does not pass an application that needs a Secret from elsewhere', async ()
   expect(readFileSync(`${file}.xml`, 'utf8')).toMatch(/errors="1"[^]*a&#38;b\.yaml" name="rollout">\s+<error /);
 });
 
+test('fails for a sidecar that keeps ending', async () => {
+  const sidecar = '{ name: side, image: busybox, restartPolicy: Always, command: [sleep, "50"] }';
+  const file = fileWith(twin.replace(/^( +)containers:/m, `$1initContainers: [${sidecar}]\n$&`));
+  expect(await kubelabTest(file, '--only', 'start')).toEqual({ code: 1, text: expect.stringContaining('container side') });
+});
+
+test('does not pass in JUnit if no chosen scenario applies', async () => {
+  const file = fileWith('apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: nginx }] }');
+  const { code } = await kubelabTest(file, '--only', 'scale', '--junit', `${file}.xml`);
+  expect([code, readFileSync(`${file}.xml`, 'utf8')]).toEqual([2, expect.stringContaining('no chosen scenario applies')]);
+});
+
 test.each([
+  [twin, ['--only', 'start', '--from', 'walkthroughs/samples/my-app.yaml'], 'which --only leaves out'],
   [twin, ['--only', 'rolout'], 'no scenario has the name "rolout"'],
   [twin, ['--only', 'upgrade'], 'needs the previous version'],
   [twin, ['--ignore', 'not-tried'], 'no cause has the name'],

@@ -43,7 +43,9 @@ function nameErrors({ only = [], ignored = [], from }: Types.RehearsalRequest): 
       .map((name) => `error: no ${noun} has the name "${name}". There are ${listed(names, Infinity)}`);
   };
   const lacking = scenarios.filter(({ name, startsWithPrevious }) => startsWithPrevious && from === undefined && only.includes(name));
+  const usesPrevious = only.length === 0 || scenarios.some(({ name, startsWithPrevious }) => startsWithPrevious && only.includes(name));
   return [
+    ...(from === undefined || usesPrevious ? [] : ['error: --from is for the scenario upgrade, which --only leaves out']),
     ...unknown('scenario', only, scenarios),
     ...unknown(
       'cause',

@@ -13,7 +13,9 @@ const ELEMENTS = { passed: undefined, failed: 'failure', 'not-judged': 'error', 
 
 export function junitOfReport(application: string, report: Report, showPath: (path: string) => string): string {
   const remarks = [...report.findings, ...report.notJudged];
+  const isAllSkipped = report.scenarios.every(({ outcome }) => outcome === 'skipped');
   const cases = report.scenarios.map(({ name, outcome }): Case => {
+    if (isAllSkipped) return { name, element: 'error', lines: ['no chosen scenario applies to the application'] };
     const lines = remarks.filter(({ scenarios }) => scenarios.includes(name)).flatMap((remark) => remarkLines(remark, showPath));
     return { name, element: ELEMENTS[outcome], lines };
   });

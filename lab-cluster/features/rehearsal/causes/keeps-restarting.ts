@@ -1,5 +1,6 @@
 // A container is restarted again and again. That explains the losses of its workload better than anything that a scenario does.
 import { workloadOf } from '../../../clients/application/workload.ts';
+import { lastingStatuses } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
 import { eventsOf, mistakesOf, fromMistake } from './evidence.ts';
 
@@ -21,7 +22,7 @@ export const keepsRestarting = defineCause({
     }
     // While the container is down, `why` knows more.
     if (symptom.type !== 'stuck' || run.disturbance !== 'none' || run.cluster.why(run.keyOf(workload.object))?.isProblem) return undefined;
-    const status = pods.flatMap((pod) => pod.status?.containerStatuses ?? []).find(({ restartCount }) => restartCount > 0);
+    const status = pods.flatMap(lastingStatuses).find(({ restartCount }) => restartCount > 0);
     const field = workload.containers.find(({ container }) => container.name === status?.name)?.path;
     const { reason, exitCode } = status?.lastState?.terminated ?? {};
     return status && { field, because: `container ${status.name} ends by itself (${reason}, exit code ${exitCode})` };

@@ -1,5 +1,5 @@
 // Pods do not start for a reason that lies in the simulated cluster: its nodes, its storage or its programs.
-import { isUnschedulable } from '../run/workloads.ts';
+import { isUnschedulable, lastingStatuses } from '../run/workloads.ts';
 import { defineCause } from './cause.ts';
 import { shownMistake } from './evidence.ts';
 
@@ -23,6 +23,14 @@ export const outsideSimulation = defineCause({
       /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/.test(text),
     );
     if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };
+    // A container that has run and ended is a case for `keeps-restarting`.
+    if (
+      run
+        .podsOf(symptom)
+        .flatMap(lastingStatuses)
+        .some(({ restartCount }) => restartCount > 0)
+    )
+      return undefined;
     const hasAssumption = why !== undefined && !why.isProblem && why.assumed.length > 0 && run.disturbance === 'none';
     return hasAssumption && shownMistake(run, symptom.object) === undefined ? { because: `it does not run here. ${why.text}` } : undefined;
   },

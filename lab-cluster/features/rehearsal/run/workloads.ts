@@ -1,4 +1,5 @@
 // Reads from stored workloads what scenarios and causes need to know.
+import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -34,6 +35,12 @@ export function isComplete(workload: Workload, podsOf: () => readonly Pod[]): bo
   if (replacesPods(workload) && status('updatedReplicas') + status('updatedNumberScheduled') < wanted) return false;
   const pods = podsOf().filter((pod) => pod.status?.phase !== 'Failed');
   return pods.length === wanted && pods.every((pod) => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined);
+}
+
+/** Of its main containers and sidecars. */
+export function lastingStatuses(pod: Pod): NonNullable<Pod['status']['containerStatuses']> {
+  const all = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
+  return all.filter(({ name }) => lastingContainers(pod).some((container) => container.name === name));
 }
 
 export function isUnschedulable({ status }: Pod): boolean {

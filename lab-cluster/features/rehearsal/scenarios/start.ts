@@ -1,6 +1,7 @@
 // Every run starts the application. This scenario then watches whether it keeps running.
 import type { Workload } from '../../../clients/application/workload.ts';
 import { underTraffic } from '../run/traffic.ts';
+import { lastingStatuses } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
 
 const MIN_SECONDS = 60;
@@ -13,7 +14,7 @@ export const start = defineScenario({
     const restartsOf = (workload: Workload): number =>
       run
         .podsOf(workload)
-        .flatMap(({ status }) => status?.containerStatuses ?? [])
+        .flatMap(lastingStatuses)
         .reduce((sum, { restartCount }) => sum + restartCount, 0);
     const before = new Map(run.workloads.map((workload) => [workload, restartsOf(workload)]));
     const seconds = Math.min(MAX_SECONDS, MIN_SECONDS + Math.max(0, ...run.workloads.flatMap(secondsUntilKill)));
