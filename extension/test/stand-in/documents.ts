@@ -3,10 +3,8 @@ import { readFileSync } from 'node:fs';
 import type * as api from 'vscode';
 import type { Files } from './files.ts';
 import { later, type Screen } from './screen.ts';
-import { type DocumentChange, TextDocument } from './text-document.ts';
-import { Disposable, EndOfLine, EventEmitter, TextDocumentSaveReason, Uri, type WorkspaceEdit } from './values.ts';
-
-const NO_CANCELLATION: api.CancellationToken = { isCancellationRequested: false, onCancellationRequested: new EventEmitter().event };
+import { type DocumentChange, TextDocument } from '../../page/values/text-document.ts';
+import { Disposable, EndOfLine, EventEmitter, NO_CANCELLATION, TextDocumentSaveReason, Uri, type WorkspaceEdit } from './values.ts';
 
 export class Documents {
   /** That of a text without a line break. On Windows it is CRLF. */

@@ -1,6 +1,7 @@
 // The folders of the workspace, `workspace.fs` and the file watchers. The files are real ones in a temporary folder.
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { matchesGlob } from '../../page/values/glob.ts';
 import { later, type Screen } from './screen.ts';
 import { EventEmitter, FileType, Uri } from './values.ts';
 
@@ -64,7 +65,7 @@ export class Files {
           .flatMap((folder) =>
             readdirSync(folder.fsPath, { recursive: true, encoding: 'utf8' })
               .map((name) => name.replaceAll(path.sep, '/'))
-              .filter((name) => matches(include, name) && !(exclude && matches(exclude, name)))
+              .filter((name) => matchesGlob(include, name) && !(exclude && matchesGlob(exclude, name)))
               // VS Code promises no order.
               .sort((a, b) => (a < b ? 1 : -1))
               .map((name) => Uri.joinPath(folder, name)),
@@ -78,7 +79,7 @@ export class Files {
         `watcher of ${pattern}`,
         this.changes,
       )(({ change, uri }) => {
-        if (!ignored[change] && this.#folderOf(uri) !== undefined && matches(pattern, uri.path)) events[change].fire(uri);
+        if (!ignored[change] && this.#folderOf(uri) !== undefined && matchesGlob(pattern, uri.path)) events[change].fire(uri);
       });
       const { created, changed, deleted } = events;
       return { onDidCreate: created.event, onDidChange: changed.event, onDidDelete: deleted.event, dispose: () => subscription.dispose() };
@@ -93,18 +94,4 @@ export class Files {
 function typeOf(entry: { isFile(): boolean; isDirectory(): boolean; isSymbolicLink(): boolean }): number {
   if (entry.isSymbolicLink()) return FileType.SymbolicLink | FileType.File;
   return entry.isFile() ? FileType.File : entry.isDirectory() ? FileType.Directory : FileType.Unknown;
-}
-
-const GLOB_PARTS: Readonly<Record<string, string>> = {
-  '**/': '(?:.*/)?',
-  '**': '.*',
-  '*': '[^/]*',
-  '.': '\\.',
-  '{': '(?:',
-  ',': '|',
-  '}': ')',
-};
-
-function matches(glob: string, name: string): boolean {
-  return new RegExp(`^${glob.replace(/\*\*\/?|[*.{,}]/g, (part) => GLOB_PARTS[part] ?? part)}$`).test(name);
 }

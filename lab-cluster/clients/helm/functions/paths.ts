@@ -1,4 +1,5 @@
 // Sprig's functions for paths and URLs. The simulated computer runs Linux, so the `os` functions also use `/`.
+import { cleanPath } from '../../../base/text/clean-path.ts';
 import { parseGoUrl } from '../../../api/shared/go/parse-url.ts';
 import { bytesOfString, stringOfBytes } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
@@ -27,17 +28,6 @@ export const pathFunctions: TemplateFunctions = {
   // Helm resolves names only with --enable-dns.
   getHostByName: defineFunction(['string'], () => ''),
 };
-
-/** Models path.Clean. */
-export function cleanPath(path: string): string {
-  const isRooted = path.startsWith('/');
-  const names: string[] = [];
-  for (const name of path.split('/')) {
-    if (name === '..' && names.length > 0 && names.at(-1) !== '..') names.pop();
-    else if (name !== '' && name !== '.' && (name !== '..' || !isRooted)) names.push(name);
-  }
-  return (isRooted ? '/' : '') + names.join('/') || '.';
-}
 
 function parseUrl(text: string): GoMap {
   const url = parseGoUrl(text);

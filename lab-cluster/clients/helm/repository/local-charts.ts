@@ -7,7 +7,7 @@ import { fail } from '../../kubectl/cli/errors.ts';
 import type { Chart, ChartFile } from '../chart/chart.ts';
 import { loadChart } from '../chart/load-chart.ts';
 import type { HelmContext } from '../cli/context.ts';
-import { cleanPath } from '../functions/paths.ts';
+import { cleanPath } from '../../../base/text/clean-path.ts';
 import { logLine } from '../release/release-client.ts';
 
 export function exists(ctx: HelmContext, path: string): boolean {

@@ -1,6 +1,6 @@
 // A text in the editor, with its version and its unsaved changes.
 import type * as api from 'vscode';
-import { type Edit, EndOfLine, Position, Range, type Uri } from './values.ts';
+import { type Edit, EndOfLine, Position, Range, type Uri } from './api-values.ts';
 
 export interface DocumentChange {
   readonly document: TextDocument;
