@@ -1,6 +1,7 @@
 // Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
 // It also renews THIRD-PARTY-NOTICES.md.
 // --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
+// --workers builds only the cluster's worker with its parts.
 // --partly continues when one part does not build.
 import { isAscii } from 'node:buffer';
 import { readFileSync } from 'node:fs';
@@ -18,6 +19,13 @@ const flags = new Set(process.argv.slice(2));
 
 const node = { platform: 'node', target: 'node20' };
 const browser = { platform: 'browser', target: 'es2022' };
+
+/** One file serves Node's worker and both web workers, because they share almost all code. A browser never runs the modules for Node. */
+const WORKER_ENTRY = `'use strict';
+const kind = globalThis.kubelabWorker?.kind;
+if (kind === undefined) require('./lab-cluster/host/node/worker.ts');
+if (kind === 'cluster') require('./lab-cluster/host/web.ts');
+`;
 
 /** The bundles with their source files. `shipped` bundles are in the extension's package. */
 const bundles = [
@@ -37,8 +45,13 @@ const bundles = [
     options: { ...node, format: 'cjs' },
   },
   { entry: 'lab-cluster/host/node/worker-launcher.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
-  { entry: 'lab-cluster/host/node/worker.ts', file: 'host/worker.cjs', shipped: true, options: { ...node, format: 'cjs' } },
-  { entry: 'lab-cluster/host/web.ts', file: 'host/web.js', shipped: false, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'lab-cluster/host/node/worker.ts',
+    file: 'host/worker.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', entryPoints: [], stdin: { contents: WORKER_ENTRY, resolveDir: root } },
+  },
+  { entry: 'lab-cluster/host/browser/loader.ts', file: 'web/loader.js', shipped: true, options: { ...browser, format: 'iife' } },
   {
     entry: 'lab-cluster/command/kubelab.ts',
     file: 'serve/kubelab.cjs',
@@ -96,6 +109,7 @@ await copyFile(path.join(root, descriptions.data), path.join(dist, descriptions.
 const built = [];
 const broken = [];
 for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^(extension|host|test|webview)\//.test(file))) {
+  if (flags.has('--workers') && !isOfWorker(bundle)) continue;
   try {
     built.push(await build(bundle));
   } catch (error) {
@@ -103,6 +117,7 @@ for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^
     console.error(`${bundle.entry} does not build:\n${error.message}`);
   }
 }
+if (flags.has('--workers')) process.exit(broken.length);
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tasks.json'), JSON.stringify(examIndex()));
 if (!flags.has('--command') && broken.length === 0) {
@@ -114,6 +129,10 @@ if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'],
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);
 await mkdir(out, { recursive: true });
 await writeFile(path.join(out, 'sizes.json'), JSON.stringify(built.map(({ file, bytes, gzipped }) => ({ file, bytes, gzipped }))));
+
+function isOfWorker({ file, shipped }) {
+  return shipped && (/^(host\/|web\/loader)/.test(file) || lazyBundles.some((part) => part.file === file));
+}
 
 /** Generates the code that is not committed, such as the descriptions of fields. */
 async function generate() {
@@ -138,6 +157,7 @@ async function build({ entry, file, shipped, options }) {
     ...options,
   });
   for (const warning of result.warnings) console.warn(`${entry}: ${warning.text}`);
+  if (file === 'host/worker.cjs') await writeWorkerParts(result.metafile.outputs[`dist/${file}`].imports);
   if (options.banner) await chmod(outfile, 0o755);
   const code = readFileSync(outfile);
   if (LARGE_PROGRAMS.includes(file) && !flags.has('--dev') && !isAscii(code))
@@ -150,6 +170,13 @@ async function build({ entry, file, shipped, options }) {
     gzipped: gzipSync(code).length,
     ms: performance.now() - started,
   };
+}
+
+/** A browser cannot list a folder, so this file names what the worker may load. */
+async function writeWorkerParts(imports) {
+  const parts = imports.flatMap(({ path: name }) => (name.startsWith('../') ? [name.replace('..', 'dist')] : []));
+  await mkdir(path.join(dist, 'web'), { recursive: true });
+  await writeFile(path.join(dist, 'web/parts.json'), JSON.stringify([...new Set(parts)].sort()));
 }
 
 /** Starts the program once and saves V8's compiled code. Without it the command works but starts more slowly. */

@@ -1,5 +1,6 @@
 // Runs a throwaway cluster, so that V8 has compiled the code of a start and of kubectl before the user's cluster needs it.
 import { bootLimitUs, createBootCheck, createCluster, ScriptRunner } from '../index.ts';
+import type { Platform } from './pace.ts';
 
 const COMMANDS = [
   'kubectl get nodes',
@@ -8,6 +9,16 @@ const COMMANDS = [
   'kubectl delete pods -l app=web',
 ];
 const EVENTS_BETWEEN_PAUSES = 64;
+
+/** Returns a function that ends it. */
+export function startWarmUp(platform: Platform): () => void {
+  const steps = warmUp();
+  const step = (): void => {
+    if (steps.next().done !== true) cancel = platform.after(0, step);
+  };
+  let cancel = platform.after(0, step);
+  return () => cancel();
+}
 
 /** The caller may abandon it at any yield. Returns the exit codes of its commands. */
 export function* warmUp(): Generator<void, readonly number[]> {

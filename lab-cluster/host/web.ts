@@ -1,7 +1,12 @@
-// Entry point of the web worker: runs a cluster in a browser, for vscode.dev and for tests in Chromium.
+// Entry point of the web worker: runs a cluster in a browser, for the page and VS Code for the web.
+import { hexOf } from '../base/text/byte-text.ts';
+import { holdFolder } from './browser/held-folder.ts';
 import { LabHost } from './lab-host.ts';
 import type { Platform } from './pace.ts';
 import type { LabRequest } from './protocol.ts';
+import { storedClusters } from './stored/stored-cluster.ts';
+import { startWarmUp } from './warm-up.ts';
+import type { WorkerSetup } from './worker-start.ts';
 
 /** Runs callbacks without a delay. Browsers delay timers, but not messages, and messages that are already waiting come first. */
 const soon = new MessageChannel();
@@ -27,6 +32,12 @@ const platform: Platform = {
   },
 };
 
-const scope = self as unknown as DedicatedWorkerGlobalScope;
-const host = new LabHost((message) => scope.postMessage(message), platform, { keepsSpares: true });
+const scope = self as unknown as DedicatedWorkerGlobalScope & { readonly kubelabWorker?: WorkerSetup };
+const { warmsUp = false, keepsClusters = false } = scope.kubelabWorker ?? {};
+const host = new LabHost((message) => scope.postMessage(message), platform, {
+  createSecret: () => hexOf(crypto.getRandomValues(new Uint8Array(32))),
+  keepsSpares: true,
+  ...(keepsClusters && { openSaved: storedClusters(holdFolder, platform) }),
+});
 scope.onmessage = (event: MessageEvent<LabRequest>) => void host.receive(event.data);
+if (warmsUp) scope.addEventListener('message', startWarmUp(platform), { once: true });

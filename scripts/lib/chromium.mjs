@@ -47,3 +47,10 @@ export async function ensureChromium(say) {
   if (!now) throw new Error(`Chromium or Chrome was not found. Install it, or set CHROMIUM to its path. ${problem}`);
   return now;
 }
+
+/** Returns a `Browser` of Playwright, with a new profile. */
+export async function launchChromium() {
+  const { chromium } = await import('playwright-core');
+  const executablePath = await findChromium();
+  return chromium.launch({ executablePath, headless: true, timeout: 180_000, args: ['--no-sandbox', '--disable-gpu'] });
+}

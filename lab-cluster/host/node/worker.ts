@@ -5,7 +5,7 @@ import { diskFiles } from '../../clients/sources/disk-files.node.ts';
 import { LabHost } from '../lab-host.ts';
 import { createSecret, nodePlatform } from './platform.ts';
 import type { LabRequest } from '../protocol.ts';
-import { warmUp } from '../warm-up.ts';
+import { startWarmUp } from '../warm-up.ts';
 
 if (parentPort === null) throw new Error('host/node/worker.ts runs as a worker thread');
 const port = parentPort;
@@ -33,13 +33,4 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   },
 });
 port.on('message', (request: LabRequest) => void host.receive(request));
-if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) runUntilRequest(warmUp());
-
-function runUntilRequest(steps: Generator<void, unknown>): void {
-  let next: NodeJS.Immediate;
-  const step = (): void => {
-    if (steps.next().done !== true) next = setImmediate(step);
-  };
-  next = setImmediate(step);
-  port.once('message', () => clearImmediate(next));
-}
+if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) port.once('message', startWarmUp(nodePlatform));

@@ -1,6 +1,7 @@
 // Damages the end of a state file as a power failure can: a batch whose flush has not finished is cut off, or has a wrong bit.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decodeLine, encodeBatch, type SavedKey, type StateRecord } from '../../host/node/disk/state-format.ts';
+import { decodeLine, encodeBatch, type StateRecord } from '../../host/node/disk/state-format.ts';
+import type { SavedKey } from '../../host/state-sum.ts';
 import { linesOf } from '../../host/node/disk/state-lines.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 import type { KnownObjects, NumberedObject } from './known-objects.ts';

@@ -1,9 +1,10 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync, readFileSync } from 'node:fs';
 import { isRuntimeName } from '../../../index.ts';
-import { decodeLine, type HeadRecord, type SavedHistory, type StateRecord } from './state-format.ts';
+import { historyOf, StateSum } from '../../state-sum.ts';
+import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts';
 import { readHead1, readState1 } from './state-format-1.ts';
-import { damaged, incomplete, type SavedCluster, type Line, linesOf, StateSum } from './state-lines.ts';
+import { damaged, incomplete, type SavedCluster, type Line, linesOf } from './state-lines.ts';
 
 export class NewerFile extends Error {
   /** `what`: the part of the file that this version does not know. */
@@ -103,13 +104,4 @@ function readState(file: string, length: number, head: Line, lines: Iterable<Lin
     ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.offset + torn.bytes.length === length } }),
     ...(bytes === length && { end: { bytes, firstBytes, batches: last.batch, revision } }),
   };
-}
-
-/** Undefined unless every batch has one. A batch that left out old versions names a later compaction than the batches after it. */
-function historyOf(records: readonly StateRecord[]): SavedHistory | undefined {
-  const all = records.flatMap(({ history }) => history ?? []);
-  const last = all.at(-1);
-  if (last === undefined || all.length < records.length) return undefined;
-  const { compactRevision, compactUs } = all.reduce((one, other) => (other.compactRevision > one.compactRevision ? other : one));
-  return { ...last, compactRevision, compactUs, versions: records.flatMap(({ keys }) => keys) };
 }

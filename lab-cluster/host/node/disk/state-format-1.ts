@@ -1,8 +1,8 @@
 // Reads state files of format 1: JSON lines without checksums, where each batch ends with a line that counts its keys. This version
 // replaces such a file when it opens it.
 import type { SavedState } from '../../../index.ts';
-import type { SavedKey } from './state-format.ts';
-import { damaged, incomplete, type SavedCluster, type Line, StateSum } from './state-lines.ts';
+import { type SavedKey, StateSum } from '../../state-sum.ts';
+import { damaged, incomplete, type SavedCluster, type Line } from './state-lines.ts';
 
 interface Commit {
   readonly commit: Omit<SavedState, 'etcd'> & { readonly etcd: Omit<SavedState['etcd'], 'keys'>; readonly keys: number };

@@ -3,9 +3,7 @@
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import type { RuntimeName, SavedState } from '../../../index.ts';
-
-export type SavedKey = SavedState['etcd']['keys'][number];
-export type SavedHistory = NonNullable<SavedState['etcd']['history']>;
+import type { SavedHistory, SavedKey } from '../../state-sum.ts';
 
 /** What a state file stores about its cluster. */
 export interface StateHead {

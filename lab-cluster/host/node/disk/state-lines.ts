@@ -1,6 +1,6 @@
-// Splits a state file into numbered lines, and combines its batches to the current state. Both formats use this.
+// Splits a state file into numbered lines, and names damaged ones. Both formats use this.
 import type { SavedState } from '../../../index.ts';
-import type { SavedKey, StateHead } from './state-format.ts';
+import type { StateHead } from './state-format.ts';
 
 export interface SavedCluster extends StateHead {
   readonly state: SavedState;
@@ -53,19 +53,4 @@ export function incomplete(file: string, { number, offset }: Line): Error {
     `${file} is damaged at line ${number} (byte ${offset}): the cluster in it is not whole. Restore a copy of the file, ` +
       'or delete it to start a new cluster',
   );
-}
-
-/** The newest version of each key. */
-export class StateSum {
-  readonly #keys = new Map<string, SavedKey>();
-
-  /** With `whole`, `keys` has all keys and replaces those added before. */
-  add(keys: readonly SavedKey[], { whole }: { readonly whole: boolean }): void {
-    if (whole) this.#keys.clear();
-    for (const key of keys) this.#keys.set(key.key, key);
-  }
-
-  get present(): readonly SavedKey[] {
-    return [...this.#keys.values()].filter(({ version }) => version > 0);
-  }
 }

@@ -1,0 +1,105 @@
+// Tests the built worker of a cluster in Chromium and Firefox: where it starts, its lazy parts, and the browser's storage.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { build } from 'esbuild';
+import type { Browser, BrowserContext, Frame, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { needs } from '../../lab-cluster/testing/skip.ts';
+import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
+import { findFirefox, launchFirefox } from '../../scripts/lib/firefox.mjs';
+import { serveSite } from '../../scripts/lib/local-site.mjs';
+import { out, root } from '../../scripts/lib/paths.mjs';
+
+const POLICY = `default-src 'none'; script-src 'unsafe-inline' blob:; worker-src blob:; connect-src 'self' blob:`;
+const singleFile = path.join(out, 'worker-page.html');
+const shipped = (name: string): string => readFileSync(path.join(root, name), 'utf8');
+const call = (page: Page | Frame, ...args: readonly unknown[]) => page.evaluate(`call(...${JSON.stringify(args)})`);
+const type = (page: Page | Frame, line: string) => page.evaluate<string>(`type(${JSON.stringify(line)})`);
+const keep = (page: Page | Frame) => call(page, 'keep', { dir: '/cluster', holder: 'window' });
+const start = (page: Page | Frame) => call(page, 'start', { workers: 1, speed: 'max' });
+let site: Awaited<ReturnType<typeof serveSite>>;
+
+beforeAll(async () => {
+  const { outputFiles } = await build({ entryPoints: [path.join(root, 'extension/test/worker-page.ts')], bundle: true, write: false });
+  const html = (files: string): string =>
+    `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>const files = ${files};${outputFiles[0]?.text}</script>`;
+  const names = [
+    'dist/host/worker.cjs',
+    'dist/web/loader.js',
+    'dist/web/parts.json',
+    ...(JSON.parse(shipped('dist/web/parts.json')) as string[]),
+  ];
+  const whole = html(JSON.stringify(Object.fromEntries(names.map((name) => [name, shipped(name)]))).replaceAll('<', '\\u003c'));
+  mkdirSync(out, { recursive: true });
+  writeFileSync(singleFile, whole);
+  const pages: Record<string, string> = {
+    '/': html('undefined'),
+    '/whole': whole,
+    '/frame': '<iframe sandbox="allow-scripts" src="/whole"></iframe>',
+  };
+  site = await serveSite((url: string) => {
+    const name = names.find((each) => url.startsWith(`/${each}`));
+    return name === undefined ? pages[url] : url.endsWith('.gz') ? gzipSync(shipped(name)) : shipped(name);
+  });
+});
+afterAll(() => site.close());
+
+for (const [name, program, launch] of [
+  ['Chromium', await findChromium(), launchChromium],
+  ['Firefox', findFirefox(), launchFirefox],
+] as const) {
+  describe(name, () => {
+    const installed = needs({ [name]: program });
+    let browser: Browser | undefined;
+    let context: BrowserContext;
+    beforeEach(async () => void (context = await (browser ??= await launch()).newContext()));
+    afterEach(() => context.close());
+    afterAll(() => browser?.close());
+    const open = async (url: string): Promise<Page> => {
+      const page = await context.newPage();
+      await page.goto(url, { timeout: 180_000 });
+      return page;
+    };
+
+    for (const [place, url] of [
+      ['a server', () => site.url],
+      ['a server, without Web Locks', () => `${site.url}/#without-locks`],
+      ['one file', () => String(pathToFileURL(singleFile))],
+    ] as const) {
+      test(`keeps the cluster for one tab, and after a reload, from ${place}`, installed, async () => {
+        const page = await open(url());
+        expect(await keep(page)).toEqual({ outcome: 'kept' });
+        await start(page);
+        const uid = /[0-9a-f-]{36}/.exec(await type(page, 'kubectl create configmap kept -o jsonpath={.metadata.uid}'))?.[0];
+        expect(await keep(await open(url()))).toMatchObject({ outcome: 'held' });
+        await page.reload({ timeout: 180_000 });
+        await expect.poll(() => keep(page)).toMatchObject({ outcome: 'kept', options: { workers: 1 } });
+        await start(page);
+        expect(await call(page, 'api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/kept' })).toMatchObject({
+          body: { metadata: { uid } },
+        });
+      });
+    }
+
+    test('loads helm, openssl, yq and the descriptions of fields from the server on first use', installed, async () => {
+      const page = await open(site.url);
+      await start(page);
+      const output = await type(
+        page,
+        'helm create c && helm template c | yq .kind; openssl genrsa 2048 | head -1; kubectl explain pod.spec.nodeName',
+      );
+      expect(output).toMatch(/Deployment.*BEGIN PRIVATE KEY.*DESCRIPTION:\s+NodeName/s);
+    });
+
+    test('runs a pod in a sandboxed frame, and says that its storage is blocked', installed, async () => {
+      const frame = (await open(`${site.url}/frame`)).frames()[1] as Frame;
+      expect(await keep(frame)).toEqual({ outcome: 'failed', problem: 'the browser blocks its storage for this page' });
+      await start(frame);
+      const line =
+        'kubectl run web --image=nginx:1.27 && kubectl wait --for=condition=Ready pod/web && kubectl exec web -- curl -s localhost';
+      expect(await type(frame, line)).toContain('Welcome to nginx');
+    });
+  });
+}

@@ -1,0 +1,59 @@
+// The browser's database of saved clusters. Each record belongs to a folder, which stands for the folder on disk that Node uses.
+
+const DATABASE = 'kubelab-clusters';
+const STORE = 'records';
+/** Some browsers never answer if their storage is blocked. */
+const OPEN_LIMIT_MS = 20_000;
+
+export function openDatabase(): Promise<IDBDatabase> {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(DATABASE, 1);
+    setTimeout(() => reject(new Error('it does not answer')), OPEN_LIMIT_MS);
+    request.onupgradeneeded = () => request.result.createObjectStore(STORE);
+    resultOf(request).then((database) => {
+      database.onversionchange = () => database.close();
+      return resolve(database);
+    }, reject);
+  });
+}
+
+export function resultOf<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+}
+
+export function recordsIn(database: IDBDatabase): IDBObjectStore {
+  return database.transaction(STORE).objectStore(STORE);
+}
+
+/** Stores all changes of `change`, or none. It may wait only for requests to its store. */
+export function changeRecords(database: IDBDatabase, change: (records: IDBObjectStore) => unknown): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const transaction = database.transaction(STORE, 'readwrite');
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(transaction.error ?? new Error('the browser has cancelled the write'));
+    new Promise((changed) => changed(change(transaction.objectStore(STORE))))
+      .catch((error: unknown) => {
+        reject(error);
+        transaction.abort();
+      })
+      .catch(reject);
+  });
+}
+
+/** The keys of a list of records: `[dir, name, 0]`, `[dir, name, 1]` and so on. */
+export function keysOf(dir: string, name: string): IDBKeyRange {
+  return IDBKeyRange.bound([dir, name], [dir, name, []]);
+}
+
+/** False also if the storage is blocked. */
+export async function hasSavedCluster(dir: string): Promise<boolean> {
+  try {
+    const database = await openDatabase();
+    return (await resultOf(recordsIn(database).count(keysOf(dir, 'state'))).finally(() => database.close())) > 0;
+  } catch {
+    return false;
+  }
+}

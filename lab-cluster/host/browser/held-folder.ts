@@ -1,0 +1,69 @@
+// Gives one worker at a time a folder of the browser's database. Each write checks the holder, so a lost lock cannot mix two clusters.
+import type { RecordFolder } from '../stored/record-folder.ts';
+import { changeRecords, keysOf, openDatabase, recordsIn, resultOf } from './cluster-database.ts';
+
+/** Without Web Locks, a holder has this long to say that it still runs. */
+const ANSWER_MS = 500;
+
+type Release = () => void;
+
+/** Undefined if another tab holds the folder. */
+export async function holdFolder(dir: string): Promise<RecordFolder | undefined> {
+  const database = await openDatabase();
+  const holderKey = [dir, 'holder'];
+  const holder = crypto.getRandomValues(new Uint32Array(4)).join();
+  const lockName = `kubelab cluster ${dir}`;
+  let release: Release | undefined;
+  const close = (): undefined => {
+    release?.();
+    database.close();
+  };
+  try {
+    // Pages from `http:` addresses have no Web Locks.
+    release = await webLock(lockName).catch(async () => {
+      const wasHeld = (await resultOf(recordsIn(database).count(holderKey))) > 0;
+      return askOtherTabs(lockName, wasHeld ? ANSWER_MS : 0);
+    });
+    if (release === undefined) return close();
+    await changeRecords(database, (records) => records.put(holder, holderKey));
+  } catch (error) {
+    close();
+    throw error;
+  }
+  const changeAsHolder = (change: (records: IDBObjectStore) => void): Promise<void> =>
+    changeRecords(database, async (records) => {
+      if ((await resultOf(records.get(holderKey))) !== holder) throw new Error('another tab has taken over the saved cluster');
+      change(records);
+    });
+  return {
+    read: (name) => resultOf<unknown[]>(recordsIn(database).getAll(keysOf(dir, name))),
+    write: (changes) =>
+      changeAsHolder((records) => {
+        for (const { name, from, values } of changes) {
+          if (from === 0) records.delete(keysOf(dir, name));
+          for (const [index, value] of values.entries()) records.put(value, [dir, name, from + index]);
+        }
+      }),
+    close: () => changeAsHolder((records) => records.delete(holderKey)).then(close, close),
+  };
+}
+
+function webLock(name: string): Promise<Release | undefined> {
+  return new Promise((resolve, reject) => {
+    navigator.locks
+      .request(name, { ifAvailable: true }, (lock) => (lock === null ? resolve(undefined) : new Promise<void>(resolve)))
+      .catch(reject);
+  });
+}
+
+async function askOtherTabs(name: string, waitMs: number): Promise<Release | undefined> {
+  const channel = new BroadcastChannel(name);
+  const isHeld = await new Promise<boolean>((resolve) => {
+    channel.onmessage = ({ data }) => data === 'held' && resolve(true);
+    channel.postMessage('wanted');
+    setTimeout(resolve, waitMs, false);
+  });
+  if (isHeld) return void channel.close();
+  channel.onmessage = ({ data }) => data === 'wanted' && channel.postMessage('held');
+  return () => channel.close();
+}

@@ -1,0 +1,74 @@
+// Opens a cluster that a browser has stored. It sets damaged records aside, and leaves those of a newer release as they are.
+import type { SavedState } from '../../index.ts';
+import type { Platform } from '../pace.ts';
+import type { OpenSaved } from '../saved-folder-types.ts';
+import { type NotedState, readNotes } from '../saved-notes.ts';
+import { historyOf, StateSum } from '../state-sum.ts';
+import { type RecordFolder, storageProblem } from './record-folder.ts';
+import { FORMAT, STATE, type StoredBatch, StoredState } from './stored-state.ts';
+
+class NewerRecords extends Error {}
+
+/** `hold` returns undefined if another tab uses the folder. */
+export function storedClusters(hold: (dir: string) => Promise<RecordFolder | undefined>, platform: Platform): OpenSaved {
+  return async ({ dir, afresh = false }, report) => {
+    let folder: RecordFolder | undefined;
+    try {
+      folder = await hold(dir);
+      if (folder === undefined) return { result: { outcome: 'held', problem: 'another tab uses the saved cluster' } };
+      const records = await folder.read(STATE);
+      const batches = intactBatches(records);
+      const kept = afresh ? undefined : sumOf(batches);
+      const isDamaged = !afresh && batches.length < records.length;
+      if (isDamaged) await folder.write([{ name: 'damaged state', from: 0, values: records }]);
+      if (kept === undefined && records.length > 0) await folder.write([{ name: STATE, from: 0, values: [] }]);
+      const outcome = kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
+      const problem = isDamaged && { pastProblem: `The cluster in the browser's storage is damaged. ${outcome}` };
+      return {
+        result: { outcome: 'kept', ...(kept && { options: kept.options }), ...problem },
+        file: new StoredState(folder, platform, report),
+        ...(kept && { kept }),
+      };
+    } catch (error) {
+      await folder?.close();
+      const newer =
+        error instanceof NewerRecords && `a newer version of kubelab has saved a cluster here (${error.message}), which stays unchanged`;
+      return { result: { outcome: 'failed', problem: newer || storageProblem(error) } };
+    }
+  };
+}
+
+/** The batches before the first damaged or missing one. */
+function intactBatches(records: readonly unknown[]): readonly StoredBatch[] {
+  const batches: StoredBatch[] = [];
+  for (const record of records) {
+    let batch: Partial<StoredBatch> | null;
+    try {
+      batch = JSON.parse(String(record)) as Partial<StoredBatch> | null;
+    } catch {
+      break;
+    }
+    if (batch?.format !== undefined && batch.format !== FORMAT) throw new NewerRecords(`format ${batch.format}`);
+    if (batch?.batch !== batches.length || !Array.isArray(batch.etcd?.keys)) break;
+    batches.push(batch as StoredBatch);
+  }
+  return batches;
+}
+
+function sumOf(batches: readonly StoredBatch[]): NotedState | undefined {
+  const last = batches.at(-1);
+  if (last === undefined) return undefined;
+  const sum = new StateSum();
+  for (const { etcd } of batches) sum.add(etcd.keys, etcd);
+  const history = historyOf(batches.map(({ etcd }) => ({ ...etcd, keys: etcd.history?.versions ?? [] })));
+  const { revision, term, index, leases } = last.etcd;
+  const state: SavedState = {
+    timeUs: last.timeUs,
+    starts: last.starts,
+    files: batches.findLast(({ files }) => files !== undefined)?.files ?? {},
+    etcd: { revision, term, index, leases, whole: true, keys: sum.present, ...(history && { history }) },
+  };
+  const kept = readNotes(state, {});
+  if (typeof kept === 'string') throw new NewerRecords(kept);
+  return kept;
+}
