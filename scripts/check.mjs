@@ -20,6 +20,7 @@ const projects = [
   'lab-cluster/command',
   'extension',
   'extension/test',
+  'extension/page',
   'webview',
   'scripts',
   'scripts/lib',

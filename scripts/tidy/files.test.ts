@@ -128,7 +128,7 @@ describe('files', () => {
   });
 
   test('one file shows all notifications, so that no text becomes a link', () => {
-    const showing = product.filter(({ text }) => /\bshow(Information|Warning|Error)Message\b/.test(text));
+    const showing = product.filter(({ text }) => /\bshow(Information|Warning|Error)Message\b(?![':])/.test(text));
     expect(showing.map(({ file }) => file)).toEqual(['extension/notifications.ts']);
   });
 

@@ -1,27 +1,3 @@
-// The classes and enums of VS Code's API that hold values: those of the page, and those of the debugger.
-import type * as api from 'vscode';
-import { record } from '../../page/values/api-values.ts';
-
+// The classes and enums of VS Code's API that hold values. They are those of the page.
 export * from '../../page/values/api-values.ts';
-
-export const DebugAdapterInlineImplementation = record<{ readonly adapter: api.DebugAdapter }>('adapter');
-
-export class SourceBreakpoint extends record<{ location: api.Location; enabled: boolean; condition?: string }>(
-  'location',
-  'enabled',
-  'condition',
-) {
-  constructor(location: api.Location, enabled = true, condition?: string) {
-    super(location, enabled, condition);
-  }
-}
-
-export class FunctionBreakpoint extends record<{ functionName: string; enabled: boolean; condition?: string }>(
-  'functionName',
-  'enabled',
-  'condition',
-) {
-  constructor(functionName: string, enabled = true, condition?: string) {
-    super(functionName, enabled, condition);
-  }
-}
+export * from '../../page/values/debug-values.ts';

@@ -1,0 +1,77 @@
+// The commands and context keys of the page, and the choice of commands that a menu or the list on F1 offers now. It draws nothing.
+import type { Command } from '../../commands/command.ts';
+import { Disposable, EventEmitter } from '../values/api-values.ts';
+import { holds } from './when-clause.ts';
+
+export type Keys = Readonly<Record<string, unknown>>;
+type Described = Omit<Command, 'run'>;
+type Handler = (...args: never[]) => unknown;
+
+export interface Choice {
+  readonly label: string;
+  /** A line separates the groups of a menu. */
+  readonly group?: string;
+  run(): unknown;
+}
+
+export class CommandTable {
+  readonly #described: Described[];
+  readonly #handlers = new Map<string, Handler>();
+  readonly #keys = new Map<string, unknown>(['isWeb', 'isWorkspaceTrusted', 'kubelab.page'].map((key) => [key, true]));
+  readonly #changes = new EventEmitter<void>();
+
+  readonly onKeys = this.#changes.event;
+
+  constructor(described: readonly Described[]) {
+    this.#described = [...described];
+    this.register('setContext', (key: string, value: unknown) => {
+      this.#keys.set(key, value);
+      this.#changes.fire();
+    });
+  }
+
+  readonly register = (id: string, handler: Handler): Disposable => {
+    if (this.#handlers.has(id)) throw new Error(`The command ${id} exists already.`);
+    this.#handlers.set(id, handler);
+    return new Disposable(() => this.#handlers.delete(id));
+  };
+
+  readonly execute = async <Result>(id: string, ...args: unknown[]): Promise<Result> => {
+    const handler = this.#handlers.get(id);
+    if (handler === undefined) throw new Error(`The page has no command ${id}.`);
+    return (await handler(...(args as never[]))) as Result;
+  };
+
+  /** Adds a command that only the page has. */
+  offer(id: string, title: string, handler: () => unknown): void {
+    this.#described.push({ id, title, isForExams: true });
+    this.register(id, handler);
+  }
+
+  holds(clause: string | undefined, keys: Keys = {}): boolean {
+    return holds(clause, (key) => keys[key] ?? this.#keys.get(key));
+  }
+
+  palette(keys: Keys): readonly Choice[] {
+    return this.#enabled(keys)
+      .filter(({ palette }) => palette !== false && this.holds(palette, keys))
+      .map(({ id, title }) => ({ label: title, run: () => this.execute(id) }));
+  }
+
+  /** The buttons that VS Code shows beside a row or a title come first. */
+  menu(name: string, keys: Keys, ...args: unknown[]): readonly Choice[] {
+    const choices = this.#enabled(keys).flatMap(({ id, title, menus = [] }) => {
+      const place = menus.findLast(({ menu, when }) => menu === name && this.holds(when, keys));
+      const [group = '', order = '0'] = (place?.group ?? '').replace(/^(navigation|inline)/, '0').split('@');
+      return place === undefined ? [] : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
+    });
+    return choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
+  }
+
+  #enabled(keys: Keys): readonly Described[] {
+    const isExam = this.holds('kubelab.exam == exam');
+    return this.#described.filter(
+      ({ id, enablement, isForExams }) => this.#handlers.has(id) && this.holds(enablement, keys) && (!isExam || isForExams),
+    );
+  }
+}

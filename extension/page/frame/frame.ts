@@ -1,0 +1,101 @@
+// The four areas of the page: lesson and files, the editor, the picture and the terminals. An empty one gives its room to the others.
+// A phone shows one at a time.
+import { html, render, type TemplateResult } from 'lit';
+import type * as api from 'vscode';
+import { icon, type IconName } from '../../../webview/theme/icons.ts';
+import type { PageWorkspace } from '../files/workspace.ts';
+import './frame.css';
+import { Pane } from './pane.ts';
+import { addSplitter } from './splitter.ts';
+
+interface Area {
+  readonly element: HTMLElement;
+  focus(): void;
+}
+
+export class Frame {
+  readonly element = Object.assign(document.createElement('main'), { className: 'frame' });
+  readonly switcher = Object.assign(document.createElement('nav'), { className: 'switcher' });
+  readonly side = new Pane('side', 'Lesson and files');
+  readonly picture = new Pane('picture', 'Picture');
+  readonly terminals = new Pane('terminals', 'Terminals');
+  readonly #editor: Area;
+  readonly #editors: PageWorkspace['editors'];
+  readonly #phone = matchMedia('(max-width: 759px)');
+  #front: Area = this.side;
+
+  constructor(editors: PageWorkspace['editors'], memory: api.Memento) {
+    const element = Object.assign(document.createElement('div'), { className: 'pane editing' });
+    element.append(editors.element);
+    this.#editors = editors;
+    this.#editor = { element, focus: () => editors.focus() };
+    this.element.setAttribute('aria-label', 'Workbench');
+    this.switcher.setAttribute('aria-label', 'Parts of the page');
+    this.element.append(...this.#areas.map((area) => area.element));
+    for (const split of [
+      { variable: 'side-width', label: 'Width of the lesson', pane: this.side.element, edge: 'right' },
+      { variable: 'editor-height', label: 'Height of the editor', pane: element, edge: 'top' },
+      { variable: 'editor-width', label: 'Width of the editor', pane: element, edge: 'right' },
+      { variable: 'terminal-height', label: 'Height of the terminal', pane: this.terminals.element, edge: 'top' },
+    ] as const)
+      addSplitter(this.element, memory, split);
+    for (const pane of [this.side, this.picture, this.terminals]) {
+      pane.onChange(() => this.#update());
+      pane.onWanted(() => this.bringToFront(pane));
+    }
+    editors.onDidChangeTabs(() => this.#update());
+    editors.onDidShow(({ preserveFocus }) => this.bringToFront(preserveFocus ? this.#front : this.#editor));
+    this.#phone.addEventListener('change', () => this.#update());
+    this.#update();
+  }
+
+  /** It decides the sizes that the user has not chosen. */
+  setPurpose(purpose: 'lesson' | 'drill' | 'exam' | 'playground'): void {
+    this.element.dataset['purpose'] = purpose;
+  }
+
+  bringToFront(area: Area): void {
+    this.#front = area;
+    this.#update();
+  }
+
+  /** Moves the keyboard to the next area or the one before. `others` follow the areas, if they have a button. */
+  cycleFocus(step: 1 | -1, others: readonly HTMLElement[]): void {
+    const outside = others.flatMap((element) => {
+      const button = element.querySelector('button');
+      return button === null ? [] : [{ element, focus: () => button.focus() }];
+    });
+    const stops = [...this.#areas, ...outside].filter(({ element }) => !element.hidden);
+    const next = stops.at((stops.findLastIndex(({ element }) => element.contains(document.activeElement)) + step) % stops.length);
+    if (next === this.#editor) this.bringToFront(next);
+    next?.focus();
+  }
+
+  get #areas(): readonly Area[] {
+    return [this.side, this.#editor, this.picture, this.terminals];
+  }
+
+  #update(): void {
+    const { side, picture, terminals } = this;
+    this.#editor.element.hidden = this.#editors.tabs.length === 0;
+    picture.element.hidden = picture.active === undefined;
+    terminals.element.hidden = picture.active === undefined && terminals.active === undefined;
+    if (this.#front.element.hidden) this.#front = side;
+    for (const area of this.#areas) {
+      const isCovered = this.#phone.matches && area !== this.#front;
+      area.element.classList.toggle('is-covered', isCovered);
+      if (area instanceof Pane) area.setCovered(isCovered);
+    }
+    const button = (area: Area, shape: IconName, label: string): TemplateResult =>
+      html`<button ?hidden=${area.element.hidden} aria-current=${area === this.#front} @click=${() => this.bringToFront(area)}>${icon(shape)}${label}</button>`;
+    render(
+      [
+        button(side, 'text', side.active?.label ?? 'Lesson'),
+        button(this.#editor, 'file', 'Editor'),
+        button(picture, 'scheduler', 'Picture'),
+        button(terminals, 'terminal', 'Terminal'),
+      ],
+      this.switcher,
+    );
+  }
+}

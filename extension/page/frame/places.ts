@@ -1,0 +1,194 @@
+// The three places of the page: the course, an exam and the playground. It fills the areas for each, and returns there after a reload.
+import type * as api from 'vscode';
+import { entryName } from '../../../webview/lesson/protocol.ts';
+import type { App } from '../../app.ts';
+import { EXAM_RUNS } from '../../exams/mock-exams.ts';
+import { sittingKindOf } from '../../exams/running-exam.ts';
+import { examPageType, lessonPageType, rehearsalPageType } from '../../views/registry.ts';
+import { vscode } from '../../vscode.ts';
+import { WORKSPACE } from '../files/paths.ts';
+import type { Shell } from '../shell.ts';
+import { Uri, ViewColumn } from '../values/api-values.ts';
+import type { Tab } from './pane.ts';
+
+type Place = 'course' | 'exam' | 'playground';
+
+const PLACE = 'page.place';
+/** The paths of the playground's open files. The last one is in front. */
+const OPEN_FILES = 'page.openFiles';
+const SAMPLE = 'first-app.yaml';
+
+export class Places {
+  readonly #shell: Shell;
+  readonly #app: () => App;
+  readonly #memory: api.Memento;
+  readonly #files: Tab;
+  #place: Place | undefined;
+  #folder: api.Uri | undefined;
+
+  constructor(shell: Shell, app: () => App) {
+    const { context, filesTab, editors } = shell.workspace;
+    this.#shell = shell;
+    this.#app = app;
+    this.#memory = context.workspaceState;
+    this.#files = { label: 'Files', rank: 1, element: filesTab.element };
+    shell.frame.side.add(this.#files);
+    shell.panels.onClose((type) => type === examPageType && queueMicrotask(() => void this.leave('exam').catch(shell.report)));
+    editors.onDidChangeTabs(() => this.#noteOpenFiles());
+  }
+
+  /** The place that the address names, or else the one before the reload, or else the first lesson that is not finished. */
+  async showFirst(): Promise<void> {
+    const { keeper, course, clusterView, ensureCluster } = this.#app();
+    const { panels, header } = this.#shell;
+    const noted = keeper.running?.lesson;
+    const saved = this.#memory.get<Place>(PLACE);
+    if (noted !== undefined) {
+      if (sittingKindOf(noted) === undefined) {
+        clusterView.show(true);
+        await panels.restore(lessonPageType, 'Lesson');
+      }
+      await ensureCluster();
+    } else if (keeper.running !== undefined && location.hash !== '') await ensureCluster();
+    if ((await this.followAddress()) || this.#place !== undefined) return;
+    if (saved === 'exam') {
+      await panels.restore(examPageType, 'Mock Exam');
+      this.#place = saved;
+      return header.setPlace('Mock exam');
+    }
+    const { page } = course.load();
+    if (saved === 'playground' || keeper.running !== undefined || page.kind !== 'start' || page.next === undefined)
+      return this.openPlayground();
+    await this.#startLesson(page.next.id);
+  }
+
+  /** Follows `#lesson=ID` and `#playground` once, so that a reload stays where the user has gone since. False for other addresses. */
+  async followAddress(): Promise<boolean> {
+    const wishes = new URLSearchParams(location.hash.slice(1));
+    const id = wishes.get('lesson');
+    if (id === null && !wishes.has('playground')) return false;
+    history.replaceState(null, '', location.href.split('#')[0]);
+    await (id === null ? this.openPlayground() : this.#startLesson(id));
+    const { page } = this.#app().course.load();
+    const isFound = id === null || (page.kind !== 'start' && page.entry.id === id);
+    if (!isFound)
+      void this.#shell.messages.show('warning', `The lesson “${id.slice(0, 100)}” did not start. Choose one in the menu at the top.`);
+    return isFound;
+  }
+
+  async showLesson(folder: Uri, file: Uri | undefined, kind: 'lesson' | 'drill'): Promise<void> {
+    const { course, clusterView, terminals } = this.#app();
+    const { frame, workspace } = this.#shell;
+    const { page } = course.load();
+    frame.setPurpose(kind);
+    await this.#enter('course', page.kind === 'start' ? 'Course' : `${entryName(page.entry)}: ${page.entry.title}`, folder);
+    clusterView.show(true);
+    if (file !== undefined) await workspace.editors.show(file, { preview: false, preserveFocus: true });
+    await terminals.open({ folder, preserveFocus: true });
+  }
+
+  async showExam(folder: api.Uri): Promise<void> {
+    const { course, clusterView, terminals } = this.#app();
+    const { frame } = this.#shell;
+    frame.setPurpose('exam');
+    clusterView.close();
+    await this.#enter('exam', course.load().exams.running === 'exam' ? 'Mock exam' : 'Exam task', folder);
+    await terminals.open({ folder, viewColumn: ViewColumn.Two, editor: 'terminal' });
+    frame.bringToFront(frame.side);
+  }
+
+  /** Leaves a lesson, and shows the user's own cluster. The lesson keeps its progress. */
+  async showPlayground(): Promise<void> {
+    const { course, keeper, starter, clusterView, terminals } = this.#app();
+    const { frame } = this.#shell;
+    const { exams } = course.load();
+    if (exams.running === 'exam') throw new Error(EXAM_RUNS);
+    const folder = Uri.file(WORKSPACE);
+    await exams.leavePractice();
+    frame.setPurpose('playground');
+    clusterView.show(true);
+    await this.#enter('playground', 'Playground', folder);
+    frame.side.show(this.#files, { preserveFocus: true });
+    if (keeper.running?.lesson !== undefined) await starter.stop();
+    await terminals.open({ folder, preserveFocus: true });
+  }
+
+  /** With the files that were open there, or at the first visit with a sample. */
+  async openPlayground(): Promise<void> {
+    const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
+    await this.showPlayground();
+    // Another tab may have deleted a file.
+    for (const path of paths)
+      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
+  }
+
+  /** If the user has closed the page of this place, the playground follows. */
+  async leave(place: 'course' | 'exam'): Promise<void> {
+    const isOpen = this.#shell.panels.get(place === 'exam' ? examPageType : lessonPageType) !== undefined;
+    if (place !== this.#place || isOpen) return;
+    this.#place = undefined;
+    await this.openPlayground();
+  }
+
+  /** A lesson or an exam first gets its own terminal back. An exam has no second one. */
+  async addTerminal(): Promise<void> {
+    const { terminals } = this.#app();
+    const folder = this.#folder;
+    if (folder !== undefined && (this.#place === 'exam' || !terminals.has(folder))) await terminals.open({ folder });
+    else await this.#shell.commands.execute('workbench.action.terminal.new');
+  }
+
+  /** On a phone, the lesson covers the terminal. */
+  uncoverTerminal(): void {
+    this.#shell.frame.bringToFront(this.#shell.frame.terminals);
+  }
+
+  async #startLesson(id: string): Promise<void> {
+    const { course: loader, clusterView } = this.#app();
+    const course = loader.load();
+    const { page } = course;
+    if (course.exams.running === 'exam') throw new Error(EXAM_RUNS);
+    clusterView.show(true);
+    await (page.kind === 'running' && page.entry.id === id ? course.open(id) : course.start(id, course.progress.of(id).task));
+  }
+
+  /** Closes what belongs to another place, or to another lesson. */
+  async #enter(place: Place, title: string, folder: api.Uri): Promise<void> {
+    const { header, panels, frame, terminals, debug, workspace } = this.#shell;
+    const isMove = this.#folder !== undefined && this.#folder.path !== folder.path;
+    this.#place = place;
+    this.#folder = folder;
+    void this.#memory.update(PLACE, place);
+    header.setPlace(title);
+    if (place !== 'course') panels.get(lessonPageType)?.dispose();
+    if (place === 'exam') frame.side.remove(this.#files);
+    else {
+      panels.get(examPageType)?.dispose();
+      frame.side.add(this.#files);
+      workspace.filesTab.showFolder(place === 'course' ? folder : undefined);
+    }
+    if (!isMove) return;
+    debug.disconnect();
+    panels.get(rehearsalPageType)?.dispose();
+    for (const terminal of terminals.all) terminal.dispose();
+    await workspace.editors.close(workspace.editors.tabs.filter(({ editor }) => !editor.document.uri.path.startsWith(`${folder.path}/`)));
+  }
+
+  async #addSample(): Promise<readonly string[]> {
+    const { fs } = vscode.workspace;
+    if ((await fs.readDirectory(Uri.file(WORKSPACE))).length > 0) return [];
+    const sample = await fs.readFile(Uri.joinPath(this.#shell.workspace.context.extensionUri, 'walkthroughs', 'samples', SAMPLE));
+    await fs.writeFile(Uri.file(`${WORKSPACE}/${SAMPLE}`), sample);
+    return [`${WORKSPACE}/${SAMPLE}`];
+  }
+
+  #noteOpenFiles(): void {
+    if (this.#place !== 'playground') return;
+    const { tabs, visible } = this.#shell.workspace.editors;
+    const uris = [...tabs.map(({ editor }) => editor), ...visible].map(({ document }) => document.uri);
+    void this.#memory.update(
+      OPEN_FILES,
+      uris.filter(({ scheme, path }) => scheme === 'file' && path.startsWith(`${WORKSPACE}/`)).map(({ path }) => path),
+    );
+  }
+}

@@ -1,0 +1,77 @@
+// Stands for VS Code's status bar: the newest short message, and the items that the user can click.
+import { html, render, type TemplateResult } from 'lit';
+import { splitIcon } from '../theme/icons.ts';
+import { Disposable } from '../values/api-values.ts';
+
+interface StatusItem {
+  text: string;
+  tooltip?: string;
+  command?: string;
+  show(): void;
+  hide(): void;
+  dispose(): void;
+}
+
+/** The bar above the picture shows the state, the time and the speed already. */
+const REPEATED = 'kubelab.status.';
+
+export class StatusLine {
+  readonly element = Object.assign(document.createElement('div'), { className: 'status-line' });
+  readonly #execute: (command: string) => unknown;
+  readonly #messages = new Set<{ text: string }>();
+  readonly #items = new Set<StatusItem>();
+
+  constructor(execute: (command: string) => unknown) {
+    this.#execute = execute;
+    this.#draw();
+  }
+
+  show(text: string, timeoutMs?: number): Disposable {
+    const shown = this.#add({ text });
+    if (timeoutMs !== undefined) setTimeout(() => shown.dispose(), timeoutMs);
+    return shown;
+  }
+
+  showWork(title: string): { update(text: string): void; dispose(): void } {
+    const message = { text: '' };
+    const update = (text: string): void => this.#change(() => (message.text = `$(loading~spin) ${text}`));
+    update(title);
+    return Object.assign(this.#add(message), { update });
+  }
+
+  createItem(id: string): StatusItem {
+    let text = '';
+    const hide = (): void => this.#change(() => this.#items.delete(item));
+    const setText = (next: string): void => this.#change(() => (text = next));
+    const item: StatusItem = {
+      get text() {
+        return text;
+      },
+      set text(next) {
+        setText(next);
+      },
+      show: () => this.#change(() => id.startsWith(REPEATED) || this.#items.add(item)),
+      hide,
+      dispose: hide,
+    };
+    return item;
+  }
+
+  #add(message: { text: string }): Disposable {
+    this.#change(() => this.#messages.add(message));
+    return new Disposable(() => this.#change(() => this.#messages.delete(message)));
+  }
+
+  #change(change: () => unknown): void {
+    change();
+    this.#draw();
+  }
+
+  #draw(): void {
+    const { icon, text } = splitIcon([...this.#messages].at(-1)?.text ?? '');
+    const button = ({ text: label, tooltip = '', command }: StatusItem): TemplateResult =>
+      html`<button class="button" title=${tooltip} @click=${() => command && this.#execute(command)}>${splitIcon(label).text}</button>`;
+    render(html`${icon}<span class="ellipsis" role="status" title=${text}>${text}</span>${[...this.#items].map(button)}`, this.element);
+    this.element.classList.toggle('is-empty', text === '' && this.#items.size === 0);
+  }
+}

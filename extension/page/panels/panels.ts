@@ -1,0 +1,125 @@
+// The webview panels of the extension as tabs: lessons and exams at the left, the cluster view and reports at the right.
+import type * as api from 'vscode';
+import type { Theme } from '../../../webview/theme/default-themes.ts';
+import { clusterViewType, examPageType, lessonPageType } from '../../views/registry.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { Pane, Tab } from '../frame/pane.ts';
+import type { Themes } from '../theme/themes.ts';
+import { Disposable, EventEmitter } from '../values/api-values.ts';
+import { FrameView } from './frame-view.ts';
+
+type Place = api.ViewColumn | { readonly preserveFocus?: boolean };
+
+export class Panels {
+  readonly #frame: Frame;
+  readonly #themes: Themes;
+  readonly #open = new Map<string, Panel>();
+  readonly #serializers = new Map<string, api.WebviewPanelSerializer>();
+  readonly #closes = new EventEmitter<string>();
+
+  /** Fires with the type of the panel. */
+  readonly onClose = this.#closes.event;
+
+  constructor(frame: Frame, themes: Themes) {
+    this.#frame = frame;
+    this.#themes = themes;
+    themes.onChange(() => this.#open.forEach(({ webview }) => webview.paint()));
+  }
+
+  readonly create = (type: string, title: string, place: Place): Panel => {
+    const isAtSide = type === lessonPageType || type === examPageType;
+    const webview = new FrameView(type, title, () => (type === clusterViewType ? this.#themes.current : this.#textTheme(isAtSide)));
+    const panel = new Panel(isAtSide ? this.#frame.side : this.#frame.picture, webview, {
+      title,
+      isClosable: !isAtSide && type !== clusterViewType,
+      isRetained: type !== clusterViewType,
+    });
+    this.#open.set(type, panel);
+    panel.onDidDispose(() => {
+      this.#open.delete(type);
+      this.#closes.fire(type);
+    });
+    panel.reveal(undefined, typeof place === 'object' && place.preserveFocus === true);
+    return panel;
+  };
+
+  readonly registerSerializer = (type: string, serializer: api.WebviewPanelSerializer): Disposable => {
+    this.#serializers.set(type, serializer);
+    return new Disposable(() => this.#serializers.delete(type));
+  };
+
+  get(type: string): Panel | undefined {
+    return this.#open.get(type);
+  }
+
+  /** Opens a panel that was open before a reload. */
+  async restore(type: string, title: string): Promise<void> {
+    if (this.#open.has(type)) return;
+    await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
+  }
+
+  #textTheme(isTinted: boolean): Theme {
+    const { kind, properties } = this.#themes.current;
+    const tint = `color-mix(in srgb, ${properties['--vscode-foreground']} 4%, ${properties['--vscode-editor-background']})`;
+    return {
+      kind,
+      properties: {
+        ...properties,
+        '--vscode-font-size': `${this.#themes.textPx}px`,
+        ...(isTinted && { '--vscode-editor-background': tint }),
+      },
+    };
+  }
+}
+
+class Panel {
+  visible = false;
+  readonly webview: FrameView;
+  readonly #pane: Pane;
+  readonly #tab: Tab & { label: string };
+  readonly #changes = new EventEmitter<void>();
+  readonly #disposals = new EventEmitter<void>();
+  #isDisposed = false;
+
+  readonly onDidChangeViewState = this.#changes.event;
+  readonly onDidDispose = this.#disposals.event;
+
+  /** A page that is not retained unloads while it is hidden, as the cluster view expects. */
+  constructor(pane: Pane, webview: FrameView, options: { title: string; isClosable: boolean; isRetained: boolean }) {
+    this.#pane = pane;
+    this.webview = webview;
+    this.#tab = {
+      label: options.title,
+      element: webview.element,
+      close: options.isClosable ? () => this.dispose() : undefined,
+      focus: () => webview.focus(),
+      setVisible: (isVisible) => {
+        this.visible = isVisible;
+        if (isVisible) webview.load();
+        else if (!options.isRetained) webview.unload();
+        if (!this.#isDisposed) this.#changes.fire();
+      },
+    };
+  }
+
+  get title(): string {
+    return this.#tab.label;
+  }
+
+  set title(title: string) {
+    this.#tab.label = title;
+    this.#pane.update();
+  }
+
+  reveal(_column?: api.ViewColumn, preserveFocus = false): void {
+    if (!this.#isDisposed) this.#pane.show(this.#tab, { preserveFocus });
+  }
+
+  dispose(): void {
+    if (this.#isDisposed) return;
+    this.#isDisposed = true;
+    this.#pane.remove(this.#tab);
+    this.webview.unload();
+    this.#disposals.fire();
+  }
+}

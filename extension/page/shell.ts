@@ -1,0 +1,70 @@
+// Creates the parts of the page's window, and puts them into the document. They know nothing of the running extension.
+import './theme/base.css';
+import { commands as described } from '../commands/registry.ts';
+import { textOf } from '../lab/errors.ts';
+import { CommandTable } from './commands/command-table.ts';
+import { createConfiguration } from './commands/configuration.ts';
+import { Debugger } from './debugger/debugger.ts';
+import { askQuestion } from './dialogs/dialog.ts';
+import { showInputBox } from './dialogs/input-box.ts';
+import { showMenu } from './dialogs/menu.ts';
+import { Messages } from './dialogs/messages.ts';
+import { showQuickPick } from './dialogs/quick-pick.ts';
+import type { WorkspaceHost } from './files/workspace-host.ts';
+import { openWorkspace } from './files/workspace.ts';
+import { Frame } from './frame/frame.ts';
+import { Header } from './frame/header.ts';
+import { StatusLine } from './frame/status-line.ts';
+import { Panels } from './panels/panels.ts';
+import { TerminalTabs } from './terminal/terminal-tabs.ts';
+import { Themes } from './theme/themes.ts';
+import { TreeViews } from './trees/tree-views.ts';
+
+export interface PageOptions {
+  /** With `memory`, the page neither reads nor changes what the browser has saved. */
+  readonly storage: 'browser' | 'memory';
+  /** The header is then slim, and has no menu of the course. */
+  readonly isEmbedded?: boolean;
+}
+
+export type Shell = Awaited<ReturnType<typeof createShell>>;
+
+export async function createShell({ storage, isEmbedded = false }: PageOptions) {
+  const commands = new CommandTable(described);
+  const messages = new Messages();
+  const report = (error: unknown): void => void messages.show('error', textOf(error));
+  const run = (command: string, ...args: unknown[]): void => void commands.execute(command, ...args).catch(report);
+  const host: WorkspaceHost = {
+    executeCommand: commands.execute,
+    showInputBox,
+    showQuickPick,
+    confirm: async (question, button) => (await askQuestion(question, '', [button])) === button,
+    warn: (text) => void messages.show('warning', text),
+    showMenu: (menu, at, keys, argument, own) =>
+      void showMenu('Actions', [...commands.menu(menu, keys, argument), ...own], at).catch(report),
+  };
+  const workspace = await openWorkspace(host, { storage });
+  const { settings, editors } = workspace;
+  const themes = new Themes(settings);
+  const header = new Header({ run, themes, storage: workspace.storage, isEmbedded });
+  const frame = new Frame(editors, settings);
+  const debug = new Debugger(report);
+  frame.terminals.body.append(debug.element);
+  document.body.append(header.element, frame.element, frame.switcher, messages.element);
+  return {
+    commands,
+    run,
+    report,
+    messages,
+    workspace,
+    themes,
+    header,
+    frame,
+    debug,
+    configuration: createConfiguration(settings),
+    status: new StatusLine(run),
+    panels: new Panels(frame, themes),
+    terminals: new TerminalTabs(frame.terminals, themes, settings),
+    trees: new TreeViews({ commands, run, side: frame.side, header }),
+  };
+}
