@@ -1,7 +1,7 @@
 // Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
 // It also renews THIRD-PARTY-NOTICES.md.
 // --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
-// --workers builds only the cluster's worker with its parts.
+// --workers builds only the cluster's worker with its parts. --page builds only what the page needs, and --page-code only its own code.
 // --partly continues when one part does not build.
 import { isAscii } from 'node:buffer';
 import { readFileSync } from 'node:fs';
@@ -12,6 +12,7 @@ import { courseIndex, examIndex } from './lib/course-index.mjs';
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { lazyBundles } from './lib/lazy-bundles.mjs';
 import { bundledPackages, writeNotices } from './lib/notices.mjs';
+import { pageBundles } from './lib/page-build.mjs';
 import { dist, out, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
@@ -64,6 +65,7 @@ const bundles = [
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
+  ...(flags.has('--page') || flags.has('--page-code') ? pageBundles : []),
   {
     entry: 'extension/test/suite/index.ts',
     file: 'test/suite.cjs',
@@ -110,6 +112,8 @@ const built = [];
 const broken = [];
 for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^(extension|host|test|webview)\//.test(file))) {
   if (flags.has('--workers') && !isOfWorker(bundle)) continue;
+  if (flags.has('--page') && !isOfPage(bundle)) continue;
+  if (flags.has('--page-code') && !pageBundles.includes(bundle)) continue;
   try {
     built.push(await build(bundle));
   } catch (error) {
@@ -120,6 +124,7 @@ for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^
 if (flags.has('--workers')) process.exit(broken.length);
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tasks.json'), JSON.stringify(examIndex()));
+if (flags.has('--page') || flags.has('--page-code')) process.exit(broken.length);
 if (!flags.has('--command') && broken.length === 0) {
   writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
 }
@@ -132,6 +137,10 @@ await writeFile(path.join(out, 'sizes.json'), JSON.stringify(built.map(({ file, 
 
 function isOfWorker({ file, shipped }) {
   return shipped && (/^(host\/|web\/loader)/.test(file) || lazyBundles.some((part) => part.file === file));
+}
+
+function isOfPage(bundle) {
+  return isOfWorker(bundle) || /^(webview|page-code)\//.test(bundle.file);
 }
 
 /** Generates the code that is not committed, such as the descriptions of fields. */

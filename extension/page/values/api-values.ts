@@ -35,8 +35,9 @@ export class Range {
     return this.start.compareTo(this.end) === 0;
   }
 
-  contains(position: Position): boolean {
-    return this.start.compareTo(position) <= 0 && position.compareTo(this.end) <= 0;
+  contains(inner: Position | Range): boolean {
+    const [start, end] = 'start' in inner ? [inner.start, inner.end] : [inner, inner];
+    return this.start.compareTo(start) <= 0 && end.compareTo(this.end) <= 0;
   }
 }
 

@@ -1,0 +1,115 @@
+// Underlines the extension's diagnostics, and shows one of them with its quick fixes below the text, where keys and fingers reach it.
+import { setDiagnostics } from '@codemirror/lint';
+import { Decoration, type EditorView } from '@codemirror/view';
+import { html, nothing, render } from 'lit';
+import type * as api from 'vscode';
+import { icon } from '../../../webview/theme/icons.ts';
+import { attempt } from '../files/workspace-host.ts';
+import { DiagnosticSeverity, NO_CANCELLATION, WorkspaceEdit } from '../values/api-values.ts';
+import { setLayer } from './decoration-layers.ts';
+import { type EditorContext, elementWith, offsetIn, offsetsIn, positionIn } from './editor-context.ts';
+
+const SEVERITIES = ['error', 'warning', 'info', 'hint'] as const;
+
+export class Problems {
+  readonly element = Object.assign(elementWith('editor-problem'), { role: 'status' });
+  readonly #view: EditorView;
+  readonly #context: EditorContext;
+  #all: readonly api.Diagnostic[] = [];
+  #shown: api.Diagnostic | undefined;
+
+  constructor(view: EditorView, context: EditorContext) {
+    this.#view = view;
+    this.#context = context;
+  }
+
+  update(): void {
+    const { languages, document } = this.#context;
+    const { state } = this.#view;
+    this.#all = languages.api
+      .getDiagnostics(document.uri)
+      .sort((a, b) => a.severity - b.severity || a.range.start.compareTo(b.range.start));
+    const marks = this.#all.map(({ range, message, severity }) => ({
+      ...offsetsIn(state.doc, range),
+      message,
+      severity: severityName(severity),
+    }));
+    this.#view.dispatch(setDiagnostics(state, marks));
+    const lines = marks.map(({ from, severity }) => Decoration.line({ class: `${severity}-line` }).range(state.doc.lineAt(from).from));
+    setLayer(this.#view, 'problems', lines);
+    this.followCursor();
+  }
+
+  /** Shows the problem in the line of the cursor, or else the most severe one. */
+  followCursor(): void {
+    const { doc, selection } = this.#view.state;
+    const { line } = positionIn(doc, selection.main.head);
+    const here = this.#all.filter(({ range }) => range.start.line <= line && line <= range.end.line);
+    const worst = this.#all.find(({ severity }) => severity !== DiagnosticSeverity.Information);
+    void this.#show(here.find((problem) => problem === this.#shown) ?? here[0] ?? worst);
+  }
+
+  goToNext(): void {
+    const isAtShown = this.#shown !== undefined && this.#startOf(this.#shown) === this.#view.state.selection.main.head;
+    const index = this.#all.findIndex((problem) => problem === this.#shown);
+    this.#goTo(Math.max(0, index + Number(isAtShown)));
+  }
+
+  async offerFixes(): Promise<void> {
+    const fixes = this.#shown === undefined ? [] : await this.#fixesFor(this.#shown);
+    if (fixes.length === 0) throw new Error('There is no quick fix here.');
+    const titles = fixes.map(({ title }) => title);
+    const chosen = await this.#context.host.showQuickPick(titles, { title: 'Quick fix' });
+    if (chosen !== undefined && this.#shown !== undefined) await this.#apply(this.#shown, chosen);
+  }
+
+  #startOf({ range }: api.Diagnostic): number {
+    return offsetIn(this.#view.state.doc, range.start);
+  }
+
+  #goTo(index: number): void {
+    this.#shown = this.#all[index % this.#all.length];
+    if (this.#shown !== undefined) this.#view.dispatch({ selection: { anchor: this.#startOf(this.#shown) }, scrollIntoView: true });
+    this.#view.focus();
+  }
+
+  async #show(problem: api.Diagnostic | undefined): Promise<void> {
+    this.#shown = problem;
+    if (problem === undefined) return void render(nothing, this.element);
+    const fixes = await this.#fixesFor(problem);
+    if (this.#shown !== problem) return;
+    const [index, count] = [this.#all.indexOf(problem), this.#all.length];
+    const link = (label: string, act: () => unknown) =>
+      html`<button class="link" @click=${() => attempt(this.#context.host, act)}>${label}</button>`;
+    render(
+      html`<p class=${severityName(problem.severity)}>${icon('warning')}<span>${problem.message}</span></p>
+        <div>
+          ${fixes.map(({ title }) => link(title, () => this.#apply(problem, title)))}
+          ${link(`Line ${problem.range.start.line + 1}`, () => this.#goTo(index))}
+          ${count > 1 ? link(`Next of ${count} problems`, () => this.#goTo(index + 1)) : ''}
+        </div>`,
+      this.element,
+    );
+  }
+
+  async #fixesFor(problem: api.Diagnostic): Promise<readonly api.CodeAction[]> {
+    const { languages, document } = this.#context;
+    const context = { diagnostics: [problem], only: undefined, triggerKind: 1 };
+    const answers = await languages.ask('actions', document, (provider, asked) =>
+      provider.provideCodeActions(asked, problem.range, context, NO_CANCELLATION),
+    );
+    return (answers.flat() as api.CodeAction[]).filter(({ diagnostics }) => diagnostics?.length !== 0);
+  }
+
+  /** Asks for the fix again, because its positions belong to one version of the text. */
+  async #apply(problem: api.Diagnostic, title: string): Promise<void> {
+    const { edit, command } = (await this.#fixesFor(problem)).find((fix) => fix.title === title) ?? {};
+    this.#view.focus();
+    if (edit instanceof WorkspaceEdit) await this.#context.documents.workspace.applyEdit(edit);
+    if (command !== undefined) await this.#context.host.executeCommand(command.command, ...(command.arguments ?? []));
+  }
+}
+
+function severityName(severity: number = DiagnosticSeverity.Error): (typeof SEVERITIES)[number] {
+  return SEVERITIES[severity] ?? 'error';
+}

@@ -1,0 +1,44 @@
+// The folders of the page, and what follows from the path of a file. Pure.
+import { matchesGlob } from '../values/glob.ts';
+import { lessonLanguages } from '../../lessons/lesson-languages.ts';
+import type { Uri } from '../values/api-values.ts';
+
+/** The files of the playground. All tabs share them. */
+export const WORKSPACE = '/workspace';
+export const SHIPPED = '/extension';
+/** Writing a file here downloads it. */
+export const DOWNLOADS = '/downloads';
+export const UPLOADS = '/uploads';
+
+export function isWithin(folder: string, path: string): boolean {
+  return `${path}/`.startsWith(`${folder}/`);
+}
+
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+export function parentOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')));
+}
+
+/** `a.yaml` becomes `a-2.yaml`. */
+export function withSuffix(path: string, suffix: string): string {
+  return path.replace(/(?:(?<!\/)\.[^./]*)?$/, (extension) => `-${suffix}${extension}`);
+}
+
+/** Whether a command in the terminal, such as `kubectl edit`, waits for this file (terminal/edit-file.ts). */
+export function isEditedCopy(path: string): boolean {
+  return matchesGlob('/storage/*/*/edited/**', path);
+}
+
+export function languageOf({ path }: Uri): string {
+  if (matchesGlob('/in the cluster/**/*.yaml', path)) return 'kubelab-yaml';
+  const ofLesson = lessonLanguages.languages.find(({ filenamePatterns }) => filenamePatterns.some((glob) => matchesGlob(glob, path)));
+  return ofLesson?.id ?? (/\.ya?ml$/i.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : 'plaintext');
+}
+
+/** What the conditions of the extension's menus know about a file. */
+export function menuKeys(uri: Uri): Record<string, unknown> {
+  return { resourceLangId: languageOf(uri), resourceFilename: nameOf(uri.path), resourceScheme: uri.scheme, resourcePath: uri.path };
+}

@@ -1,0 +1,28 @@
+// Moves files between the page and the user's computer.
+
+const MAX_UPLOAD_MIB = 64;
+const DOWNLOAD_MS = 60_000;
+
+export function download(name: string, bytes: Uint8Array): void {
+  const href = URL.createObjectURL(new Blob([bytes.slice()], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+}
+
+/** Opens the browser's dialog. The result is empty if the user cancels. */
+export function chooseFiles(options: Partial<Pick<HTMLInputElement, 'accept' | 'multiple' | 'webkitdirectory'>>): Promise<readonly File[]> {
+  const input = Object.assign(document.createElement('input'), { type: 'file', hidden: true }, options);
+  document.body.append(input);
+  return new Promise((resolve) => {
+    input.onchange = input.oncancel = () => {
+      input.remove();
+      resolve([...(input.files ?? [])]);
+    };
+    input.click();
+  });
+}
+
+export async function readUpload(file: File, maxMib = MAX_UPLOAD_MIB): Promise<Uint8Array> {
+  if (file.size > maxMib * 2 ** 20) throw new Error(`${file.name} is too large. A file can have at most ${maxMib} MiB.`);
+  return new Uint8Array(await file.arrayBuffer());
+}

@@ -1,0 +1,123 @@
+// Turns the files of the product into the page: static files for a web server, and the same in one HTML file.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { PACK_INDEX_ID, type PackIndex, packTextOf } from '../../base/text/page-packs.ts';
+import { refuseLinks } from '../lesson-folder.ts';
+
+export interface PageParts {
+  /** The script that unpacks all others. */
+  readonly loader: string;
+  /** The markup that shows until the program runs. */
+  readonly outline: string;
+  /** Texts by their path below the extension's folder. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export const SINGLE_FILE = 'kubelab.html';
+const NOTICES = 'licences.txt';
+/** Not `.gz`, which some web servers would unpack on the way. */
+const PACK_NAME = /^[\w.-]+-[\da-f]{10}\.bin$/;
+
+/** Files that share a pack. Each other file has its own, as the workers expect. */
+const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
+  start: /^(?:page\/main\.|dist\/web\/|dist\/extension\/.*\.json$|media\/|walkthroughs\/lessons\/0*1-)/,
+  lessons: /^walkthroughs\/(?:lessons|drills)\//,
+  exams: /^walkthroughs\/exam-tasks\//,
+  samples: /^walkthroughs\//,
+  docs: /^docs\//,
+};
+const EARLY_FILES = ['page/main.js', 'dist/host/worker.cjs', 'dist/webview/lesson.js', 'dist/webview/main.js'];
+
+/** Frames and workers inherit it. Inline scripts are those of the frames, which add a stricter policy of their own. */
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'unsafe-inline' blob:",
+  "script-src-attr 'none'",
+  "style-src 'unsafe-inline'",
+  'img-src data: blob:',
+  'worker-src blob:',
+  'frame-src blob:',
+  "base-uri 'none'",
+  "form-action 'none'",
+];
+
+/** By the path below the page's folder. */
+export function siteFiles(parts: PageParts): ReadonlyMap<string, Buffer> {
+  const packs = packsOf(parts.files);
+  const index: PackIndex = packs.map(({ name, isEarly, files }) => ({ name, isEarly, files }));
+  const notices = parts.files[NOTICES] ?? '';
+  const inline = packs.map(({ name, bytes }) => dataElement(name, Buffer.from(packTextOf(bytes)).toString('latin1')));
+  return new Map([
+    ...packs.map(({ name, bytes }) => [name, bytes] as const),
+    [NOTICES, Buffer.from(notices)],
+    [SINGLE_FILE, Buffer.from(pageHtml(parts, index, inline))],
+    ['index.html', Buffer.from(pageHtml(parts, index, []))],
+  ]);
+}
+
+/** Replaces an earlier page in the folder, and nothing else. */
+export function writeSite(folder: string, site: ReadonlyMap<string, Buffer>): void {
+  for (const name of site.keys()) refuseLinks(folder, path.join(folder, name));
+  const isPage = (name: string): boolean =>
+    existsSync(path.join(folder, name)) && readFileSync(path.join(folder, name)).includes(PACK_INDEX_ID);
+  const foreign = ['index.html', SINGLE_FILE, NOTICES].find(
+    (name) => existsSync(path.join(folder, name)) && !isPage(name === NOTICES ? 'index.html' : name),
+  );
+  if (foreign !== undefined)
+    throw new Error(`"${path.join(folder, foreign)}" is not part of an earlier page, so it is not replaced. Choose another --output`);
+  mkdirSync(path.join(folder, 'packs'), { recursive: true });
+  for (const [name, bytes] of site) writeFileSync(path.join(folder, name), bytes);
+  for (const name of readdirSync(path.join(folder, 'packs')))
+    if (PACK_NAME.test(name) && !site.has(`packs/${name}`)) rmSync(path.join(folder, 'packs', name));
+}
+
+/** The name of a pack depends on its content, so that no cache mixes two releases. */
+function packsOf(texts: PageParts['files']): readonly (PackIndex[number] & { readonly bytes: Buffer })[] {
+  const groups = new Map<string, (readonly [string, Buffer])[]>();
+  for (const file of Object.keys(texts).sort()) {
+    const group =
+      Object.entries(SHARED_PACKS).find(([, pattern]) => pattern.test(file))?.[0] ?? file.replace(/^dist\//, '').replace(/\W/g, '-');
+    groups.set(group, [...(groups.get(group) ?? []), [file, Buffer.from(texts[file] ?? '')]]);
+  }
+  return [...groups].map(([group, files]) => {
+    const bytes = gzipSync(Buffer.concat(files.map(([, content]) => content)), { level: 9 });
+    return {
+      name: `packs/${group}-${createHash('sha256').update(bytes).digest('hex').slice(0, 10)}.bin`,
+      isEarly: files.some(([file]) => EARLY_FILES.includes(file)),
+      files: files.map(([file, content]) => [file, content.length] as const),
+      bytes,
+    };
+  });
+}
+
+function dataElement(id: string, text: string): string {
+  return `<script type="text/plain" id="${id}">${text}</script>`;
+}
+
+/** With `inlinePacks`, the page may not even ask its own server. */
+function pageHtml({ loader, outline, files }: PageParts, index: PackIndex, inlinePacks: readonly string[]): string {
+  const policy = [...POLICY, inlinePacks.length === 0 ? "connect-src 'self' blob:" : 'connect-src blob:'];
+  return `<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
+<meta http-equiv="x-dns-prefetch-control" content="off">
+<meta name="referrer" content="no-referrer">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Learning Lab for Kubernetes</title>
+<link rel="icon" href="data:image/svg+xml,${encodeURIComponent(files['media/cluster-light.svg'] ?? '')}">
+<!-- Apache-2.0. Licences in the page's menu shows that licence, and the notices of the work of others that the page contains. -->
+</head>
+<body>
+<noscript><p>This page needs JavaScript, because the cluster runs in your browser.</p></noscript>
+${outline}
+${[dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c')), ...inlinePacks].join('\n')}
+<script>${loader}</script>
+</body>
+</html>
+`;
+}
