@@ -50,8 +50,10 @@ export async function ensureFirefox(say) {
 
 /** Returns a `Browser` of Playwright, with a new profile. */
 export async function launchFirefox() {
-  const { firefox } = await import('playwright-core');
-  return firefox.launch({
+  // Playwright 1.65 sends `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 rejects. So this is an earlier release.
+  const { firefox } = await import('playwright-for-firefox');
+  /** @type {unknown} */
+  const browser = await firefox.launch({
     // Playwright's default needs its own build of Firefox.
     channel: 'moz-firefox',
     executablePath: await ensureFirefox(console.log),
@@ -61,4 +63,5 @@ export async function launchFirefox() {
     // A released Firefox ignores the address of its settings server without this.
     env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1', MOZ_CRASHREPORTER_DISABLE: '1' },
   });
+  return /** @type {import('playwright-core').Browser} */ (browser);
 }
