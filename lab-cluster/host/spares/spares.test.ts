@@ -96,3 +96,23 @@ test.each([
   await lab.platform.advance(2_000);
   expect(runs).toBe(1 + repeats);
 });
+
+test('a rewind into a long history replays at most a third of it, and arrives where the cluster was', async () => {
+  const seen: Cluster[] = [];
+  const lab = new HostedLab({ keepsSpares: true, onCluster: (cluster) => void seen.push(cluster) });
+  await lab.ask('start', { paused: true });
+  const [cluster] = seen as [Cluster];
+  const replayed: number[] = [];
+  const marks: { readonly timeUs: number; readonly history: string }[] = [];
+  for (let part = 0; part < 10; part++) {
+    cluster.act({ type: 'action', title: '', verb: 'count', object: '', run: (_parts, _ctx, done) => done(replayed.push(part)) });
+    await lab.ask('skip', { ms: 300_000 });
+    marks.push({ timeUs: cluster.nowUs, history: JSON.stringify(historyOf(cluster)) });
+    await lab.ask('skip', { ms: 1_000 });
+  }
+  await lab.platform.advance(5_000);
+  replayed.length = 0;
+  await lab.call('rewind', { timeUs: marks[6]?.timeUs ?? 0 }, 100);
+  expect(replayed).toEqual([6]);
+  expect(JSON.stringify(historyOf(seen.at(-1) as Cluster)) === marks[6]?.history).toBe(true);
+});

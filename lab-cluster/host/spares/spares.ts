@@ -77,7 +77,9 @@ export class Spares implements LabFeature {
     if (lab.extras.isMemoryScarce?.() === true) this.#pool = undefined;
     if (this.#pool === undefined || lab.isBooting || pace.runsFast) return;
     const endMs = platform.nowMs() + SLICE_MS;
-    const goals = canHaveSpares(cluster) ? spareGoals(cluster, lab.feature(LessonFeed).running?.startedAt) : [];
+    const goals = canHaveSpares(cluster)
+      ? spareGoals(cluster, lab.options.eventsBefore ?? 0, lab.feature(LessonFeed).running?.startedAt)
+      : [];
     for (const steps = this.#pool.advance(cluster.inputs, goals); steps.next().done !== true; ) {
       if (platform.nowMs() >= endMs) return this.#schedule(pace.paused || cluster.idle ? REST_MS.idle : REST_MS.busy);
     }
