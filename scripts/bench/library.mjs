@@ -5,23 +5,27 @@ import { jsonSideBySide } from './side-by-side.mjs';
 const TARGET_S = 0.15;
 const FURTHER = 50;
 /** A package can import itself by its name. The time includes V8's other threads. */
-const PROGRAM = `
+const program = (options) => `
 import { startCluster } from 'kubelab';
 const times = [];
 while (times.length <= ${FURTHER}) {
   const before = process.cpuUsage();
-  await (await startCluster()).stop();
+  await (await startCluster(${JSON.stringify(options)})).stop();
   const { user, system } = process.cpuUsage(before);
   times.push((user + system) / 1e6);
 }
 console.log(JSON.stringify(times));`;
 
 export async function measureLibrary({ quick }) {
+  return [...(await measure(quick, 'the default of one node', {})), ...(await measure(quick, 'three nodes', { nodes: 3 }))];
+}
+
+async function measure(quick, size, options) {
   const runs = [];
-  while (runs.length < (quick ? 1 : 3)) runs.push(...(await jsonSideBySide([['--input-type=module', '--eval', PROGRAM]])));
+  while (runs.length < (quick ? 1 : 5)) runs.push(...(await jsonSideBySide([['--input-type=module', '--eval', program(options)]])));
   const [firstS, secondS] = [0, 1].map((index) => median(runs.map((times) => times[index])));
   const meanOfNext = (count) => median(runs.map((times) => times.slice(1, 1 + count).reduce((sum, each) => sum + each) / count));
-  const row = (what, s) => ({ what: `the library starts and stops ${what}, CPU`, measured: `${s.toFixed(3)} s` });
+  const row = (what, s) => ({ what: `the library starts and stops ${what} with ${size}, CPU`, measured: `${s.toFixed(3)} s` });
   return [
     row('the first cluster of a process', firstS),
     row('the second cluster', secondS),
