@@ -8,6 +8,8 @@ import type { Saver } from './saver.ts';
 import type { UserFiles } from './user-files.ts';
 
 export interface LabExtras {
+  /** The state leaves out the progress of a start, if nobody shows it. */
+  readonly hidesBoot?: boolean;
   /** Starts an HTTPS server. Absent in browsers. */
   readonly serve?: Serve;
   /** Listens on a port of this computer. Absent in browsers. */

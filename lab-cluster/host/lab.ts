@@ -270,7 +270,7 @@ export class Lab {
       newest: cluster?.newestEpisode ?? 0,
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
-      boot: this.#isBooting ? (cluster?.boot() ?? []) : [],
+      boot: this.#isBooting && this.extras.hidesBoot !== true ? (cluster?.boot() ?? []) : [],
       ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
     for (const feature of this.#features) Object.assign(state, feature.stateFields?.());
@@ -344,7 +344,8 @@ export class Lab {
       (error) => this.#fail(error),
       this.#followsDate,
     );
-    this.#pace.awaitsReply = () => this.#features.some((feature) => feature.awaitsReply?.());
+    const callers = this.#features.filter(({ awaitsReply }) => awaitsReply !== undefined);
+    this.#pace.awaitsReply = () => callers.some((feature) => feature.awaitsReply?.());
     const observers = this.#features.filter(({ afterEvent }) => afterEvent !== undefined);
     // Each of them must see the event, also when another one pauses the cluster.
     this.#pace.afterEvent = () => observers.reduce((pauses, feature) => feature.afterEvent?.() === true || pauses, false);

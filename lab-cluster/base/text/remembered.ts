@@ -4,14 +4,14 @@ const MAX_TEXTS = 64;
 const MAX_LENGTH = 1024;
 
 /** Callers share the results, and must not change them. */
-export function remembered<T>(compute: (text: string) => T, maxTexts = MAX_TEXTS): (text: string) => T {
+export function remembered<T>(compute: (text: string) => T, maxTexts = MAX_TEXTS, maxLength = MAX_LENGTH): (text: string) => T {
   const results = new Map<string, T>();
   return (text) => {
     const known = results.get(text);
     if (known !== undefined) return known;
     const result = compute(text);
     if (results.size >= maxTexts) results.clear();
-    if (text.length <= MAX_LENGTH) results.set(text, result);
+    if (text.length <= maxLength) results.set(text, result);
     return result;
   };
 }

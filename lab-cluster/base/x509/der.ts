@@ -63,8 +63,7 @@ export function oidText(content: Bytes): string {
 }
 
 export function write(tag: number, ...contents: readonly Bytes[]): Bytes {
-  const content = contents.flat();
-  return [tag, ...lengthBytes(content.length), ...content];
+  return [tag].concat(lengthBytes(contents.reduce((sum, { length }) => sum + length, 0)), ...contents);
 }
 
 export const sequence = (...items: readonly Bytes[]): Bytes => write(TAG.sequence, ...items);

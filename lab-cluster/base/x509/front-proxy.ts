@@ -1,7 +1,8 @@
 // The certificate with which the API server identifies itself to aggregated servers, and its authority. They have kubeadm's names.
 // Their keys follow from the cluster's secret. All clusters without a secret have the same two.
-import { createRequest, issueCertificate, type IssueOptions } from './issue.ts';
-import { createPrivateKey } from './private-key.ts';
+import { certify, readCertificate, subjectOf } from './issue.ts';
+import { privateKeyFrom } from './p256.ts';
+import { ellipticKey, ellipticKeyPem } from './private-key.ts';
 
 /** Both are PEM. */
 export interface ClientCertificate {
@@ -26,7 +27,6 @@ w7wRUgIgODGN5e+VGVnTr86gb7y6U3KO/M8lqUonF9PapEEPn8s=
 
 const AUTHORITY = 'front-proxy-ca';
 const VALIDITY = { notBeforeMs: Date.UTC(2020, 0, 1), notAfterMs: Date.UTC(2049, 11, 31) };
-const NO_NAMES = { subject: {}, dnsNames: [], ipAddresses: [], uris: [], emailAddresses: [] };
 
 /** Every request to an aggregated server needs the client's certificate. */
 let newest: { readonly secret: string | undefined; readonly authority: string; client?: ClientCertificate } | undefined;
@@ -37,16 +37,18 @@ export function frontProxyAuthority(secret: string | undefined): string {
 
 export function frontProxyClient(secret: string | undefined): ClientCertificate {
   const proxy = frontProxyOf(secret);
-  const profile = { issuerCertificate: proxy.authority, isCA: false, usages: ['signing', 'client auth'] };
-  return (proxy.client ??= issue(secret, FRONT_PROXY_CLIENT, profile));
+  return (proxy.client ??= {
+    certificate: issue(secret, FRONT_PROXY_CLIENT, ['signing', 'client auth'], proxy.authority),
+    key: frontProxyKey(secret, FRONT_PROXY_CLIENT),
+  });
 }
 
 export function frontProxyKey(secret: string | undefined, name = AUTHORITY): string {
-  return createPrivateKey('ECDSA', `${secret ?? 'kubelab'}/${name}`);
+  return ellipticKeyPem(keyOf(secret, name));
 }
 
 export function createFrontProxyAuthority(secret?: string): string {
-  return issue(secret, AUTHORITY, { issuerCertificate: '', isCA: true, usages: ['signing'] }).certificate;
+  return issue(secret, AUTHORITY, ['signing']);
 }
 
 function frontProxyOf(secret: string | undefined): NonNullable<typeof newest> {
@@ -55,11 +57,15 @@ function frontProxyOf(secret: string | undefined): NonNullable<typeof newest> {
   return newest;
 }
 
-type Profile = Pick<IssueOptions, 'issuerCertificate' | 'isCA' | 'usages'>;
+function keyOf(secret: string | undefined, name: string): bigint {
+  return privateKeyFrom(`${secret ?? 'kubelab'}/${name}`);
+}
 
-function issue(secret: string | undefined, commonName: string, profile: Profile): ClientCertificate {
-  const key = frontProxyKey(secret, commonName);
-  const request = createRequest(key, { ...NO_NAMES, commonName }).pem;
-  const issuerKey = commonName === AUTHORITY ? key : frontProxyKey(secret);
-  return { certificate: issueCertificate({ ...profile, ...VALIDITY, request, issuerKey }).pem, key };
+function issue(secret: string | undefined, commonName: string, usages: readonly string[], authority = ''): string {
+  const holder = { subject: subjectOf({ commonName, subject: {} }), publicKey: ellipticKey(keyOf(secret, commonName)).publicKeyInfo() };
+  return certify(holder, ellipticKey(keyOf(secret, AUTHORITY)), readCertificate(authority), {
+    ...VALIDITY,
+    usages,
+    isCA: authority === '',
+  });
 }

@@ -5,7 +5,7 @@ import { certificatesIn, extensionOf, isAuthority, secondText } from './certific
 import { parseRequest } from './certificate-request.ts';
 import { bitString, type Bytes, elementsOf, integer, octets, oid, sequence, TAG, tagged, trueValue, write } from './der.ts';
 import { pemOf } from './pem.ts';
-import { readPrivateKey } from './private-key.ts';
+import { type PrivateKey, readPrivateKey } from './private-key.ts';
 
 export interface Names {
   readonly commonName: string;
@@ -17,11 +17,20 @@ export interface Names {
   readonly emailAddresses: readonly string[];
 }
 
-export interface IssueOptions {
+export interface IssueOptions extends Profile {
   readonly request: string;
   readonly issuerKey: string;
   /** Empty for a self-signed certificate. */
   readonly issuerCertificate: string;
+}
+
+interface Holder {
+  readonly subject: Bytes;
+  readonly publicKey: Bytes;
+  readonly alternativeNames?: Bytes | undefined;
+}
+
+interface Profile {
   readonly isCA: boolean;
   readonly usages: readonly string[];
   readonly notBeforeMs: number;
@@ -56,15 +65,19 @@ const COMMON_NAME = 3;
 const PRINTABLE_TAG = 0x13;
 const BAD_KEY: Issued = { pem: '', error: 'the private key must be an RSA key, or an ECDSA key of the curve P-256' };
 
-export function createRequest(keyPem: string, names: Names): Issued {
-  const key = readPrivateKey(keyPem);
-  if (key === undefined) return BAD_KEY;
+export function subjectOf(names: Pick<Names, 'commonName' | 'subject'>): Bytes {
   const attribute = (id: number, text: string): Bytes =>
     write(TAG.set, sequence(oid(`2.5.4.${id}`), write(/^[A-Za-z0-9 .-]*$/.test(text) ? PRINTABLE_TAG : TAG.utf8, utf8Bytes(text))));
-  const subject = sequence(
+  return sequence(
     ...Object.entries(SUBJECT_FIELDS).flatMap(([field, id]) => (names.subject[field] ?? []).map((text) => attribute(id, text))),
     names.commonName === '' ? [] : attribute(COMMON_NAME, names.commonName),
   );
+}
+
+export function createRequest(keyPem: string, names: Names): Issued {
+  const key = readPrivateKey(keyPem);
+  if (key === undefined) return BAD_KEY;
+  const subject = subjectOf(names);
   const alternatives = [
     ...names.dnsNames.map((text) => write(0x82, utf8Bytes(text))),
     ...names.emailAddresses.map((text) => write(0x81, utf8Bytes(text))),
@@ -80,15 +93,21 @@ export function createRequest(keyPem: string, names: Names): Issued {
 }
 
 export function issueCertificate(options: IssueOptions): Issued {
-  const { isCA, usages, notBeforeMs: from, notAfterMs: to } = options;
   const key = readPrivateKey(options.issuerKey);
   const parsed = parseRequest(options.request);
   const issuer = readCertificate(options.issuerCertificate);
   if (key === undefined) return BAD_KEY;
   if (!parsed.ok) return { pem: '', error: parsed.why };
   if (issuer === undefined && options.issuerCertificate !== '') return { pem: '', error: 'x509: malformed certificate' };
-  const { subject, publicKey, alternativeNames, signatureProblem } = parsed.value;
+  const { signatureProblem } = parsed.value;
   if (signatureProblem !== undefined) return { pem: '', error: signatureProblem };
+  return { pem: certify(parsed.value, key, issuer, options), error: '' };
+}
+
+/** For a holder whose key the caller trusts. `key` is the issuer's. Without an issuer, the certificate is self-signed. */
+export function certify(holder: Holder, key: PrivateKey, issuer: CertificateFacts | undefined, profile: Profile): string {
+  const { subject, publicKey, alternativeNames } = holder;
+  const { isCA, usages, notBeforeMs: from, notAfterMs: to } = profile;
   const extensions = [
     ...usageExtensions(isCA ? [...usages, 'cert sign'] : usages),
     extension('2.5.29.19', true, sequence(isCA ? trueValue() : [])),
@@ -97,11 +116,8 @@ export function issueCertificate(options: IssueOptions): Issued {
     // RFC 5280: without a subject, the alternative names are critical.
     ...(alternativeNames === undefined ? [] : [extension('2.5.29.17', subject.length === 2, alternativeNames)]),
   ];
-  const serial = serialOf(parsed.value, from);
-  return {
-    pem: signedCertificate(key, { serial, issuer: issuer?.subject ?? subject, subject, publicKey, from, to, extensions }),
-    error: '',
-  };
+  const serial = serialOf(holder, from);
+  return signedCertificate(key, { serial, issuer: issuer?.subject ?? subject, subject, publicKey, from, to, extensions });
 }
 
 /** Reads the first certificate. Undefined if there is none, or it is damaged. */

@@ -40,13 +40,17 @@ function aggregatedRoles(tools: Tools): readonly string[] {
 
 /** The rules of all matching roles, by selector and then by name, without duplicates. */
 function combinedRules(tools: Tools, { metadata, aggregationRule }: ClusterRole): readonly PolicyRule[] {
-  const roles = [...tools.informer(clusterRoles).list()].sort((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1));
-  const rules: PolicyRule[] = [];
-  for (const selector of aggregationRule?.clusterRoleSelectors ?? []) {
-    for (const part of roles) {
-      if (part.metadata.name === metadata.name || !matchesSelector(selector, part.metadata.labels)) continue;
-      for (const rule of part.rules ?? []) if (!rules.some((known) => deepEqual(known, rule))) rules.push(rule);
-    }
+  const others = [...tools.informer(clusterRoles).list()].filter((role) => role.metadata.name !== metadata.name);
+  const rules = (aggregationRule?.clusterRoleSelectors ?? []).flatMap((selector) =>
+    others
+      .filter((role) => matchesSelector(selector, role.metadata.labels))
+      .sort((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1))
+      .flatMap((role) => role.rules ?? []),
+  );
+  const byText = new Map<string, PolicyRule>();
+  for (const rule of rules) {
+    const text = JSON.stringify([rule.verbs, rule.apiGroups, rule.resources, rule.resourceNames, rule.nonResourceURLs]);
+    if (!byText.has(text)) byText.set(text, rule);
   }
-  return rules;
+  return [...byText.values()];
 }

@@ -23,6 +23,7 @@ export function createLabForTests(extras: LabExtras, onFailure?: (failure: strin
       callLoopback,
       createSecret,
       historyLimits,
+      hidesBoot: true,
       ...extras,
       clusterOptions: { calendarMs: Date.now() - START_MS, ...extras.clusterOptions },
     },

@@ -76,6 +76,7 @@ export interface FieldRequirement {
 
 /** Parses `a=b,c!=d`. A backslash escapes the next character. Models fields.ParseSelector. */
 export function parseFieldSelector(text: string): Parsed<readonly FieldRequirement[]> {
+  if (text === '') return { ok: true, value: [] };
   const requirements: FieldRequirement[] = [];
   for (const term of termsOf(text).sort()) {
     if (term === '') continue;

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type PolicyRule, type Subject, RBAC_GROUP } from '../../../api/rbac/rules-and-subjects.ts';
 import { clusterRoleBindings } from '../../../api/rbac/cluster-role-binding/kind.ts';
-import { clusterRoles } from '../../../api/rbac/cluster-role/kind.ts';
+import { type ClusterRole, clusterRoles } from '../../../api/rbac/cluster-role/kind.ts';
 import { roleBindings } from '../../../api/rbac/role-binding/kind.ts';
 import { roles } from '../../../api/rbac/role/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -49,7 +49,8 @@ export function bootstrapPolicy(): readonly PolicyObject[] {
 
 /** The rules of one of the default cluster roles. */
 export function bootstrapRules(role: string): readonly PolicyRule[] {
-  return readTable(BOOTSTRAP_ROLES).get(role) ?? [];
+  const found = bootstrapPolicy().find(({ kind, object }) => kind === clusterRoles && object.metadata.name === role);
+  return (found?.object as ClusterRole | undefined)?.rules ?? [];
 }
 
 function makeClusterRoles(): PolicyObject[] {

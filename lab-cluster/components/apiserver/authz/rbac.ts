@@ -18,7 +18,9 @@ import { type Binding, SubjectIndex, subjectId } from './subject-index.ts';
 /** A rule that applies to a user, and the decision that names its binding. */
 interface Grant {
   readonly rule: PolicyRule;
-  readonly opinion: Opinion;
+  readonly binding: Binding;
+  /** Made at its first use, because most grants are never used. */
+  opinion: Opinion | undefined;
 }
 
 interface Granted {
@@ -37,11 +39,15 @@ export class RbacAuthorizer implements Authorizer {
   readonly #byNamespace = new Map<string, SubjectIndex>();
   #known = new Map<string, UserGrants>();
   #byIdentity = new WeakMap<UserInfo, UserGrants>();
+  /** The names of the roles from which the cached grants come, or that they miss. */
+  readonly #usedRoles = new Set<string>();
 
   constructor(cache: WatchCache) {
     this.#cache = cache;
     cache.of(roles).observe(() => this.#forget());
-    cache.of(clusterRoles).observe(() => this.#forget());
+    cache.of(clusterRoles).observe(({ previous, object }) => {
+      if (this.#usedRoles.has((object ?? previous)?.metadata.name ?? '')) this.#forget();
+    });
     cache.of(clusterRoleBindings).observe(({ previous, object }) => {
       this.#everywhere.replace(previous, object);
       this.#forget();
@@ -57,11 +63,12 @@ export class RbacAuthorizer implements Authorizer {
 
   authorize(access: Access): Opinion {
     const grants = this.#grantsOf(access.user);
-    for (const { rule, opinion } of grants.candidates('', access)) {
-      if (!access.isResource || matchesName(rule, access.name)) return opinion;
+    for (const grant of grants.candidates('', access)) {
+      if (!access.isResource || matchesName(grant.rule, access.name)) return opinionOf(grant, access.user);
     }
     if (access.namespace !== '') {
-      for (const { rule, opinion } of grants.candidates(access.namespace, access)) if (matchesName(rule, access.name)) return opinion;
+      for (const grant of grants.candidates(access.namespace, access))
+        if (matchesName(grant.rule, access.name)) return opinionOf(grant, access.user);
     }
     const missing = grants.missing(access.namespace);
     return missing.length === 0 ? NO_OPINION : noOpinion(`RBAC: ${aggregate(missing)}`);
@@ -89,6 +96,7 @@ export class RbacAuthorizer implements Authorizer {
 
   #forget(): void {
     if (this.#known.size === 0) return;
+    this.#usedRoles.clear();
     this.#known = new Map();
     this.#byIdentity = new WeakMap();
   }
@@ -111,13 +119,13 @@ export class RbacAuthorizer implements Authorizer {
     const grants: Grant[] = [];
     const missing: string[] = [];
     for (const binding of index?.of(user) ?? []) {
+      this.#usedRoles.add(binding.roleRef.name);
       const rules = this.rulesOf(binding.roleRef, namespace);
       if (typeof rules === 'string') {
         missing.push(rules);
         continue;
       }
-      const opinion: Opinion = { decision: 'allow', reason: `RBAC: allowed by ${describe(binding, user)}` };
-      for (const rule of rules) grants.push({ rule, opinion });
+      for (const rule of rules) grants.push({ rule, binding, opinion: undefined });
     }
     return { grants, missing };
   }
@@ -157,6 +165,10 @@ class UserGrants {
     }
     return found;
   }
+}
+
+function opinionOf(grant: Grant, user: UserInfo): Opinion {
+  return (grant.opinion ??= { decision: 'allow', reason: `RBAC: allowed by ${describe(grant.binding, user)}` });
 }
 
 /** Models describeSubject and the functions beside it. */

@@ -1,5 +1,5 @@
 // The certificate authority of the HTTPS server, and the certificates that it signs: X.509 with P-256 keys.
-import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
+import { createECDH, createHash, createPrivateKey, type KeyObject, randomBytes, sign } from 'node:crypto';
 import { parseIpv4 } from '../../../base/text/ip.ts';
 import { utf8Bytes } from '../../../base/text/utf8.ts';
 import {
@@ -16,6 +16,7 @@ import {
   trueValue,
   write,
 } from '../../../base/x509/der.ts';
+import { pemOf } from '../../../base/x509/pem.ts';
 
 /** A certificate and its key, both as PEM. */
 export interface KeyPair {
@@ -43,39 +44,46 @@ const BACKDATED_MS = 3_600_000;
 const ECDSA_WITH_SHA256 = sequence(oid('1.2.840.10045.4.3.2'));
 const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const;
 
-/** Creates a certificate authority with the name that kubeadm uses. */
+const P256_KEY = sequence(oid('1.2.840.10045.2.1'), oid('1.2.840.10045.3.1.7'));
+const NUMBER_BYTES = 32;
+/** The name that kubeadm uses. */
+const AUTHORITY: Subject = { commonName: 'kubernetes' };
+
+/** The keys of new authorities. OpenSSL needs longer to read or write a key as PEM than to make a whole certificate. */
+const signers = new WeakMap<KeyPair, KeyObject>();
+
 export function createAuthority(nowMs: number): KeyPair {
-  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const subject = { commonName: 'kubernetes' };
-  const certificate = issue(
-    { subject, use: 'authority' },
-    { nowMs, publicKey: createPublicKey(privateKey), signer: privateKey, issuer: subject },
-  );
-  return { certificate, key: keyPem(privateKey) };
+  const { secret, point, key } = createKey();
+  const [x, y] = [point.toString('base64url', 1, 1 + NUMBER_BYTES), point.toString('base64url', 1 + NUMBER_BYTES)];
+  const signer = createPrivateKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x, y, d: secret.toString('base64url') } });
+  const authority = { certificate: issue({ subject: AUTHORITY, use: 'authority' }, nowMs, point, signer), key };
+  signers.set(authority, signer);
+  return authority;
 }
 
 /** Creates a new key and a certificate for it, signed by the authority. */
 export function createSigned(authority: KeyPair, profile: Profile, nowMs: number): KeyPair {
-  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const signer = createPrivateKey(authority.key);
-  const certificate = issue(profile, { nowMs, publicKey, signer, issuer: { commonName: 'kubernetes' } });
-  return { certificate, key: keyPem(privateKey) };
+  const { point, key } = createKey();
+  return { certificate: issue(profile, nowMs, point, signers.get(authority) ?? createPrivateKey(authority.key)), key };
 }
 
-interface Signing {
-  readonly nowMs: number;
-  readonly publicKey: KeyObject;
-  readonly signer: KeyObject;
-  readonly issuer: Subject;
+/** `key` is PKCS #8, as PEM. */
+function createKey(): { readonly secret: Buffer; readonly point: Buffer; readonly key: string } {
+  const pair = createECDH('prime256v1');
+  const point = pair.generateKeys();
+  // Node leaves out leading zeros.
+  const secret = Buffer.from(pair.getPrivateKey('hex').padStart(2 * NUMBER_BYTES, '0'), 'hex');
+  const inner = sequence(integer([1]), octets([...secret]), tagged(1, bitString([...point])));
+  return { secret, point, key: pemOf('PRIVATE KEY', sequence(integer([0]), P256_KEY, octets(inner))) };
 }
 
-function issue({ subject, use, altNames = [] }: Profile, { nowMs, publicKey, signer, issuer }: Signing): string {
-  const authorityKey = keyId(createPublicKey(signer));
+function issue({ subject, use, altNames = [] }: Profile, nowMs: number, point: Buffer, signer: KeyObject): string {
+  const authorityKey = keyId(pointOf(signer));
   const extensions = [
     // Key usage: digital signature. An authority may also sign certificates and revocation lists.
     extension('2.5.29.15', true, use === 'authority' ? bitString([0x86], 1) : bitString([0x80], 7)),
     use === 'authority' ? extension('2.5.29.19', true, sequence(trueValue())) : extension('2.5.29.19', true, sequence()),
-    extension('2.5.29.14', false, octets(keyId(publicKey))),
+    extension('2.5.29.14', false, octets(keyId(point))),
     extension('2.5.29.35', false, sequence(implicit(0, authorityKey))),
   ];
   if (use !== 'authority') extensions.push(extension('2.5.29.37', false, sequence(oid(PURPOSES[use]))));
@@ -84,15 +92,14 @@ function issue({ subject, use, altNames = [] }: Profile, { nowMs, publicKey, sig
     tagged(0, integer([2])),
     integer([...randomBytes(8)]),
     ECDSA_WITH_SHA256,
-    nameOf(issuer),
+    nameOf(AUTHORITY),
     sequence(time(nowMs - BACKDATED_MS), time(nowMs + LIFETIME_MS[use])),
     nameOf(subject),
-    [...publicKey.export({ type: 'spki', format: 'der' })],
+    sequence(P256_KEY, bitString([...point])),
     tagged(3, sequence(...extensions)),
   );
   const certificate = sequence(body, ECDSA_WITH_SHA256, bitString([...sign('sha256', Buffer.from(body), signer)]));
-  const lines = Buffer.from(certificate).toString('base64').replace(/.{64}/g, '$&\n');
-  return `-----BEGIN CERTIFICATE-----\n${lines.trimEnd()}\n-----END CERTIFICATE-----\n`;
+  return pemOf('CERTIFICATE', certificate);
 }
 
 function extension(id: string, critical: boolean, value: Bytes): Bytes {
@@ -110,12 +117,11 @@ function nameOf({ commonName, organizations = [] }: Subject): Bytes {
 }
 
 /** The identifier of a key, as RFC 5280 proposes: the hash of the bits of the public key. */
-function keyId(publicKey: KeyObject): Bytes {
-  const { x = '', y = '' } = publicKey.export({ format: 'jwk' });
-  const point = Buffer.concat([Buffer.from([4]), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')]);
+function keyId(point: Buffer): Bytes {
   return [...createHash('sha1').update(point).digest()];
 }
 
-function keyPem(key: KeyObject): string {
-  return key.export({ type: 'pkcs8', format: 'pem' }) as string;
+function pointOf(key: KeyObject): Buffer {
+  const { x = '', y = '' } = key.export({ format: 'jwk' });
+  return Buffer.concat([Buffer.from([4]), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')]);
 }

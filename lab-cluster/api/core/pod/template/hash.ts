@@ -1,5 +1,6 @@
 // Computes the hash by which controllers distinguish pod templates. Equal templates have the same hash as in a real cluster.
 // Models ComputeHash of pkg/controller/controller_utils.go.
+import { remembered } from '../../../../base/text/remembered.ts';
 import { fnv32a, safeEncode } from '../../../shared/go/hash.ts';
 import { spewed } from '../../../shared/go/spew.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
@@ -7,10 +8,22 @@ import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 /** The label that ties a Deployment's ReplicaSet to its pods. */
 export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
 
+const KNOWN = { templates: 64, length: 8192 };
+
 /** `collisionCount` changes the hash if another template already has it. */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number): string {
-  return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template), countBytes(collisionCount))));
+  return hashOfJson(JSON.stringify({ template, collisionCount }));
 }
+
+/** Replays and further clusters meet the same templates again. */
+const hashOfJson = remembered(
+  (json) => {
+    const { template, collisionCount } = JSON.parse(json) as { template: PodTemplateSpec; collisionCount?: number };
+    return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template), countBytes(collisionCount))));
+  },
+  KNOWN.templates,
+  KNOWN.length,
+);
 
 /** Upstream adds the count as a number of 32 bits in 8 bytes. */
 function countBytes(count: number | undefined): readonly number[] {
